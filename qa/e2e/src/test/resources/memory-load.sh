@@ -1,51 +1,52 @@
-# Writes, deletes and reads entries of the shared memory until there is an entry load/enough and each of four writers has kept some; then says what
-# has become of them, in one line:
-#   N kept, N deleted, lost: KEY..., back: KEY..., slowest: SECONDS
-# Lost is what was acknowledged and is not there; back is what was deleted and is there; the slowest answer counts from when the gateway was reached. As a
-# task's script.
-folder=$(mktemp -d)
-request() { # KEY, and further arguments of curl: prints the status, and notes how long it took
-  curl -sS -o "$folder/body-$BASHPID" --max-time 20 -w '%{http_code} %{time_connect} %{time_total}\n' \
-    -H "Authorization: Bearer $(cat "$SWARM_TOKEN_FILE")" "$SWARM_MEMORY_URL/v1/memory/load/$1" "${@:2}" 2>/dev/null \
-    | { read -r status connected ended; echo "$connected $ended" >>"$folder/times-$BASHPID"; echo "$status"; }
+# A task's script. Stores 10,000 entries and reports 50 % progress; writes and deletes more until the entry load/enough exists; reads all of them:
+#   N kept, N deleted, lost: KEY..., back: KEY..., slowest: SECONDS, outages: FROM-TO...
+# Lost: acknowledged, but missing or changed. Back: deleted, but present. The slowest answer counts from when the gateway was reached. An outage is a
+# time without an acknowledged write, in seconds since 1970. The notes are on a volume, so that a second attempt checks the first one's entries too.
+cd /notes
+touch written doomed deleted times acknowledged
+url=$SWARM_MEMORY_URL/v1/memory/load
+ask() { curl -s --connect-timeout 2 --max-time 20 -H "Authorization: Bearer $(<"$SWARM_TOKEN_FILE")" "$@"; }
+change() { # METHOD BATCH COUNT: prints the keys whose change was acknowledged; the value of BATCH/N is BATCH
+  local body=()
+  [ "$1" = DELETE ] || body=(-d "$2")
+  ask -X "$1" "${body[@]}" --fail --fail-early -o /dev/null -w '%{http_code} %{time_pretransfer} %{time_total} %{url}\n' "$url/$2/[1-$3]" \
+    | awk '$2 > 0 { print $3 - $2 >> "times"; fflush("times") } $1 ~ /^20/ { sub(".*/load/", ""); print }'
 }
-writer() {
-  local number=0 key
-  until [ -e "$folder/enough" ] && [ "$(cat "$folder/kept-$1" 2>/dev/null | wc -l)" -gt 20 ]; do
-    number=$((number + 1)) key=$1/$number
-    case $(request "$key" -X PUT -d "$key") in
-      201) echo "$key" >>"$folder/kept-$1" ;;
-    esac
-    if [ $((number % 5)) = 0 ]; then
-      key=$(tail -n 1 "$folder/kept-$1" 2>/dev/null)
-      [ -n "$key" ] || continue
-      sed -i '$d' "$folder/kept-$1"
-      case $(request "$key" -X DELETE) in
-        204 | 404) echo "$key" >>"$folder/deleted-$1" ;;
-      esac
-    fi
-  done
+round() { # WRITER COUNT: writes so many entries, and deletes the first two again
+  local batch=w$1-$SWARM_ATTEMPT-$((++number)) keys
+  keys=$(change PUT "$batch" "$2")
+  [ -n "$keys" ] || { sleep 0.3; return; }
+  date +%s >>acknowledged
+  printf '%s\n' "$batch"/{1,2} >>doomed
+  echo "$keys" >>written
+  change DELETE "$batch" 2 >>deleted
 }
-there() { # KEY STATUS: asked until somebody knows
-  local status
-  for _ in $(seq 60); do
-    status=$(request "$1")
-    [ "$status" != "$2" ] || return 0
-    case $status in 200 | 404) return 1 ;; esac
+kept() { grep -vxFf doomed written; }
+answers() { # keys on standard input: prints "KEY STATUS VALUE", over one connection, and asks again until each is found or missing
+  local keys said
+  keys=$(cat)
+  while [ -n "$keys" ]; do
+    said=$(sed "s|.*|url = $url/&|" <<<"$keys" | ask -K - --fail -w ' %{http_code} %{url}\n' | awk '{ sub(".*/load/", "", $NF); print $NF, $(NF - 1), $1 }')
+    awk '$2 == 200 || $2 == 404' <<<"$said"
+    keys=$(awk '$2 != 200 && $2 != 404 { print $1 }' <<<"$said")
     sleep 1
   done
-  return 1
 }
-others() { # STATUS, keys on standard input: prints those that are answered otherwise; all over one connection
-  sed "s|.*|url = \"$SWARM_MEMORY_URL/v1/memory/load/&\"\noutput = /dev/null|" \
-    | curl -sS -K - -H "Authorization: Bearer $(cat "$SWARM_TOKEN_FILE")" -w '%{http_code} %{url}\n' 2>/dev/null \
-    | awk -v right="$1" '$1 != right' | sed 's|.*/load/||'
-}
-for name in 1 2 3 4; do writer $name & done
-until [ "$(request enough)" = 200 ]; do sleep 1; done
-touch "$folder/enough"
+
+for writer in 1 2 3 4; do
+  while [ "$(kept | wc -l)" -lt 10000 ]; do round $writer 200; done &
+done
 wait
-all() { cat "$folder/$1"-* 2>/dev/null; }
-lost=$(all kept | others 200 | while read -r key; do there "$key" 200 || echo "$key"; done)
-back=$(all deleted | others 404 | while read -r key; do there "$key" 404 || echo "$key"; done)
-echo "$(all kept | wc -l) kept, $(all deleted | wc -l) deleted, lost: $(echo $lost), back: $(echo $back), slowest: $(all times | awk '$1 > 0 { print $2 - $1 }' | sort -n | tail -n 1)"
+swarm-agent progress 50
+for writer in 5 6; do
+  until [ -e enough ]; do round $writer 10; sleep 0.5; done &
+done
+until ask --fail -o /dev/null "$url/enough"; do sleep 2; done
+touch enough
+wait
+date +%s >>acknowledged
+
+lost=$(kept | answers | awk 'index($1, $3 "/") != 1 && n++ < 20 { print $1 }')
+back=$(answers <deleted | awk '$2 != 404 && n++ < 20 { print $1 }')
+outages=$(sort -n acknowledged | awk 'last && $1 - last > 5 { print last "-" $1 } { last = $1 }')
+echo "$(kept | wc -l) kept, $(wc -l <deleted) deleted, lost: $(echo $lost), back: $(echo $back), slowest: $(sort -g times | tail -n 1), outages:" $outages

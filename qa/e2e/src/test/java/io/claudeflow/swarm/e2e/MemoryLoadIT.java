@@ -2,29 +2,32 @@ package io.claudeflow.swarm.e2e;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@link MemoryLoad} in local swarms. {@code -Dupkeep.seed} plays a run again. */
+/** {@link MemoryLoad} in a local swarm. */
 @Tag("thorough")
 class MemoryLoadIT {
+    private static final String DNS_OUTAGE = """
+            hosts=$(dirname "$KUBECONFIG")/hosts; mv "$hosts" "$hosts.away"; sleep 30; [ -e "$hosts" ] || mv "$hosts.away" "$hosts"\
+            """;
+
+    static Stream<List<MemoryUnderTest>> memories() {
+        return MemoryUnderTest.chosen("redis-3-disk,redis-2,hazelcast-2,redis-1-disk");
+    }
+
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            redis     | 1 | persistence: true
-            redis     | 2 | persistence: false
-            redis     | 3 | persistence: true
-            hazelcast | 2 | persistence: false
-            """)
-    void entriesOutliveWhatIsDoneToTheMemory(String type, int copies, String more, @TempDir Path folder) {
-        long seed = Long.getLong("upkeep.seed", System.nanoTime());
-        System.out.println(type + ", " + copies + " copies, upkeep.seed=" + seed);
-        try (var swarm = new LocalSwarm(new Place("embedded", "thread"), folder.resolve("data")).up()) {
-            var upkeep = new MemoryLoad(swarm::bash);
-            upkeep.begin("notes", "type: %s, replication: %d, %s".formatted(type, copies, more));
-            upkeep.everything("notes", copies, 1, new Random(seed), List.of());
+    @MethodSource("memories")
+    void entriesOutliveDisruptions(List<MemoryUnderTest> memories, @TempDir Path folder) {
+        try (var swarm = new LocalSwarm(new Place("embedded", "thread"), folder.resolve("data")).up();
+                var load = new MemoryLoad(swarm::bash, memories)) {
+            load.installWithWrongImagesFirst();
+            load.write();
+            load.disrupt(MemoryLoad.EVERYTHING ? DNS_OUTAGE : null);
+            load.check();
         }
     }
 }
