@@ -3,12 +3,12 @@ package io.claudeflow.swarm.agent;
 import io.claudeflow.swarm.agent.adapter.grpc.GrpcGateway;
 import io.claudeflow.swarm.agent.adapter.http.ScriptApiServer;
 import io.claudeflow.swarm.agent.adapter.memory.MemoryResults;
-import io.claudeflow.swarm.agent.executor.shell.ScriptAuthorities;
+import io.claudeflow.swarm.agent.executor.shell.CaBundle;
 import io.claudeflow.swarm.agent.executor.shell.ShellExecutor;
 import io.claudeflow.swarm.agent.result.LongResults;
 import io.claudeflow.swarm.agent.script.RunTokenRegistry;
 import io.claudeflow.swarm.agent.session.AgentSession;
-import io.claudeflow.swarm.agent.session.StepTools;
+import io.claudeflow.swarm.agent.session.StepDependencies;
 import io.claudeflow.swarm.agent.session.TokenFile;
 import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.app.Environment;
@@ -36,10 +36,10 @@ public final class AgentApplication {
     public static Application create(Environment environment, Vertx vertx) {
         var config = AgentConfig.from(environment);
         var gateway = new GrpcGateway(vertx, config.gateway(), config.certificates());
-        var keeper = new RunTokenRegistry();
-        var door = new ScriptApiServer(vertx, keeper);
+        var runTokens = new RunTokenRegistry();
+        var scriptApi = new ScriptApiServer(vertx, runTokens);
         var shell = new ShellExecutor(vertx, config.shell());
-        var tools = new StepTools(Map.of(TaskExecutor.SHELL, shell), keeper, door::url, config.shell().volumes(),
+        var tools = new StepDependencies(Map.of(TaskExecutor.SHELL, shell), runTokens, scriptApi::url, config.shell().volumes(),
                 results(vertx, config), config.tracer());
         var session = new AgentSession(vertx, config.session(), gateway, tools);
         var health = new AtomicReference<Supplier<Health>>(() -> new Health(true, false, Map.of()));
@@ -50,7 +50,7 @@ public final class AgentApplication {
                 .step("monitoring", monitoring::start, _ -> monitoring.stop())
                 .step("authorities", () -> writeAuthorities(vertx, config), _ -> Future.succeededFuture())
                 .step("workspace", shell::prepare, _ -> Future.succeededFuture())
-                .step("door", door::start, _ -> door.stop())
+                .step("door", scriptApi::start, _ -> scriptApi.stop())
                 .step("session", session::start, session::stop, session::connected)
                 .build();
         health.set(steps::health);
@@ -62,7 +62,7 @@ public final class AgentApplication {
     private static Future<Void> writeAuthorities(Vertx vertx, AgentConfig config) {
         var authorities = config.certificates().authorities();
         return authorities == null ? Future.succeededFuture() : vertx.executeBlocking(() -> {
-            ScriptAuthorities.write(config.shell().workspace(), authorities);
+            CaBundle.write(config.shell().workspace(), authorities);
             return null;
         }).mapEmpty();
     }

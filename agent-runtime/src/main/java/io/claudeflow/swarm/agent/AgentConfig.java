@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.agent;
 
-import io.claudeflow.swarm.agent.executor.shell.ScriptAuthorities;
+import io.claudeflow.swarm.agent.executor.shell.CaBundle;
 import io.claudeflow.swarm.agent.executor.shell.ShellConfig;
 import io.claudeflow.swarm.agent.session.SessionConfig;
 import io.claudeflow.swarm.agent.volume.Volumes;
@@ -61,7 +61,7 @@ public record AgentConfig(HostAndPort gateway, SessionConfig session, ShellConfi
         var certificates = settings.optional(AgentVariables.AUTHORITIES, Certificates.NONE,
                 file -> new Certificates(null, environment.path(file)));
         if (certificates.authorities() != null) {
-            passedOn.putAll(ScriptAuthorities.variables(workspace));
+            passedOn.putAll(CaBundle.variables(workspace));
         }
         if (!environment.mountRoot().equals(SYSTEM)) {
             passedOn.put(Environment.MOUNT_ROOT, environment.mountRoot().toString());

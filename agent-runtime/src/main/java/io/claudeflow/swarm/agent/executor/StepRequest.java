@@ -18,12 +18,12 @@ import java.util.Map;
  * @param limits      time limits
  * @param lastPercent the last progress of an earlier attempt, else 0
  * @param traceparent the W3C trace context of the run
- * @param door        address and token of the agent's script API
- * @param preparation runs before the script starts
+ * @param scriptApi        address and token of the agent's script API
+ * @param inputs runs before the script starts
  */
 public record StepRequest(String task, String namespace, String taskUid, int attempt, String agent, String script,
         Map<String, String> parameters, Map<String, String> environment, Limits limits, int lastPercent,
-        String traceparent, ScriptApiAccess door, Preparation preparation) {
+        String traceparent, ScriptApiAccess scriptApi, StepInputs inputs) {
     public StepRequest {
         parameters = Map.copyOf(parameters);
         environment = Map.copyOf(environment);
@@ -34,6 +34,6 @@ public record StepRequest(String task, String namespace, String taskUid, int att
         var all = new HashMap<>(environment);
         all.putAll(variables);
         return new StepRequest(task, namespace, taskUid, attempt, agent, script, parameters, all, limits, lastPercent,
-                traceparent, door, preparation);
+                traceparent, scriptApi, inputs);
     }
 }

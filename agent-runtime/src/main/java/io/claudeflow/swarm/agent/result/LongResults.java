@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LongResults {
     private final Supplier<Future<?>> pause;
-    private final @Nullable WholeResults store;
+    private final @Nullable ResultStore store;
 
     /**
      * @param pause starts the pause between two attempts to reach the shared memory
      * @param store null: the swarm has no shared memory, and only head and tail of a long result are kept
      */
-    public LongResults(Supplier<Future<?>> pause, @Nullable WholeResults store) {
+    public LongResults(Supplier<Future<?>> pause, @Nullable ResultStore store) {
         this.pause = pause;
         this.store = store;
     }
@@ -35,39 +35,39 @@ public final class LongResults {
      * @param patient whether it may continue to wait
      * @param say     writes to the step's log why it waits, or why only head and tail are kept
      */
-    public Future<ShownResult> show(String result, BooleanSupplier patient, Consumer<String> say) {
+    public Future<InlineResult> show(String result, BooleanSupplier patient, Consumer<String> say) {
         var bytes = result.getBytes(StandardCharsets.UTF_8);
         if (bytes.length <= AgentVariables.MAX_RESULT_BYTES) {
-            return Future.succeededFuture(new ShownResult(result, false));
+            return Future.succeededFuture(new InlineResult(result, false));
         }
         if (store == null) {
-            return Future.succeededFuture(new ShownResult(HeadAndTail.of(bytes, bytes.length, ""), true));
+            return Future.succeededFuture(new InlineResult(HeadAndTail.of(bytes, bytes.length, ""), true));
         }
         var name = Sha256.hex(result);
         return patiently(() -> store.keep(name, bytes), patient,
                 why -> say.accept("the result waits for the shared memory: " + why))
-                .map(_ -> new ShownResult(HeadAndTail.of(bytes, name), true))
+                .map(_ -> new InlineResult(HeadAndTail.of(bytes, name), true))
                 .otherwise(cause -> {
                     say.accept("the shared memory does not take the result, of which only head and tail remain: "
                             + cause.getMessage());
-                    return new ShownResult(HeadAndTail.of(bytes, bytes.length, ""), true);
+                    return new InlineResult(HeadAndTail.of(bytes, bytes.length, ""), true);
                 });
     }
 
     /** The full text of a shortened result; still truncated when it was not stored. While the shared memory does not answer, this waits. */
-    public Future<ShownResult> whole(String shown, BooleanSupplier patient, Consumer<String> say) {
+    public Future<InlineResult> whole(String shown, BooleanSupplier patient, Consumer<String> say) {
         var name = HeadAndTail.name(shown);
         if (store == null || name.isEmpty()) {
             say.accept(
                     "of a long result before this step only head and tail were kept; a swarm with spec.memory keeps all of it");
-            return Future.succeededFuture(new ShownResult(shown, true));
+            return Future.succeededFuture(new InlineResult(shown, true));
         }
         return patiently(() -> store.read(name.get()), patient,
                 why -> say.accept("the step waits for a long result in the shared memory: " + why))
-                .map(bytes -> new ShownResult(new String(bytes, StandardCharsets.UTF_8), false))
+                .map(bytes -> new InlineResult(new String(bytes, StandardCharsets.UTF_8), false))
                 .otherwise(cause -> {
                     say.accept("of a long result before this step only head and tail are there: " + cause.getMessage());
-                    return new ShownResult(shown, true);
+                    return new InlineResult(shown, true);
                 });
     }
 

@@ -34,7 +34,7 @@ public final class AgentSession implements SessionLink.Owner {
     private final Vertx vertx;
     private final SessionConfig config;
     private final Gateway gateway;
-    private final StepTools tools;
+    private final StepDependencies tools;
     private final SessionCounts counts = new SessionCounts();
     private final TokenFile tokens;
     private final String session = UUID.randomUUID().toString();
@@ -52,7 +52,7 @@ public final class AgentSession implements SessionLink.Owner {
     private boolean lossTold;
     private boolean stopped;
 
-    public AgentSession(Vertx vertx, SessionConfig config, Gateway gateway, StepTools tools) {
+    public AgentSession(Vertx vertx, SessionConfig config, Gateway gateway, StepDependencies tools) {
         this.vertx = vertx;
         this.config = config;
         this.gateway = gateway;

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.agent.session;
 
 import io.claudeflow.swarm.agent.executor.EarlierResult;
 import io.claudeflow.swarm.agent.result.LongResults;
-import io.claudeflow.swarm.agent.result.ShownResult;
+import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.mesh.agent.v1.Input;
 import io.claudeflow.swarm.mesh.agent.v1.Said;
@@ -47,17 +47,17 @@ record EarlierResults(ResultPages pages, LongResults results, BooleanSupplier pa
 
     private Future<EarlierResult> one(Input input, List<Said> parts) {
         return Future.all(parts.stream().map(this::whole).toList()).map(all -> {
-            List<ShownResult> said = all.list();
-            var texts = said.stream().map(ShownResult::value).toList();
+            List<InlineResult> said = all.list();
+            var texts = said.stream().map(InlineResult::value).toList();
             return new EarlierResult(input.getVariable(), input.getFile(),
                     input.getListed() ? JsonText.array(texts) : String.join("", texts),
-                    said.stream().noneMatch(ShownResult::truncated));
+                    said.stream().noneMatch(InlineResult::truncated));
         });
     }
 
-    private Future<ShownResult> whole(Said said) {
+    private Future<InlineResult> whole(Said said) {
         return said.getTruncated()
                 ? results.whole(said.getText(), patient, say)
-                : Future.succeededFuture(new ShownResult(said.getText(), false));
+                : Future.succeededFuture(new InlineResult(said.getText(), false));
     }
 }

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointSeries;
 import io.claudeflow.swarm.agent.executor.LastActivity;
 import io.claudeflow.swarm.agent.executor.Limits;
-import io.claudeflow.swarm.agent.executor.Preparation;
+import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.script.ScriptApiAccess;
@@ -32,13 +32,13 @@ final class Frames {
     private Frames() {}
 
     static StepRequest request(Assign assign, String agent, TraceContext trace, LastActivity activity,
-            ScriptApiAccess door,
-            Preparation preparation) {
+            ScriptApiAccess scriptApi,
+            StepInputs inputs) {
         var limits = new Limits(duration(assign.getTimeoutMillis()), activity,
                 Duration.ofMillis(assign.getGraceMillis()));
         return new StepRequest(assign.getName(), assign.getNamespace(), assign.getStep().getTaskUid(),
                 assign.getStep().getAttempt(), agent, assign.getScript(), assign.getParametersMap(),
-                assign.getEnvironmentMap(), limits, assign.getLastPercent(), trace.header(), door, preparation);
+                assign.getEnvironmentMap(), limits, assign.getLastPercent(), trace.header(), scriptApi, inputs);
     }
 
     /** 0 means no limit. */

@@ -5,7 +5,7 @@ import io.claudeflow.swarm.agent.checkpoint.CheckpointFolders;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointSeries;
 import io.claudeflow.swarm.agent.executor.EarlierResult;
 import io.claudeflow.swarm.agent.executor.LastActivity;
-import io.claudeflow.swarm.agent.executor.Preparation;
+import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepExecutor;
 import io.claudeflow.swarm.agent.executor.StepLog;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One running step, with everything that its script can request from the agent. Used on one Vert.x context. */
 final class RunningStep implements ScriptCalls {
-    private final StepTools tools;
+    private final StepDependencies tools;
     private final Assign assign;
     private final LastActivity activity;
     private final StepReports reports;
@@ -65,7 +65,7 @@ final class RunningStep implements ScriptCalls {
     private boolean hurried;
 
     /** Starts the step. */
-    RunningStep(Context context, StepTools tools, StepExecutor executor, Assign assign, String agent,
+    RunningStep(Context context, StepDependencies tools, StepExecutor executor, Assign assign, String agent,
             TraceContext trace,
             Consumer<AgentFrame> out, Messages messages, SessionCounts counts) {
         this.tools = tools;
@@ -80,12 +80,12 @@ final class RunningStep implements ScriptCalls {
         this.ballots = new PendingBallots(context, step,
                 () -> tools.tracer().start("cast ballot", trace, Map.of("swarm.agent", agent)), out);
         this.messages = messages;
-        this.token = tools.keeper().admit(this);
-        var door = new ScriptApiAccess(tools.url().get(), token);
+        this.token = tools.runTokens().admit(this);
+        var scriptApi = new ScriptApiAccess(tools.url().get(), token);
         this.pages = new ResultPages(context, step, out);
         var earlier = new EarlierResults(pages, tools.results(), () -> !hurried, this::say).of(assign.getInputsList());
         this.run = executor
-                .start(Frames.request(assign, agent, trace, activity, door, new Preparation() {
+                .start(Frames.request(assign, agent, trace, activity, scriptApi, new StepInputs() {
                     @Override
                     public Optional<CheckpointData> prepare() throws IOException {
                         return checkpoints.prepare();
@@ -99,7 +99,7 @@ final class RunningStep implements ScriptCalls {
         this.outcome = run.outcome().compose(this::shown);
     }
 
-    private static CheckpointFolders folders(StepTools tools, Assign assign) {
+    private static CheckpointFolders folders(StepDependencies tools, Assign assign) {
         List<Path> paths = assign.getCheckpointPathsList().stream().map(tools.volumes()::real).distinct().toList();
         var step = assign.getStep();
         return new CheckpointFolders(paths, step.getTaskUid() + "." + step.getPath());
@@ -149,7 +149,7 @@ final class RunningStep implements ScriptCalls {
 
     /** The script's processes have ended: revokes its token and sends its last progress report. */
     void over() {
-        tools.keeper().dismiss(token);
+        tools.runTokens().dismiss(token);
         reports.end();
     }
 
@@ -170,7 +170,7 @@ final class RunningStep implements ScriptCalls {
     }
 
     private void end(SwarmException reason) {
-        tools.keeper().dismiss(token);
+        tools.runTokens().dismiss(token);
         checkpoints.end(reason);
         submissions.end(reason);
         pages.end(reason);

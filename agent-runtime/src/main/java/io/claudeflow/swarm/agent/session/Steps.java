@@ -36,7 +36,7 @@ final class Steps {
     private static final Logger LOG = LoggerFactory.getLogger(Steps.class);
 
     private final Context context;
-    private final StepTools tools;
+    private final StepDependencies tools;
     private final boolean once;
     private final SessionCounts counts;
     private final Predicate<AgentFrame> out;
@@ -54,7 +54,7 @@ final class Steps {
      * @param once runs one step only
      * @param out  sends a frame; false when there is no session and the frame was dropped
      */
-    Steps(Context context, StepTools tools, boolean once, SessionCounts counts, Predicate<AgentFrame> out) {
+    Steps(Context context, StepDependencies tools, boolean once, SessionCounts counts, Predicate<AgentFrame> out) {
         this.context = context;
         this.tools = tools;
         this.once = once;

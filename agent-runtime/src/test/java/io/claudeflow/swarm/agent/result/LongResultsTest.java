@@ -27,7 +27,7 @@ class LongResultsTest {
 
     @Test
     void whatTheLedgerTakesStaysAsItIs() throws Exception {
-        assertEquals(new ShownResult("short", false), show("short", this::keep, true));
+        assertEquals(new InlineResult("short", false), show("short", this::keep, true));
         assertTrue(kept.isEmpty());
     }
 
@@ -73,14 +73,14 @@ class LongResultsTest {
     @Test
     void theStepThatFollowsHasTheWholeAgain() throws Exception {
         var shown = show(LONG, this::keep, true).value();
-        assertEquals(new ShownResult(LONG, false), whole(shown, this::keep));
+        assertEquals(new InlineResult(LONG, false), whole(shown, this::keep));
         kept.clear();
-        assertEquals(new ShownResult(shown, true), whole(shown, this::keep));
+        assertEquals(new InlineResult(shown, true), whole(shown, this::keep));
         assertEquals("of a long result before this step only head and tail are there: it is gone", said.getLast());
-        assertEquals(new ShownResult("x", true), whole("x", null));
+        assertEquals(new InlineResult("x", true), whole("x", null));
     }
 
-    private ShownResult whole(String shown, @Nullable Keeping store) throws Exception {
+    private InlineResult whole(String shown, @Nullable Keeping store) throws Exception {
         return new LongResults(Future::succeededFuture, store(store)).whole(shown, () -> true, said::add)
                 .toCompletionStage()
                 .toCompletableFuture()
@@ -93,8 +93,8 @@ class LongResultsTest {
         Future<Void> keep(String name, byte[] result);
     }
 
-    private @Nullable WholeResults store(@Nullable Keeping keeping) {
-        return keeping == null ? null : new WholeResults() {
+    private @Nullable ResultStore store(@Nullable Keeping keeping) {
+        return keeping == null ? null : new ResultStore() {
             @Override
             public Future<Void> keep(String name, byte[] result) {
                 return keeping.keep(name, result);
@@ -115,7 +115,7 @@ class LongResultsTest {
         return Future.succeededFuture();
     }
 
-    private ShownResult show(String result, @Nullable Keeping store, boolean patient) throws Exception {
+    private InlineResult show(String result, @Nullable Keeping store, boolean patient) throws Exception {
         return new LongResults(Future::succeededFuture, store(store)).show(result, () -> patient, said::add)
                 .toCompletionStage()
                 .toCompletableFuture()

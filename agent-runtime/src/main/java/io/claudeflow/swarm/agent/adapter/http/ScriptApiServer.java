@@ -39,7 +39,7 @@ public final class ScriptApiServer {
     private static final Duration PATIENCE = Duration.ofDays(1);
 
     private final Vertx vertx;
-    private final RunTokenRegistry keeper;
+    private final RunTokenRegistry runTokens;
     private final BodyReader bodies;
     private final Router<Call> router = new Router<>(Map.of(
             "POST /v1/progress", this::progress,
@@ -58,9 +58,9 @@ public final class ScriptApiServer {
         Future<ScriptApiReply> of(HttpServerRequest request, ScriptCalls run);
     }
 
-    public ScriptApiServer(Vertx vertx, RunTokenRegistry keeper) {
+    public ScriptApiServer(Vertx vertx, RunTokenRegistry runTokens) {
         this.vertx = vertx;
-        this.keeper = keeper;
+        this.runTokens = runTokens;
         bodies = new BodyReader(vertx, ALL_BYTES, PATIENCE);
     }
 
@@ -96,7 +96,7 @@ public final class ScriptApiServer {
     private Future<ScriptApiReply> answer(HttpServerRequest request) {
         try {
             var call = router.match(request).endpoint();
-            var run = keeper.find(Objects.requireNonNullElse(BearerToken.of(request), ""));
+            var run = runTokens.find(Objects.requireNonNullElse(BearerToken.of(request), ""));
             if (run.isEmpty()) {
                 request.response().putHeader("WWW-Authenticate", "Bearer");
                 return refused(ErrorCode.UNAUTHENTICATED, "Authorization: no run of this agent has that token; "

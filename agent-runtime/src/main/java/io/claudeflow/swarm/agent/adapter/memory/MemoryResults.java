@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.agent.adapter.memory;
 
-import io.claudeflow.swarm.agent.result.WholeResults;
+import io.claudeflow.swarm.agent.result.ResultStore;
 import io.claudeflow.swarm.agent.session.TokenFile;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -23,7 +23,7 @@ import java.util.function.Function;
  * Stores long results as entries of the shared memory, where all agents and users can read them for {@link #KEPT}. Used on one Vert.x
  * context.
  */
-public final class MemoryResults implements WholeResults {
+public final class MemoryResults implements ResultStore {
     private static final Duration KEPT = Duration.ofDays(7);
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final Duration CONNECT = Duration.ofSeconds(1);

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import io.claudeflow.swarm.agent.result.ShownResult;
+import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import java.io.ByteArrayOutputStream;
@@ -38,7 +38,7 @@ final class BoundedResult {
     }
 
     /** The text without its last line end. */
-    ShownResult text() {
+    InlineResult text() {
         var kept = new ByteArrayOutputStream();
         kept.writeBytes(head.toByteArray());
         if (beyond >= END) {
@@ -49,7 +49,7 @@ final class BoundedResult {
     }
 
     /** Reads a result file that a script wrote. Blocking. */
-    static ShownResult read(Path file) throws IOException {
+    static InlineResult read(Path file) throws IOException {
         try (var channel = FileChannel.open(file)) {
             long size = channel.size();
             if (size <= MOST) {
@@ -70,13 +70,13 @@ final class BoundedResult {
         return Arrays.copyOf(buffer.array(), buffer.position());
     }
 
-    private static ShownResult bound(byte[] kept, long total) {
+    private static InlineResult bound(byte[] kept, long total) {
         if (total == kept.length) {
             var all = HeadAndTail.withoutLineEnd(new String(kept, StandardCharsets.UTF_8));
             if (HeadAndTail.length(all) <= MOST) {
-                return new ShownResult(all, false);
+                return new InlineResult(all, false);
             }
         }
-        return new ShownResult(HeadAndTail.of(kept, total, ""), true);
+        return new InlineResult(HeadAndTail.of(kept, total, ""), true);
     }
 }

@@ -40,8 +40,8 @@ final class ScriptEnvironment {
         variables.put(AgentVariables.RESULT_FILE, folder.result().toString());
         variables.put(AgentVariables.PROGRESS, Integer.toString(request.lastPercent()));
         variables.put(AgentVariables.TRACEPARENT, request.traceparent());
-        variables.put(AgentVariables.AGENT_URL, request.door().url());
-        variables.put(AgentVariables.AGENT_TOKEN, request.door().token());
+        variables.put(AgentVariables.AGENT_URL, request.scriptApi().url());
+        variables.put(AgentVariables.AGENT_TOKEN, request.scriptApi().token());
         if (resumes) {
             variables.put(AgentVariables.CHECKPOINT_FILE, folder.checkpoint().toString());
         } else {
@@ -50,7 +50,7 @@ final class ScriptEnvironment {
         config.sharedWorkspace()
                 .ifPresent(path -> variables.put(AgentVariables.SHARED_WORKSPACE, path.toString()));
         config.passedOn().forEach((name, value) -> {
-            if (!ScriptAuthorities.replaceable(name) || !request.environment().containsKey(name)) {
+            if (!CaBundle.replaceable(name) || !request.environment().containsKey(name)) {
                 variables.put(name, value);
             }
         });

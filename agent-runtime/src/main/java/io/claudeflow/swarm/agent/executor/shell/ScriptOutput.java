@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
 import io.claudeflow.swarm.agent.executor.StepListener;
-import io.claudeflow.swarm.agent.result.ShownResult;
+import io.claudeflow.swarm.agent.result.InlineResult;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,7 +48,7 @@ final class ScriptOutput {
         lastErrorLine = line.substring(0, Math.min(LAST_LINE, line.length())).strip();
     }
 
-    synchronized ShownResult result() {
+    synchronized InlineResult result() {
         return result.text();
     }
 

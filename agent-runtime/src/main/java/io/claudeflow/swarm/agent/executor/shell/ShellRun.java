@@ -89,7 +89,7 @@ final class ShellRun {
 
     /** Prepares the attempt; true when it resumes from a checkpoint. */
     private boolean prepare(StepFolder folder) throws IOException {
-        var checkpoint = request.preparation().prepare();
+        var checkpoint = request.inputs().prepare();
         if (checkpoint.isPresent()) {
             Files.write(folder.checkpoint(), checkpoint.get().bytes());
         }
@@ -100,7 +100,7 @@ final class ShellRun {
         var setsid = Executables.find("setsid", config.path());
         var command = new ArrayList<String>();
         setsid.ifPresent(path -> command.add(path.toString()));
-        var program = new ArrayList<>(FirstLine.command(script, bash.toString()));
+        var program = new ArrayList<>(Shebang.command(script, bash.toString()));
         program.add(folder.script().toString());
         Process process;
         List<String> moved;
@@ -140,9 +140,9 @@ final class ShellRun {
     }
 
     private Map<String, String> variables(StepFolder folder, boolean resumes) throws IOException {
-        var given = request.with(ResultFiles.write(request.preparation().results(), folder.results()));
+        var given = request.with(ResultFiles.write(request.inputs().results(), folder.results()));
         var variables = ScriptEnvironment.of(config, scriptRuntime.verbs(), given, folder, resumes);
-        LocalNames.replace(variables);
+        PodHostResolver.replace(variables);
         return variables;
     }
 

@@ -41,8 +41,8 @@ import org.junit.jupiter.api.Test;
 
 class ScriptApiServerIT {
     private final Vertx vertx = Vertx.vertx();
-    private final RunTokenRegistry keeper = new RunTokenRegistry();
-    private final ScriptApiServer server = new ScriptApiServer(vertx, keeper);
+    private final RunTokenRegistry runTokens = new RunTokenRegistry();
+    private final ScriptApiServer server = new ScriptApiServer(vertx, runTokens);
     private final HttpClient client = HttpClient.newHttpClient();
     private final Run run = new Run();
     private String token = "";
@@ -50,7 +50,7 @@ class ScriptApiServerIT {
     @BeforeEach
     void start() throws Exception {
         await(server.start());
-        token = keeper.admit(run);
+        token = runTokens.admit(run);
     }
 
     @AfterEach
@@ -183,7 +183,7 @@ class ScriptApiServerIT {
             assertEquals(401, get("/v1/step").statusCode(), wrong);
         }
         token = mine;
-        keeper.dismiss(token);
+        runTokens.dismiss(token);
         assertEquals(401, get("/v1/step").statusCode());
     }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.agent.result.ShownResult;
+import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import java.io.IOException;
@@ -19,16 +19,16 @@ import org.junit.jupiter.api.io.TempDir;
 class BoundedResultTest {
     @Test
     void aShortResultIsKeptWithoutItsLastLineEnd() {
-        assertEquals(new ShownResult("one\ntwo", false), of("one\ntwo\n").text());
-        assertEquals(new ShownResult("one\n", false), of("one\n\n").text());
-        assertEquals(new ShownResult("", false), of("").text());
+        assertEquals(new InlineResult("one\ntwo", false), of("one\ntwo\n").text());
+        assertEquals(new InlineResult("one\n", false), of("one\n\n").text());
+        assertEquals(new InlineResult("", false), of("").text());
     }
 
     @Test
     void whatJustFitsIsWhole() {
         var text = "x".repeat(MemoryVariables.MAX_VALUE_BYTES);
 
-        assertEquals(new ShownResult(text, false), of(text).text());
+        assertEquals(new InlineResult(text, false), of(text).text());
     }
 
     @Test

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.claudeflow.swarm.agent.executor.LastActivity;
 import io.claudeflow.swarm.agent.executor.Limits;
-import io.claudeflow.swarm.agent.executor.Preparation;
+import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepOutcome.End;
@@ -160,7 +160,7 @@ class IsolationIT {
         return new StepRequest("count", "default", "uid", 1, "coder-0", script, Map.of(), Map.of(),
                 new Limits(null, LastActivity.of(null), Duration.ZERO), 0, "",
                 new ScriptApiAccess("http://127.0.0.1:1", "token"),
-                Preparation.NONE);
+                StepInputs.NONE);
     }
 
     private static StepOutcome outcome(StepRun run) throws Exception {

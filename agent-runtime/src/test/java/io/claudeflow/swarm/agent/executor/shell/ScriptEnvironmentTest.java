@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.claudeflow.swarm.agent.executor.LastActivity;
 import io.claudeflow.swarm.agent.executor.Limits;
-import io.claudeflow.swarm.agent.executor.Preparation;
+import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.script.ScriptApiAccess;
 import io.claudeflow.swarm.agent.volume.Volumes;
@@ -87,6 +87,6 @@ class ScriptEnvironmentTest {
         return new StepRequest("count", "default", "uid", 2, "coder-0", "true", parameters, environment,
                 new Limits(null, LastActivity.of(null), Duration.ZERO), 40, TRACE,
                 new ScriptApiAccess("http://127.0.0.1:1", "t"),
-                Preparation.NONE);
+                StepInputs.NONE);
     }
 }

@@ -9,7 +9,7 @@ import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.executor.EarlierResult;
 import io.claudeflow.swarm.agent.executor.LastActivity;
 import io.claudeflow.swarm.agent.executor.Limits;
-import io.claudeflow.swarm.agent.executor.Preparation;
+import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepOutcome.End;
@@ -73,7 +73,7 @@ class ShellExecutorIT {
                 echo ${#SWARM_RESULT_LONG} "$SWARM_RESULT_SHORT" "$SWARM_RESULT_CUT" "[$BASH_ENV]"
                 wc -c < "$SWARM_RESULTS/long"; cat "$SWARM_RESULTS/short"; ls "$SWARM_RESULTS"
                 /bin/echo all done
-                """, new Limits(MINUTE, LastActivity.of(null), Duration.ZERO), new Preparation() {
+                """, new Limits(MINUTE, LastActivity.of(null), Duration.ZERO), new StepInputs() {
             @Override
             public Optional<CheckpointData> prepare() {
                 return Optional.empty();
@@ -150,7 +150,7 @@ class ShellExecutorIT {
                 "echo $SWARM_PARAM_WORD $MODE $SWARM_TASK#$SWARM_ATTEMPT $progress; cat; pwd; ls -A; ls -A \"$TMPDIR\"",
                 Map.of("word", "hello"), Map.of("MODE", "fast"), new Limits(null, LastActivity.of(null), Duration.ZERO),
                 40,
-                TRACE, DOOR, Preparation.NONE);
+                TRACE, DOOR, StepInputs.NONE);
 
         var outcome = outcome(shell().start(request, new Listener()));
 
@@ -225,7 +225,7 @@ class ShellExecutorIT {
         var limits = new Limits(null, LastActivity.of(Duration.ofMillis(400)), Duration.ofMillis(200));
 
         var outcome = outcome(shell().start(request(
-                "for i in 1 2 3 4; do echo $i; sleep 0.2; done; exec sleep 60", limits, Preparation.NONE),
+                "for i in 1 2 3 4; do echo $i; sleep 0.2; done; exec sleep 60", limits, StepInputs.NONE),
                 new Listener()));
 
         assertEquals(End.TIMED_OUT, outcome.end());
@@ -237,10 +237,10 @@ class ShellExecutorIT {
     @Test
     void aScriptThatGoesOnFindsWhatTheCheckpointSays() throws Exception {
         var limits = new Limits(null, LastActivity.of(null), Duration.ZERO);
-        Preparation preparation = () -> Optional.of(CheckpointData.of("at 40".getBytes(StandardCharsets.UTF_8)));
+        StepInputs inputs = () -> Optional.of(CheckpointData.of("at 40".getBytes(StandardCharsets.UTF_8)));
 
         var outcome = outcome(
-                shell().start(request("cat \"$SWARM_CHECKPOINT_FILE\"", limits, preparation), new Listener()));
+                shell().start(request("cat \"$SWARM_CHECKPOINT_FILE\"", limits, inputs), new Listener()));
 
         assertEquals("at 40", outcome.value());
     }
@@ -323,12 +323,12 @@ class ShellExecutorIT {
     }
 
     private static StepRequest request(String script, @Nullable Duration timeout, Duration grace) {
-        return request(script, new Limits(timeout, LastActivity.of(null), grace), Preparation.NONE);
+        return request(script, new Limits(timeout, LastActivity.of(null), grace), StepInputs.NONE);
     }
 
-    private static StepRequest request(String script, Limits limits, Preparation preparation) {
+    private static StepRequest request(String script, Limits limits, StepInputs inputs) {
         return new StepRequest("count", "default", "uid", 1, "coder-0", script, Map.of(), Map.of(), limits, 0, TRACE,
-                DOOR, preparation);
+                DOOR, inputs);
     }
 
     private static StepOutcome outcome(StepRun run) throws Exception {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Supplies what an attempt needs before its script starts. */
-public interface Preparation {
+public interface StepInputs {
     /** For an attempt that does not resume from a checkpoint. */
-    Preparation NONE = Optional::empty;
+    StepInputs NONE = Optional::empty;
 
     /**
      * Restores the files of the last checkpoint and returns its data; empty when there is none to resume from. Blocking; called once, on

@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
  * The CA certificates that programs in scripts trust: those of the system and the swarm's, in one file, because most programs accept only
  * one.
  */
-public final class ScriptAuthorities {
+public final class CaBundle {
     private static final List<Path> SYSTEM = List.of(Path.of("/etc/ssl/certs/ca-certificates.crt"),
             Path.of("/etc/pki/tls/certs/ca-bundle.crt"), Path.of("/etc/ssl/cert.pem"));
 
     /** The variables by which curl and programs with OpenSSL find the file. A task may override them. */
     private static final List<String> VARIABLES = List.of("CURL_CA_BUNDLE", "SSL_CERT_FILE");
 
-    private ScriptAuthorities() {}
+    private CaBundle() {}
 
     private static Path file(Path workspace) {
         return workspace.toAbsolutePath().resolve(".authorities.pem");

@@ -11,8 +11,8 @@ import java.util.Map;
  * Replaces pod host names in a local swarm by IP addresses. Only the agent's own JVM can resolve these names, not the programs that a
  * script starts.
  */
-final class LocalNames {
-    private LocalNames() {}
+final class PodHostResolver {
+    private PodHostResolver() {}
 
     /** Replaces the names in a script's variables. Blocking. */
     static void replace(Map<String, String> variables) {

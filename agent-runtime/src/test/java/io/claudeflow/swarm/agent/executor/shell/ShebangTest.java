@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class FirstLineTest {
+class ShebangTest {
     @Test
     void bashRunsWhatNamesNoProgramOrAShellThatItStandsFor() {
         Map.of("echo hi", "BASH", "", "BASH", "#!", "BASH", "#!/bin/sh", "BASH", "#!/usr/bin/env bash", "BASH",
@@ -22,6 +22,6 @@ class FirstLineTest {
     }
 
     private static List<String> command(String line) {
-        return FirstLine.command(line + "\necho", "BASH");
+        return Shebang.command(line + "\necho", "BASH");
     }
 }

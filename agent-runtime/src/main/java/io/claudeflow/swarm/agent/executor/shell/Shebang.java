@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Set;
 
 /** Parses a script's shebang line, such as {@code #!/usr/bin/env python3}. Pure. */
-final class FirstLine {
+final class Shebang {
     private static final String MARK = "#!";
     private static final Set<String> SHELLS = Set.of("sh", "bash");
 
-    private FirstLine() {}
+    private Shebang() {}
 
     /** The command to which the script's file is appended: bash, unless the line names a program other than sh or bash. */
     static List<String> command(String script, String bash) {

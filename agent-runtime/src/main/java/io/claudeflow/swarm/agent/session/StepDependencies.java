@@ -14,13 +14,13 @@ import java.util.function.Supplier;
  * Services that all steps of an agent share.
  *
  * @param executors an implementation of each {@link TaskExecutor}
- * @param keeper  issues the tokens with which scripts call the agent
+ * @param runTokens  issues the tokens with which scripts call the agent
  * @param url     the address of the agent's script API, read when a step starts
  * @param volumes maps the paths of checkpoints to real paths
  * @param results shortens long results to the ledger's limit
  * @param tracer  records a span per step
  */
-public record StepTools(Map<TaskExecutor, StepExecutor> executors, RunTokenRegistry keeper, Supplier<String> url,
+public record StepDependencies(Map<TaskExecutor, StepExecutor> executors, RunTokenRegistry runTokens, Supplier<String> url,
         Volumes volumes,
         LongResults results, Tracer tracer) {
     StepExecutor executor(TaskExecutor kind) {

@@ -3,7 +3,7 @@ package io.claudeflow.swarm.agent.result;
 import io.vertx.core.Future;
 
 /** Port: stores results that are too long for the ledger. Used on one Vert.x context. */
-public interface WholeResults {
+public interface ResultStore {
     /**
      * Stores a result; idempotent. Fails with Unavailable when a retry may succeed, and with any other code when it will not.
      *

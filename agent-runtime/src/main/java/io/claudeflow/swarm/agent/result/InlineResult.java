@@ -6,4 +6,4 @@ package io.claudeflow.swarm.agent.result;
  * @param value     at most 64 KiB of UTF-8
  * @param truncated only head and tail of the result are in {@code value}
  */
-public record ShownResult(String value, boolean truncated) {}
+public record InlineResult(String value, boolean truncated) {}
