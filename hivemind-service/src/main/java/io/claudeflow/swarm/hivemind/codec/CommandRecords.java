@@ -98,7 +98,7 @@ final class CommandRecords {
                 record.setUpdate(spec == null ? update : update.setSpec(SpecRecords.write(spec)));
             }
             case LedgerCommand.JobReport report -> record.setJobReport(JobRecords.write(report));
-            case LedgerCommand.DecideSubtask decide -> record.setDecide(FlowRecords.write(decide));
+            case LedgerCommand.DecideSubtask decide -> record.setDecide(WorkflowRecords.write(decide));
             case LedgerCommand.Sweep(var tasks, var asOf) -> {
                 var sweep = SweepRecord.newBuilder().addAllTaskUids(tasks.stream().sorted().toList());
                 record.setSweep(asOf == Long.MAX_VALUE ? sweep : sweep.setAsOf(asOf));
@@ -167,7 +167,7 @@ final class CommandRecords {
                     record.getUpdate().getSuspend(), record.getUpdate().getPriority(),
                     record.getUpdate().hasSpec() ? SpecRecords.read(record.getUpdate().getSpec()) : null);
             case JOB_REPORT -> JobRecords.read(record.getJobReport());
-            case DECIDE -> FlowRecords.read(record.getDecide());
+            case DECIDE -> WorkflowRecords.read(record.getDecide());
             case SWEEP -> new LedgerCommand.Sweep(Set.copyOf(record.getSweep().getTaskUidsList()),
                     record.getSweep().hasAsOf() ? record.getSweep().getAsOf() : Long.MAX_VALUE);
             case ACK -> new LedgerCommand.Ack(record.getAck()

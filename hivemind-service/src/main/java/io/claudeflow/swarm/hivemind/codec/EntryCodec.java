@@ -19,7 +19,7 @@ public final class EntryCodec {
     /** Encodes a single command for {@link #entry}, so that its size is known before it is proposed. */
     public static EncodedCommand command(LedgerCommand command) {
         var encoded = CommandRecords.write(command);
-        return new EncodedCommand(encoded, encoded.getSerializedSize(), Formats.level(command));
+        return new EncodedCommand(encoded, encoded.getSerializedSize(), FeatureLevels.level(command));
     }
 
     /** An entry of commands that are already encoded. */
@@ -50,7 +50,7 @@ public final class EntryCodec {
     public static LedgerEntry read(ByteBuffer bytes) {
         try {
             var entry = EntryRecord.parseFrom(bytes);
-            Formats.check("log entry", entry.getFeatureLevel());
+            FeatureLevels.check("log entry", entry.getFeatureLevel());
             return new LedgerEntry(entry.getFeatureLevel(), entry.getEpoch(), entry.getTime(), entry.getWallMillis(),
                     entry.getSalt(), entry.getCommandsList().stream().map(CommandRecords::read).toList());
         } catch (InvalidProtocolBufferException e) {

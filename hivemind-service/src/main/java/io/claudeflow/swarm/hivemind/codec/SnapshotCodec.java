@@ -151,7 +151,7 @@ public final class SnapshotCodec {
     private static HeaderRecord header(LedgerImage image) {
         var header = image.header();
         var record = HeaderRecord.newBuilder()
-                .setFeatureLevel(Formats.level(image))
+                .setFeatureLevel(FeatureLevels.level(image))
                 .setEpoch(header.epoch())
                 .setSeq(header.seq())
                 .setTime(header.time())
@@ -190,7 +190,7 @@ public final class SnapshotCodec {
     }
 
     private static LedgerImage.Header header(HeaderRecord record) {
-        Formats.check("snapshot", record.getFeatureLevel());
+        FeatureLevels.check("snapshot", record.getFeatureLevel());
         return new LedgerImage.Header(record.getEpoch(), record.getSeq(), record.getTime(), record.getHorizon(),
                 record.getNextIndex(), record.getLeaseMillis(),
                 record.hasRetries()

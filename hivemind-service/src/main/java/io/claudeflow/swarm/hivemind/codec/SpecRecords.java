@@ -64,7 +64,7 @@ final class SpecRecords {
                 .setMaxBackoffMillis(spec.retries().maxBackoff().toMillis())
                 .setLostNever(spec.retries().onLost() == OnLost.NEVER)
                 .setPlace(JobRecords.write(spec.place()))
-                .setStrategy(FlowRecords.write(spec.strategy()))
+                .setStrategy(WorkflowRecords.write(spec.strategy()))
                 .putAllConsensus(spec.consensus().fields())
                 .setResume(spec.resume().enabled())
                 .addAllCheckpointPaths(spec.resume().paths());
@@ -75,7 +75,7 @@ final class SpecRecords {
             record.setCheckpointIntervalMillis(spec.resume().interval().toMillis());
         }
         write(spec.timeouts(), record);
-        FlowRecords.write(spec.workflow(), record);
+        WorkflowRecords.write(spec.workflow(), record);
         return record.build();
     }
 
@@ -120,8 +120,8 @@ final class SpecRecords {
                 .retries(retries)
                 .resume(resume)
                 .place(JobRecords.read(spec.getPlace(), spec.getPlaceValue()))
-                .workflow(FlowRecords.read(spec))
-                .strategy(FlowRecords.read(spec.getStrategy(), spec.getStrategyValue()))
+                .workflow(WorkflowRecords.read(spec))
+                .strategy(WorkflowRecords.read(spec.getStrategy(), spec.getStrategyValue()))
                 .consensus(new DecisionSettings(spec.getConsensusMap()))
                 .build();
     }

@@ -132,7 +132,7 @@ final class TaskRecords {
             record.setStartedMillis(step.startedAt().toEpochMilli());
         }
         if (step.end() != null) {
-            record.setEnd(FlowRecords.write(step.end()));
+            record.setEnd(WorkflowRecords.write(step.end()));
         }
         if (step.exitCode() != null) {
             record.setExitCode(step.exitCode());
@@ -171,7 +171,7 @@ final class TaskRecords {
                 record.hasAssignment() ? AgentRecords.read(record.getAssignment()) : null, progress, work,
                 record.hasStartedMillis() ? Instant.ofEpochMilli(record.getStartedMillis()) : null,
                 record.hasExitCode() ? record.getExitCode() : null,
-                record.hasEnd() ? FlowRecords.read(record.getEnd()) : null);
+                record.hasEnd() ? WorkflowRecords.read(record.getEnd()) : null);
     }
 
     static HistoryRecord write(RunHistory history) {

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 /** Handles commands that arrive over the event bus: translates them into commands of the ledger, or reads the leader's view. */
 final class BusCommandHandler {
     private final LedgerView view;
-    private final TermLog log;
+    private final TermProposer log;
     private final TaskSubmissions submissions;
     private final TaskChangeFeed taskChanges;
     private final DecisionService decisions;
@@ -36,7 +36,7 @@ final class BusCommandHandler {
     private final Supplier<HivemindReply> presence;
     private final BooleanSupplier certain;
 
-    BusCommandHandler(LedgerView view, TermLog log, TaskSubmissions submissions, TaskChangeFeed taskChanges,
+    BusCommandHandler(LedgerView view, TermProposer log, TaskSubmissions submissions, TaskChangeFeed taskChanges,
             DecisionService decisions,
             RegisterService registers, PlacementReport placements, Supplier<HivemindReply> presence,
             BooleanSupplier certain) {

@@ -58,7 +58,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
     private final LeaderDependencies needs;
     private final LedgerView view;
     private final long term;
-    private final TermLog log;
+    private final TermProposer log;
     private final LeaderMetrics meters;
     private final ConnectedAgents sessions;
     private final StepsByAgent stepsByAgent;
@@ -90,7 +90,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         var ledger = needs.log();
         var transport = needs.agentTransport();
         long now = now();
-        log = new TermLog(ledger, meters);
+        log = new TermProposer(ledger, meters);
         sessions = new ConnectedAgents(now, transport);
         stepsByAgent = new StepsByAgent(view);
         taskChanges = new TaskChangeFeed(view);

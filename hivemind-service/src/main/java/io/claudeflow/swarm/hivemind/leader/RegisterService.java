@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads and writes registers for members of the event bus. */
 final class RegisterService {
     private final LedgerView view;
-    private final TermLog log;
+    private final TermProposer log;
     private final ReleaseCompatibility releases;
 
-    RegisterService(LedgerView view, TermLog log, ReleaseCompatibility releases) {
+    RegisterService(LedgerView view, TermProposer log, ReleaseCompatibility releases) {
         this.view = view;
         this.log = log;
         this.releases = releases;

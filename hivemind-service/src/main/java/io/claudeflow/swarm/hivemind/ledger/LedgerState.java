@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class LedgerState {
     private final AgentRoster roster = new AgentRoster();
     private final Map<String, Task> tasks = new HashMap<>();
-    private final HeldSteps held = new HeldSteps();
+    private final AssignedSteps held = new AssignedSteps();
     private final TreeSet<Deadline> deadlines = new TreeSet<>(Deadline.ORDER);
     private final FinishedTasks finished = new FinishedTasks();
     private final TaskChangeLog tail;
@@ -209,7 +209,7 @@ final class LedgerState {
         return roster.all();
     }
 
-    HeldSteps held() {
+    AssignedSteps held() {
         return held;
     }
 

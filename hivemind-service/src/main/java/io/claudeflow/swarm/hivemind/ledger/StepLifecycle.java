@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
 /** Begins and ends the attempts of steps, and decides what follows: a retry, or the end of the task. Every rule about retries is here. */
 final class StepLifecycle {
     private final LedgerState state;
-    private final FlowRules flow;
+    private final WorkflowRules flow;
     private final AnswerRules answers;
     private final HedgeRules hedges;
 
     StepLifecycle(LedgerState state) {
         this.state = state;
-        this.flow = new FlowRules(state, this);
+        this.flow = new WorkflowRules(state, this);
         this.answers = new AnswerRules(state, this);
         this.hedges = new HedgeRules(state);
     }
 
-    FlowRules flow() {
+    WorkflowRules flow() {
         return flow;
     }
 

@@ -92,7 +92,7 @@ final class TaskRules {
         var limit = about.spec().timeouts().deadline();
         long deadline = limit == null ? Step.NEVER : birth.time() + limit.toMillis();
         return new Task(about, new Task.Birth(birth.order(), birth.at(), birth.time(), deadline, choice), 0,
-                FlowRules.steps(about), false, null, null, List.of());
+                WorkflowRules.steps(about), false, null, null, List.of());
     }
 
     /** Nothing of the task has run: replaces it with the submitter's new version. */

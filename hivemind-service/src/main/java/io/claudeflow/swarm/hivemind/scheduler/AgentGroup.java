@@ -15,7 +15,7 @@ final class AgentGroup {
     final long number;
     /** Members with free places, by team, best first. */
     final TreeSet<FreeAgents> free = new TreeSet<>(FreeAgents.ORDER);
-    private final Map<Team, FreeAgents> freeByTeam = new HashMap<>();
+    private final Map<TeamLoad, FreeAgents> freeByTeam = new HashMap<>();
     /** Queues with waiting steps, in the order of their turns. */
     final TreeSet<StepQueue> wanting = new TreeSet<>(StepQueue.ORDER);
     /** The first of {@link #wanting}. */
@@ -42,12 +42,12 @@ final class AgentGroup {
     }
 
     /** The free members that belong to that team. */
-    FreeAgents freeAgents(Team team) {
+    FreeAgents freeAgents(TeamLoad team) {
         return freeByTeam.computeIfAbsent(team, one -> new FreeAgents(this, one));
     }
 
     /** Removes a team that has no members any more. */
-    void dissolve(Team team) {
+    void dissolve(TeamLoad team) {
         freeByTeam.remove(team);
     }
 

@@ -7,15 +7,15 @@ import java.util.TreeSet;
 final class FreeAgents {
     /** By the load of the team, then by the best agent. Remove an element from every sorted set before you change it. */
     static final Comparator<FreeAgents> ORDER = SortedSets
-            .identityFirst(Comparator.comparing((FreeAgents freeAgents) -> freeAgents.team, Team.ORDER)
+            .identityFirst(Comparator.comparing((FreeAgents freeAgents) -> freeAgents.team, TeamLoad.ORDER)
                     .thenComparing(freeAgents -> freeAgents.free.first(), Worker.ORDER));
 
     final AgentGroup group;
-    final Team team;
+    final TeamLoad team;
     /** Best first. */
     final TreeSet<Worker> free = new TreeSet<>(Worker.ORDER);
 
-    FreeAgents(AgentGroup group, Team team) {
+    FreeAgents(AgentGroup group, TeamLoad team) {
         this.group = group;
         this.team = team;
     }

@@ -35,9 +35,9 @@ public final class Scheduler {
     private final ReadyGroups ready = new ReadyGroups();
     private final Map<String, Submitter> submitters = new HashMap<>();
     private final Map<String, Worker> workers = new HashMap<>();
-    private final Map<String, Team> teams = new HashMap<>();
+    private final Map<String, TeamLoad> teams = new HashMap<>();
     /** The team of agents without one, and of all agents in pools of a selected name. */
-    private final Team alone = Team.none();
+    private final TeamLoad alone = TeamLoad.none();
     private final Map<Key, Entry> waiting = new HashMap<>();
     private long uses;
     private long groups;
@@ -58,7 +58,7 @@ public final class Scheduler {
         leave(agent.uid());
         var team = place.teams().isEmpty()
                 ? alone
-                : teams.computeIfAbsent(place.teams().getFirst(), Team::new);
+                : teams.computeIfAbsent(place.teams().getFirst(), TeamLoad::new);
         var worker = new Worker(agent, assignment, place, team, used);
         workers.put(agent.uid(), worker);
         for (var name : AgentRequirements.names(agent.name(), cluster, place)) {
@@ -250,7 +250,7 @@ public final class Scheduler {
     }
 
     /** A step's position in its queue; null: it does not wait, or no connected agent matches it. */
-    public @Nullable QueuePosition queuePosition(String taskUid, String path) {
+    public @Nullable WaitReport queuePosition(String taskUid, String path) {
         var entry = waiting.get(new Key(taskUid, path));
         if (entry == null || entry.submitterQueue.queue.groups.isEmpty()) {
             return null;
@@ -261,7 +261,7 @@ public final class Scheduler {
                 .flatMap(group -> group.free.stream())
                 .mapToInt(freeAgents -> freeAgents.free.size())
                 .sum();
-        return new QueuePosition(matching, matching - free, position(entry, groups));
+        return new WaitReport(matching, matching - free, position(entry, groups));
     }
 
     /**
@@ -278,7 +278,7 @@ public final class Scheduler {
         long own = submitterQueues.getOrDefault(submitter, List.of())
                 .stream()
                 .flatMap(submitterQueue -> submitterQueue.waiting.headSet(entry.waiting).stream())
-                .limit(QueuePosition.LAST)
+                .limit(WaitReport.LAST)
                 .count();
         long others = submitterQueues.entrySet()
                 .stream()
@@ -289,7 +289,7 @@ public final class Scheduler {
                             other.getValue().stream().mapToLong(submitterQueue -> submitterQueue.waiting.size()).sum());
                 })
                 .sum();
-        return (int) Math.min(QueuePosition.LAST, own + others + 1);
+        return (int) Math.min(WaitReport.LAST, own + others + 1);
     }
 
     /** Number of waiting steps. */

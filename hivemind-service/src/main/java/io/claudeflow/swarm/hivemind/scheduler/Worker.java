@@ -19,7 +19,7 @@ final class Worker {
     final Agent agent;
     final Assignment assignment;
     final PlacementPreference place;
-    final Team team;
+    final TeamLoad team;
     final List<Membership> groups = new ArrayList<>();
     int used;
     long lastUsed;
@@ -27,7 +27,7 @@ final class Worker {
     /** The agent's entry in the pool of one of its names. */
     record Membership(String name, FreeAgents freeAgents) {}
 
-    Worker(Agent agent, Assignment assignment, PlacementPreference place, Team team, int used) {
+    Worker(Agent agent, Assignment assignment, PlacementPreference place, TeamLoad team, int used) {
         this.agent = agent;
         this.assignment = assignment;
         this.place = place;

@@ -217,7 +217,7 @@ public final class HttpApiServer {
         return switch (match.endpoint()) {
             case SUBMIT, READ, PLACEMENT, LIST, CANCEL, CHANGE ->
                 TaskRoutes.serve(services.tasks(), token, request, match, said, body);
-            case PROPOSE, DECISION, DECISIONS, VOTE, BALLOTS, TALLY, VETO, CALL_OFF, EXTEND ->
+            case PROPOSE, DECISION, DECISIONS, VOTE, BALLOTS, TALLY, VETO, CANCEL_DECISION, EXTEND ->
                 DecisionRoutes.serve(services.decisions(), token, request, match, said, body);
             case TOPOLOGY -> {
                 QueryParameters.none(said);

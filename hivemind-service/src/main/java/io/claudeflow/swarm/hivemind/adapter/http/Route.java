@@ -20,7 +20,7 @@ enum Route {
     BALLOTS("GET /v1/decisions/{id}/ballots"), //
     TALLY("GET /v1/decisions/{id}/tally"), //
     VETO("POST /v1/decisions/{id}/veto"), //
-    CALL_OFF("POST /v1/decisions/{id}/cancel"), //
+    CANCEL_DECISION("POST /v1/decisions/{id}/cancel"), //
     EXTEND("POST /v1/decisions/{id}/extend"), //
     TOPOLOGY("GET /v1/topology"), //
     DESCRIPTION("GET /v1/openapi.yaml");

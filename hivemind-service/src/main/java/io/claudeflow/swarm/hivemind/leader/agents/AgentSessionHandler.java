@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.hivemind.leader.agents;
 
 import io.claudeflow.swarm.hivemind.leader.LeaderConfig;
-import io.claudeflow.swarm.hivemind.leader.TermLog;
-import io.claudeflow.swarm.hivemind.leader.TokenGrace;
+import io.claudeflow.swarm.hivemind.leader.TermProposer;
+import io.claudeflow.swarm.hivemind.leader.TokenExpiryGrace;
 import io.claudeflow.swarm.hivemind.leader.agents.AgentSession.Registered;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
 import io.claudeflow.swarm.hivemind.leader.dispatch.StepsByAgent;
@@ -34,7 +34,7 @@ public final class AgentSessionHandler {
 
     private final LeaderConfig config;
     private final LedgerView view;
-    private final TermLog log;
+    private final TermProposer log;
     private final AgentTransport transport;
     private final TokenVerifier verifier;
     private final ConnectedAgents sessions;
@@ -43,7 +43,7 @@ public final class AgentSessionHandler {
     private final StepReportHandler reports;
     private final AgentFrames frames;
 
-    public AgentSessionHandler(LeaderConfig config, LedgerView view, TermLog log, AgentTransport transport,
+    public AgentSessionHandler(LeaderConfig config, LedgerView view, TermProposer log, AgentTransport transport,
             TokenVerifier verifier,
             ConnectedAgents sessions, StepsByAgent stepsByAgent, Dispatcher dispatch, StepReportHandler reports,
             AgentFrames frames) {
@@ -253,7 +253,7 @@ public final class AgentSessionHandler {
             if (sessions.silence(who.agentUid(), now) >= config.lease().lostMillis()) {
                 LOG.atWarn().addKeyValue("agentUid", who.agentUid()).log("agent is silent; its stream is closed");
                 end(session);
-            } else if (TokenGrace.over(who.expires(), wall)) {
+            } else if (TokenExpiryGrace.over(who.expires(), wall)) {
                 LOG.atWarn()
                         .addKeyValue("agentUid", who.agentUid())
                         .log("agent's token has expired; its stream is closed");

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader.agents;
 
-import io.claudeflow.swarm.hivemind.leader.TermLog;
+import io.claudeflow.swarm.hivemind.leader.TermProposer;
 import io.claudeflow.swarm.hivemind.leader.agents.AgentSession.Registered;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
 import io.claudeflow.swarm.hivemind.ledger.Blob;
@@ -28,7 +28,7 @@ public final class StepReportHandler {
     private static final int MAX_MESSAGE_CHARS = 1_024;
     private static final String DRAINING = "draining";
 
-    private final TermLog log;
+    private final TermProposer log;
     private final ConnectedAgents sessions;
     private final ProgressThrottle throttle;
     private final Dispatcher dispatch;
@@ -38,7 +38,7 @@ public final class StepReportHandler {
     private final BallotHandler ballots;
     private final BiFunction<StepKey, String, String> digests;
 
-    public StepReportHandler(TermLog log, ConnectedAgents sessions, ProgressThrottle throttle, Dispatcher dispatch,
+    public StepReportHandler(TermProposer log, ConnectedAgents sessions, ProgressThrottle throttle, Dispatcher dispatch,
             AgentFrames frames,
             ScriptRequestHandler scripts, AgentMessageRouter messages, BallotHandler ballots,
             BiFunction<StepKey, String, String> digests) {

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.hivemind.leader.decisions;
 
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
-import io.claudeflow.swarm.hivemind.leader.TermLog;
+import io.claudeflow.swarm.hivemind.leader.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.StepPhase;
@@ -38,14 +38,14 @@ public final class CandidateAnswers {
     private static final String CANDIDATES = "candidates";
 
     private final LedgerView view;
-    private final TermLog log;
+    private final TermProposer log;
     private final DecisionService decisions;
     private final AnswerFormat answers;
     /** UIDs of tasks that had too few matching agents at the last check. */
     private final Set<String> waiting = new LinkedHashSet<>();
     private boolean due;
 
-    public CandidateAnswers(LedgerView view, TermLog log, DecisionService decisions, AnswerFormat answers) {
+    public CandidateAnswers(LedgerView view, TermProposer log, DecisionService decisions, AnswerFormat answers) {
         this.view = view;
         this.log = log;
         this.decisions = decisions;

@@ -12,7 +12,7 @@ import io.claudeflow.swarm.hivemind.leader.CallerAuthenticator;
 import io.claudeflow.swarm.hivemind.leader.LeaderMetrics;
 import io.claudeflow.swarm.hivemind.leader.LedgerWaiters;
 import io.claudeflow.swarm.hivemind.leader.ReleaseCompatibility;
-import io.claudeflow.swarm.hivemind.leader.TermLog;
+import io.claudeflow.swarm.hivemind.leader.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.ActOnDecision.Act;
@@ -41,7 +41,7 @@ public final class DecisionService implements DecisionRequests {
     private static final Comparator<Decision> LAST_FIRST = Comparator.comparingLong(Decision::seq).reversed();
 
     private final LedgerView view;
-    private final TermLog log;
+    private final TermProposer log;
     private final CallerAuthenticator callers;
     private final Supplier<Positions> positions;
     private final ReleaseCompatibility releases;
@@ -49,7 +49,7 @@ public final class DecisionService implements DecisionRequests {
     private final LedgerWaiters<Decision> waiters;
     private final DecisionJournal journal = new DecisionJournal();
 
-    public DecisionService(LedgerView view, TermLog log, CallerAuthenticator callers, Supplier<Positions> positions,
+    public DecisionService(LedgerView view, TermProposer log, CallerAuthenticator callers, Supplier<Positions> positions,
             ReleaseCompatibility releases,
             LeaderMetrics meters, long now) {
         this.view = view;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader.dispatch;
 
-import io.claudeflow.swarm.hivemind.leader.TermLog;
+import io.claudeflow.swarm.hivemind.leader.TermProposer;
 import io.claudeflow.swarm.hivemind.leader.agents.AgentFrames;
 import io.claudeflow.swarm.hivemind.leader.agents.AgentSession;
 import io.claudeflow.swarm.hivemind.leader.agents.ConnectedAgents;
@@ -41,7 +41,7 @@ public final class Dispatcher {
     private static final int HEDGE_TICKS = 20;
 
     private final LedgerView view;
-    private final TermLog log;
+    private final TermProposer log;
     private final AgentTransport transport;
     private final ConnectedAgents sessions;
     private final Scheduler scheduler;
@@ -59,7 +59,7 @@ public final class Dispatcher {
     private int proposed;
     private int ticks;
 
-    public Dispatcher(LedgerView view, TermLog log, AgentTransport transport, ConnectedAgents sessions,
+    public Dispatcher(LedgerView view, TermProposer log, AgentTransport transport, ConnectedAgents sessions,
             Scheduler scheduler,
             StepsByAgent stepsByAgent, ProgressThrottle progress, AgentFrames frames) {
         this.view = view;

@@ -6,7 +6,7 @@ import io.claudeflow.swarm.hivemind.ledger.Step;
 import io.claudeflow.swarm.hivemind.ledger.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.hivemind.scheduler.AgentRequirements;
-import io.claudeflow.swarm.hivemind.scheduler.QueuePosition;
+import io.claudeflow.swarm.hivemind.scheduler.WaitReport;
 import io.claudeflow.swarm.hivemind.scheduler.Scheduler;
 import io.claudeflow.swarm.hivemind.scheduler.UnmetRequirements;
 import io.claudeflow.swarm.kit.config.Durations;
@@ -121,8 +121,8 @@ public final class PlacementReport {
     private static String place(int position) {
         int last = position % 10;
         boolean teen = position / 10 % 10 == 1;
-        return position == QueuePosition.LAST
-                ? "more than " + (QueuePosition.LAST - 1) + " are before it"
+        return position == WaitReport.LAST
+                ? "more than " + (WaitReport.LAST - 1) + " are before it"
                 : position + (last == 1 && !teen ? "st" : last == 2 && !teen ? "nd" : last == 3 && !teen ? "rd" : "th")
                         + " in line";
     }

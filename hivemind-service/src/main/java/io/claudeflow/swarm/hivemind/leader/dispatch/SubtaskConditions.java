@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader.dispatch;
 
-import io.claudeflow.swarm.hivemind.leader.TermLog;
+import io.claudeflow.swarm.hivemind.leader.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.DecideSubtask;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.DecideSubtask.Decision;
 import io.claudeflow.swarm.hivemind.ledger.StepPhase;
@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * Evaluates a subtask's condition once its dependencies have ended, and writes the result into the log; the first written result counts.
  */
 public final class SubtaskConditions {
-    private final TermLog log;
+    private final TermProposer log;
     private final Conditions conditions;
 
-    public SubtaskConditions(TermLog log, Conditions conditions) {
+    public SubtaskConditions(TermProposer log, Conditions conditions) {
         this.log = log;
         this.conditions = conditions;
     }

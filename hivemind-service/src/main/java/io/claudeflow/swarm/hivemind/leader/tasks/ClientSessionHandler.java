@@ -3,8 +3,8 @@ package io.claudeflow.swarm.hivemind.leader.tasks;
 import io.claudeflow.swarm.hivemind.leader.CallerAuthenticator;
 import io.claudeflow.swarm.hivemind.leader.CallerIdentity;
 import io.claudeflow.swarm.hivemind.leader.LeaderConfig;
-import io.claudeflow.swarm.hivemind.leader.TermLog;
-import io.claudeflow.swarm.hivemind.leader.TokenGrace;
+import io.claudeflow.swarm.hivemind.leader.TermProposer;
+import io.claudeflow.swarm.hivemind.leader.TokenExpiryGrace;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.ClientTask;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
@@ -48,7 +48,7 @@ public final class ClientSessionHandler {
 
     private final LeaderConfig config;
     private final LedgerView view;
-    private final TermLog log;
+    private final TermProposer log;
     private final ClientTransport clientTransport;
     private final CallerAuthenticator callers;
     private final TaskSubmissions submissions;
@@ -56,7 +56,7 @@ public final class ClientSessionHandler {
     private final Map<String, ConnectedClient> bySession = new HashMap<>();
     private final Set<Long> refused = new HashSet<>();
 
-    public ClientSessionHandler(LeaderConfig config, LedgerView view, TermLog log, ClientTransport clientTransport,
+    public ClientSessionHandler(LeaderConfig config, LedgerView view, TermProposer log, ClientTransport clientTransport,
             CallerAuthenticator callers,
             TaskSubmissions submissions) {
         this.config = config;
@@ -292,7 +292,7 @@ public final class ClientSessionHandler {
     /** Closes streams with expired tokens; their clients reconnect with a new one. */
     public void tick(Instant wall) {
         for (var client : List.copyOf(byStream.values())) {
-            if (TokenGrace.over(client.caller.expires(), wall)) {
+            if (TokenExpiryGrace.over(client.caller.expires(), wall)) {
                 refuse(client.stream, ErrorCode.UNAUTHENTICATED.name(), "the token has expired: come with a new one");
             }
         }

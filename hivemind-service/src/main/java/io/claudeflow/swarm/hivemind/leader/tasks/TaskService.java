@@ -3,7 +3,7 @@ package io.claudeflow.swarm.hivemind.leader.tasks;
 import io.claudeflow.swarm.hivemind.leader.CallerAuthenticator;
 import io.claudeflow.swarm.hivemind.leader.LeaderConfig;
 import io.claudeflow.swarm.hivemind.leader.LedgerWaiters;
-import io.claudeflow.swarm.hivemind.leader.TermLog;
+import io.claudeflow.swarm.hivemind.leader.TermProposer;
 import io.claudeflow.swarm.hivemind.leader.dispatch.PlacementReport;
 import io.claudeflow.swarm.hivemind.ledger.ClientTask;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
@@ -39,13 +39,13 @@ public final class TaskService implements TaskRequests {
 
     private final LeaderConfig config;
     private final LedgerView view;
-    private final TermLog log;
+    private final TermProposer log;
     private final CallerAuthenticator callers;
     private final TaskSubmissions submissions;
     private final PlacementReport placements;
     private final LedgerWaiters<Task> waiters;
 
-    public TaskService(LeaderConfig config, LedgerView view, TermLog log, CallerAuthenticator callers,
+    public TaskService(LeaderConfig config, LedgerView view, TermProposer log, CallerAuthenticator callers,
             TaskSubmissions submissions,
             PlacementReport placements, long now) {
         this.config = config;

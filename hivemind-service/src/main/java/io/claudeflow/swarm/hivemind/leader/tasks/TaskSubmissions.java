@@ -2,7 +2,7 @@ package io.claudeflow.swarm.hivemind.leader.tasks;
 
 import io.claudeflow.swarm.hivemind.leader.LeaderMetrics;
 import io.claudeflow.swarm.hivemind.leader.ReleaseCompatibility;
-import io.claudeflow.swarm.hivemind.leader.TermLog;
+import io.claudeflow.swarm.hivemind.leader.TermProposer;
 import io.claudeflow.swarm.hivemind.leader.decisions.CandidateAnswers;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
@@ -29,12 +29,12 @@ public final class TaskSubmissions {
     private static final String NAMELESS = "task";
 
     private final LedgerView view;
-    private final TermLog log;
+    private final TermProposer log;
     private final Dispatcher dispatch;
     private final ReleaseCompatibility releases;
     private final LeaderMetrics meters;
 
-    public TaskSubmissions(LedgerView view, TermLog log, Dispatcher dispatch, ReleaseCompatibility releases,
+    public TaskSubmissions(LedgerView view, TermProposer log, Dispatcher dispatch, ReleaseCompatibility releases,
             LeaderMetrics meters) {
         this.view = view;
         this.log = log;
@@ -117,7 +117,7 @@ public final class TaskSubmissions {
             return new SwarmException(ErrorCode.INVALID, "executor: '" + about.spec().executor()
                     + "' is not available in this release; allowed is " + TaskExecutor.allowed());
         }
-        var words = TaskTexts.problem(about.spec());
+        var words = ScriptInputValidator.problem(about.spec());
         if (words != null) {
             return new SwarmException(ErrorCode.INVALID, words);
         }

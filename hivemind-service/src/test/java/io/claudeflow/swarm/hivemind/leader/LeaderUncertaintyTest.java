@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import org.junit.jupiter.api.Test;
 
 /** A leader that may have been replaced without knowing it. */
-class DoubtTest extends TestLeader {
+class LeaderUncertaintyTest extends TestLeader {
     @Test
     void answersNobodyUntilItIsCertain() {
         certain = false;

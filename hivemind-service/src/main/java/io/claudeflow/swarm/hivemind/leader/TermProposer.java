@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The log during one term of the leader: closed at its end. Repeats reports of agents until they are written. */
-public final class TermLog {
-    private static final Logger LOG = LoggerFactory.getLogger(TermLog.class);
+public final class TermProposer {
+    private static final Logger LOG = LoggerFactory.getLogger(TermProposer.class);
     /** How long a report whose write failed waits before the next attempt, in milliseconds. */
     private static final long AGAIN = 250;
 
@@ -25,7 +25,7 @@ public final class TermLog {
 
     private record Report(LedgerCommand command, Consumer<LedgerResult> then, long at) {}
 
-    TermLog(LedgerLog ledger, LeaderMetrics meters) {
+    TermProposer(LedgerLog ledger, LeaderMetrics meters) {
         this.ledger = ledger;
         this.meters = meters;
     }

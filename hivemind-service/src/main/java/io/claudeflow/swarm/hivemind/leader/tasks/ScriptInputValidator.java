@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds texts and names in a task that cannot be passed to a script. */
-final class TaskTexts {
-    private TaskTexts() {}
+final class ScriptInputValidator {
+    private ScriptInputValidator() {}
 
     /** What is wrong, with the field and what to do; null: nothing. */
     static @Nullable String problem(TaskSpec spec) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that submit tasks over gRPC, with whole replicas and real Raft. */
-class TaskDoorIT {
+class TasksClientIT {
     private static final Work WORK = Work.newBuilder().setScript("true").build();
 
     private static final String SESSION = "7c9e6679-7425-40de-944b-e07fc1f90ae7";

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Steps by the agent that holds them. */
-final class HeldSteps {
+final class AssignedSteps {
     private final Map<String, Set<Held>> byAgent = new HashMap<>();
     private int count;
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.junit.jupiter.api.Test;
 
 /** How often a leader looks at the time. */
-class RestTest extends TestLeader {
+class IdleLeaderTest extends TestLeader {
     private static final long RESTING = 1_000;
 
     /** Much time passes, and what a tick writes is committed. */

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** How long a stream may stay open after its token has expired; the same for agents and clients. */
-public final class TokenGrace {
+public final class TokenExpiryGrace {
     private static final Duration GRACE = Duration.ofSeconds(60);
 
-    private TokenGrace() {}
+    private TokenExpiryGrace() {}
 
     /**
      * Whether the stream must be closed.

@@ -7,7 +7,7 @@ package io.claudeflow.swarm.hivemind.scheduler;
  * @param busy     those of them without a free place
  * @param position in the queue for these agents, from 1, at most {@value #LAST}: counting further would take too long
  */
-public record QueuePosition(int matching, int busy, int position) {
+public record WaitReport(int matching, int busy, int position) {
     /** Stands for this position and all later ones. */
     public static final int LAST = 1_000;
 }

@@ -8,7 +8,7 @@ import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class TaskTextsTest {
+class ScriptInputValidatorTest {
     private static TaskSpec spec(Map<String, String> parameters, Map<String, String> environment) {
         return TaskSpec.builder().script("env").parameters(parameters).environment(environment).build();
     }
@@ -17,14 +17,14 @@ class TaskTextsTest {
     void namesThatBecomeOneVariableAreBothNamed() {
         assertEquals(
                 "parameters: 'in-file' and 'in_file' are both $SWARM_PARAM_IN_FILE in the script; call one of them otherwise",
-                TaskTexts.problem(spec(Map.of("in-file", "a", "in_file", "b"), Map.of())));
+                ScriptInputValidator.problem(spec(Map.of("in-file", "a", "in_file", "b"), Map.of())));
         assertEquals("environment: 'SWARM_PARAM_A' is the parameter 'a' in the script; call one of them otherwise",
-                TaskTexts.problem(spec(Map.of("a", "1"), Map.of("SWARM_PARAM_A", "2"))));
-        assertNull(TaskTexts.problem(spec(Map.of("a", "1", "b", "2"), Map.of("a", "3"))));
+                ScriptInputValidator.problem(spec(Map.of("a", "1"), Map.of("SWARM_PARAM_A", "2"))));
+        assertNull(ScriptInputValidator.problem(spec(Map.of("a", "1", "b", "2"), Map.of("a", "3"))));
     }
 
     @Test
     void aScriptInAnotherEncodingIsNamed() {
-        assertTrue(String.valueOf(TaskTexts.problem(TaskSpec.shell("e\0c\0h\0o\0"))).contains("UTF-16"));
+        assertTrue(String.valueOf(ScriptInputValidator.problem(TaskSpec.shell("e\0c\0h\0o\0"))).contains("UTF-16"));
     }
 }

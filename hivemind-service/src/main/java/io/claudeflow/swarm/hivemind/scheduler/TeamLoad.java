@@ -5,9 +5,9 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** Agents whose load is counted together. Its load changes only while its free agents are removed from the sorted sets. */
-final class Team {
+final class TeamLoad {
     /** Least load first; compares products to avoid a division. */
-    static final Comparator<Team> ORDER = (a, b) -> Long.compare((long) a.used * b.places, (long) b.used * a.places);
+    static final Comparator<TeamLoad> ORDER = (a, b) -> Long.compare((long) a.used * b.places, (long) b.used * a.places);
 
     final String name;
     /** The team's free agents, by group, in the pool of steps that select no name. */
@@ -16,13 +16,13 @@ final class Team {
     private int places;
     private int members;
 
-    Team(String name) {
+    TeamLoad(String name) {
         this.name = name;
     }
 
     /** The team of agents without one; its load is always zero. */
-    static Team none() {
-        var none = new Team("");
+    static TeamLoad none() {
+        var none = new TeamLoad("");
         none.places = 1;
         return none;
     }

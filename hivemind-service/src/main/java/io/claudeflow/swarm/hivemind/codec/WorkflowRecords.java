@@ -14,8 +14,8 @@ import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
 
 /** Converts graphs of subtasks to records of the file format and back. */
-final class FlowRecords {
-    private FlowRecords() {}
+final class WorkflowRecords {
+    private WorkflowRecords() {}
 
     static void write(Workflow workflow, SpecRecord.Builder spec) {
         workflow.subtasks().forEach(subtask -> spec.addSubtasks(write(subtask)));
@@ -23,7 +23,7 @@ final class FlowRecords {
     }
 
     static Workflow read(SpecRecord spec) {
-        return new Workflow(spec.getSubtasksList().stream().map(FlowRecords::read).toList(), !spec.getFailSlow());
+        return new Workflow(spec.getSubtasksList().stream().map(WorkflowRecords::read).toList(), !spec.getFailSlow());
     }
 
     static StrategyRecord write(Strategy strategy) {

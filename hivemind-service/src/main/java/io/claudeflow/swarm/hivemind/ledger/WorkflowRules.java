@@ -13,11 +13,11 @@ import java.util.List;
  * when everything that it depends on has ended. If it has a condition, the leader evaluates that and writes the result as a command, so
  * that all replicas agree. The task's own script, if it has one, runs last.
  */
-final class FlowRules {
+final class WorkflowRules {
     private final LedgerState state;
     private final StepLifecycle attempts;
 
-    FlowRules(LedgerState state, StepLifecycle attempts) {
+    WorkflowRules(LedgerState state, StepLifecycle attempts) {
         this.state = state;
         this.attempts = attempts;
     }

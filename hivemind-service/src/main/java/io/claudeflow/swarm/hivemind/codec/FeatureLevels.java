@@ -5,8 +5,8 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 
 /** The feature levels that this release reads and writes. */
-final class Formats {
-    private Formats() {}
+final class FeatureLevels {
+    private FeatureLevels() {}
 
     /** The feature level that a reader needs for that command. */
     static int level(LedgerCommand command) {
