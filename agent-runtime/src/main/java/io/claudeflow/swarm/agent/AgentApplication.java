@@ -16,7 +16,7 @@ import io.claudeflow.swarm.kit.app.Health;
 import io.claudeflow.swarm.kit.app.StartupSteps;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
-import io.claudeflow.swarm.mesh.hivemind.TaskExecutor;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Map;
@@ -39,7 +39,7 @@ public final class AgentApplication {
         var runTokens = new RunTokenRegistry();
         var scriptApi = new ScriptApiServer(vertx, runTokens);
         var shell = new ShellExecutor(vertx, config.shell());
-        var tools = new StepDependencies(Map.of(TaskExecutor.SHELL, shell), runTokens, scriptApi::url, config.shell().volumes(),
+        var tools = new StepDependencies(Map.of(ExecutorType.SHELL, shell), runTokens, scriptApi::url, config.shell().volumes(),
                 results(vertx, config), config.tracer());
         var session = new AgentSession(vertx, config.session(), gateway, tools);
         var health = new AtomicReference<Supplier<Health>>(() -> new Health(true, false, Map.of()));

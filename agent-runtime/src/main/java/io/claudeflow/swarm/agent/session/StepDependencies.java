@@ -5,7 +5,7 @@ import io.claudeflow.swarm.agent.result.LongResults;
 import io.claudeflow.swarm.agent.script.RunTokenRegistry;
 import io.claudeflow.swarm.agent.volume.Volumes;
 import io.claudeflow.swarm.kit.trace.Tracer;
-import io.claudeflow.swarm.mesh.hivemind.TaskExecutor;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -13,17 +13,17 @@ import java.util.function.Supplier;
 /**
  * Services that all steps of an agent share.
  *
- * @param executors an implementation of each {@link TaskExecutor}
+ * @param executors an implementation of each {@link ExecutorType}
  * @param runTokens  issues the tokens with which scripts call the agent
  * @param url     the address of the agent's script API, read when a step starts
  * @param volumes maps the paths of checkpoints to real paths
  * @param results shortens long results to the ledger's limit
  * @param tracer  records a span per step
  */
-public record StepDependencies(Map<TaskExecutor, StepExecutor> executors, RunTokenRegistry runTokens, Supplier<String> url,
+public record StepDependencies(Map<ExecutorType, StepExecutor> executors, RunTokenRegistry runTokens, Supplier<String> url,
         Volumes volumes,
         LongResults results, Tracer tracer) {
-    StepExecutor executor(TaskExecutor kind) {
+    StepExecutor executor(ExecutorType kind) {
         return Objects.requireNonNull(executors.get(kind), () -> "no implementation of executor " + kind.word());
     }
 }

@@ -13,7 +13,7 @@ import io.claudeflow.swarm.mesh.agent.v1.ResultAck;
 import io.claudeflow.swarm.mesh.agent.v1.ResultPage;
 import io.claudeflow.swarm.mesh.agent.v1.Step;
 import io.claudeflow.swarm.mesh.agent.v1.TaskSubmitted;
-import io.claudeflow.swarm.mesh.hivemind.TaskExecutor;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -99,11 +99,11 @@ final class Steps {
         var step = assign.getStep();
         // Leaders of older releases name none.
         var executor = assign.getExecutor().isEmpty()
-                ? Optional.of(TaskExecutor.SHELL)
-                : TaskExecutor.of(assign.getExecutor());
+                ? Optional.of(ExecutorType.SHELL)
+                : ExecutorType.of(assign.getExecutor());
         if (executor.isEmpty()) {
             notStarted(step, "executor: '" + assign.getExecutor() + "' is not known to this agent; allowed is "
-                    + TaskExecutor.allowed());
+                    + ExecutorType.allowed());
             return;
         }
         var span = tools.tracer()

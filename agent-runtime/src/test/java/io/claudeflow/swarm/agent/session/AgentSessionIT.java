@@ -21,7 +21,7 @@ import io.claudeflow.swarm.mesh.agent.v1.Drain;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Outcome;
 import io.claudeflow.swarm.mesh.agent.v1.ResultAck.Verdict;
-import io.claudeflow.swarm.mesh.hivemind.TaskExecutor;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -61,7 +61,7 @@ class AgentSessionIT {
                 Map.of(), Volumes.none());
         session = new AgentSession(vertx, new SessionConfig(token, "test", false),
                 new GrpcGateway(vertx, HostAndPort.create("127.0.0.1", gateway.port()), Certificates.NONE),
-                new StepDependencies(Map.of(TaskExecutor.SHELL, new ShellExecutor(vertx, config)), new RunTokenRegistry(),
+                new StepDependencies(Map.of(ExecutorType.SHELL, new ShellExecutor(vertx, config)), new RunTokenRegistry(),
                         () -> "http://127.0.0.1:1",
                         Volumes.none(), new LongResults(Future::succeededFuture, null), Tracer.none()));
     }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /**
  * The specification of a task, with all defaults filled in. At most 256 KiB as JSON.
  *
- * @param executor    the word of a {@link TaskExecutor}
+ * @param executor    the word of a {@link ExecutorType}
  * @param script      the script's text
  * @param parameters  passed to the script as {@code SWARM_PARAM_<NAME>}
  * @param environment additional variables of the script

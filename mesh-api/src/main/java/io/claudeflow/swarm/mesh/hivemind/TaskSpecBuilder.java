@@ -5,7 +5,7 @@ import java.util.Map;
 
 /** Builds a {@link TaskSpec}: a field that is not set has the default of every door, which is written here and nowhere else. */
 public final class TaskSpecBuilder {
-    private String executor = TaskExecutor.SHELL.word();
+    private String executor = ExecutorType.SHELL.word();
     private String script = "";
     private Map<String, String> parameters = Map.of();
     private Map<String, String> environment = Map.of();

@@ -57,11 +57,11 @@ final class TaskStream {
         return GrpcCalls.client(vertx, WINDOW, certificates);
     }
 
-    TaskStream(Context context, GrpcClient client, SocketAddress door, TasksClientConfig config, Listener listener) {
+    TaskStream(Context context, GrpcClient client, SocketAddress endpoint, TasksClientConfig config, Listener listener) {
         this.context = context;
         this.listener = listener;
         this.welcomeTimer = context.owner().setTimer(WELCOME, _ -> end());
-        GrpcCalls.call(client, door, TasksGrpcClient.Work)
+        GrpcCalls.call(client, endpoint, TasksGrpcClient.Work)
                 .onSuccess(open -> opened(open, config))
                 .onFailure(_ -> end());
     }

@@ -78,7 +78,7 @@ public record Certificates(@Nullable Path own, @Nullable Path authorities) {
      * if it is not valid.
      */
     public KeyManagerFactory keys() {
-        return FolderKeys.of(Objects.requireNonNull(own));
+        return ReloadingKeyStore.of(Objects.requireNonNull(own));
     }
 
     /** {@link #keys} for Vert.x servers and clients. */

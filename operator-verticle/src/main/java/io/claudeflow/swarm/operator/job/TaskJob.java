@@ -2,7 +2,7 @@ package io.claudeflow.swarm.operator.job;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
-import io.claudeflow.swarm.kit.text.SavedText;
+import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -132,7 +132,7 @@ final class TaskJob {
         if (item != null) {
             env.add(PodParts.env(AgentVariables.ITEM, item));
         }
-        return new ContainerBuilder(container).withCommand("/bin/sh", "-c", SavedText.plain(spec.script()))
+        return new ContainerBuilder(container).withCommand("/bin/sh", "-c", TextDecoder.plain(spec.script()))
                 .withEnv(env)
                 .build();
     }

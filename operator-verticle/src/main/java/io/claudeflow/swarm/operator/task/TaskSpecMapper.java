@@ -16,7 +16,7 @@ import io.claudeflow.swarm.mesh.hivemind.Retries;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
-import io.claudeflow.swarm.mesh.hivemind.TaskExecutor;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.TaskPriority;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
@@ -65,7 +65,7 @@ final class TaskSpecMapper {
                 or(spec.startTimeout(), place.job() ? JOB_START : START), duration(spec.heartbeatTimeout()),
                 duration(spec.deadline()), GRACE);
         return TaskSpec.builder()
-                .executor(spec.executor() == null ? TaskExecutor.SHELL.word() : spec.executor().word())
+                .executor(spec.executor() == null ? ExecutorType.SHELL.word() : spec.executor().word())
                 .script(script == null ? "" : script)
                 .parameters(spec.parameters())
                 .environment(environment(spec.environment()))

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.operator.task;
 
 import io.claudeflow.swarm.api.v1alpha1.task.Strategy;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
-import io.claudeflow.swarm.mesh.hivemind.TaskExecutor;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.operator.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.condition.ConditionState;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  */
 record UnsupportedFields(Predicate<SwarmTaskSpec> asked, String reason, String sentence) {
     private static final List<UnsupportedFields> ALL = List.of(
-            missing(task -> task.executor() != null && TaskExecutor.of(task.executor().word()).isEmpty(),
+            missing(task -> task.executor() != null && ExecutorType.of(task.executor().word()).isEmpty(),
                     "spec.executor: this release runs shell scripts only."),
             missing(task -> task.subtasks().stream().anyMatch(subtask -> subtask.strategy() == Strategy.CONSENSUS),
                     "spec.subtasks[].strategy consensus: in this release a whole task is agreed on, not a part of it."),

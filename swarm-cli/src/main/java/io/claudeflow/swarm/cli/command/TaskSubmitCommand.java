@@ -12,7 +12,7 @@ import io.claudeflow.swarm.cli.task.TaskWait;
 import io.claudeflow.swarm.cli.task.Tasks;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.kit.text.SavedText;
+import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
 import java.io.IOException;
@@ -184,7 +184,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
                     + " KiB, the most that a task may hold; let a short script call it");
         }
         try {
-            return SavedText.plain(SavedText.read(saved));
+            return TextDecoder.plain(TextDecoder.read(saved));
         } catch (SwarmException e) {
             throw new SwarmException(ErrorCode.INVALID, file + ": " + e.getMessage(), e);
         }

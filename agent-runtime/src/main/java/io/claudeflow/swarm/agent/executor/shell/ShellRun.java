@@ -5,7 +5,7 @@ import io.claudeflow.swarm.agent.executor.StepLog;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.kit.config.Durations;
-import io.claudeflow.swarm.kit.text.SavedText;
+import io.claudeflow.swarm.kit.text.TextDecoder;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ final class ShellRun {
         this.config = config;
         this.scriptRuntime = scriptRuntime;
         this.request = request;
-        this.script = SavedText.plain(request.script());
+        this.script = TextDecoder.plain(request.script());
         this.listener = new UntilKilled(listener);
         this.output = new ScriptOutput(this.listener);
     }

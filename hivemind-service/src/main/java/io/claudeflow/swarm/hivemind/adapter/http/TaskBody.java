@@ -13,7 +13,7 @@ import io.claudeflow.swarm.mesh.hivemind.Resume;
 import io.claudeflow.swarm.mesh.hivemind.Retries;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
-import io.claudeflow.swarm.mesh.hivemind.TaskExecutor;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.TaskPriority;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
@@ -51,8 +51,8 @@ final class TaskBody {
     private static final Map<String, Integer> PRIORITIES = new TreeMap<>(TaskPriority.WORDS);
     private static final Map<String, OnLost> LOST = new TreeMap<>(
             Map.of("retry", OnLost.RETRY, "never", OnLost.NEVER));
-    private static final Map<String, TaskExecutor> EXECUTORS = Stream.of(TaskExecutor.values())
-            .collect(Collectors.toMap(TaskExecutor::word, Function.identity()));
+    private static final Map<String, ExecutorType> EXECUTORS = Stream.of(ExecutorType.values())
+            .collect(Collectors.toMap(ExecutorType::word, Function.identity()));
     private static final Map<String, Strategy> STRATEGIES = new TreeMap<>(
             Map.of("parallel", Strategy.PARALLEL, "sequential", Strategy.SEQUENTIAL, "consensus", Strategy.CONSENSUS,
                     "adaptive", Strategy.ADAPTIVE));
@@ -123,7 +123,7 @@ final class TaskBody {
         }
         var consensus = new DecisionSettings(fields.flat("consensus"));
         return TaskSpec.builder()
-                .executor((executor == null ? TaskExecutor.SHELL : executor).word())
+                .executor((executor == null ? ExecutorType.SHELL : executor).word())
                 .script(script == null ? "" : script)
                 .parameters(fields.texts("parameters", VALUES))
                 .environment(environment(fields))

@@ -6,7 +6,7 @@ import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.Resume;
 import io.claudeflow.swarm.mesh.hivemind.Retries;
-import io.claudeflow.swarm.mesh.hivemind.TaskExecutor;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.TaskPriority;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
@@ -45,7 +45,7 @@ final class ClientFrames {
                                 work.getRequiredCapabilitiesList(), Matching.ANY.specialization(),
                                 work.getAgentSelectorMap());
         return TaskSpec.builder()
-                .executor(work.getExecutor().isEmpty() ? TaskExecutor.SHELL.word() : work.getExecutor())
+                .executor(work.getExecutor().isEmpty() ? ExecutorType.SHELL.word() : work.getExecutor())
                 .script(work.getScript())
                 .parameters(work.getParametersMap())
                 .environment(work.getEnvironmentMap())

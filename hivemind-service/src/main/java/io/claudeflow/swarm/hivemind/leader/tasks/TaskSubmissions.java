@@ -14,7 +14,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply.Submitted.Outcome;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
-import io.claudeflow.swarm.mesh.hivemind.TaskExecutor;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
@@ -113,9 +113,9 @@ public final class TaskSubmissions {
         if (about.uid().isBlank()) {
             return new SwarmException(ErrorCode.INVALID, "taskUid: is empty");
         }
-        if (TaskExecutor.of(about.spec().executor()).isEmpty()) {
+        if (ExecutorType.of(about.spec().executor()).isEmpty()) {
             return new SwarmException(ErrorCode.INVALID, "executor: '" + about.spec().executor()
-                    + "' is not available in this release; allowed is " + TaskExecutor.allowed());
+                    + "' is not available in this release; allowed is " + ExecutorType.allowed());
         }
         var words = ScriptInputValidator.problem(about.spec());
         if (words != null) {

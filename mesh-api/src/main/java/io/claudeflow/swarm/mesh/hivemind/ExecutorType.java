@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * The executors of this release. Another one is a constant here and its implementation in the agent's composition root
  * ({@code AgentApplication}): operator, ledger and HTTP API accept what stands here.
  */
-public enum TaskExecutor {
+public enum ExecutorType {
     SHELL;
 
     /** As tasks name it. */
@@ -18,12 +18,12 @@ public enum TaskExecutor {
     }
 
     /** Empty: this release has none of that name. */
-    public static Optional<TaskExecutor> of(String word) {
+    public static Optional<ExecutorType> of(String word) {
         return Stream.of(values()).filter(one -> one.word().equals(word)).findFirst();
     }
 
     /** All names, for people. */
     public static String allowed() {
-        return Stream.of(values()).map(TaskExecutor::word).collect(Collectors.joining(", "));
+        return Stream.of(values()).map(ExecutorType::word).collect(Collectors.joining(", "));
     }
 }

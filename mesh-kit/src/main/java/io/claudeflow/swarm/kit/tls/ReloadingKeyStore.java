@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The present certificate in a folder. The JDK's key managers ask for it at every handshake; unchanged files are not read again. While the
  * files cannot be read, the previous certificate stays in use. Thread-safe; blocks while it reads a small file.
  */
-final class FolderKeys extends KeyStore.Builder {
+final class ReloadingKeyStore extends KeyStore.Builder {
     /** Required by the JDK, although the key store exists only in memory. */
     private static final KeyStore.PasswordProtection NONE = new KeyStore.PasswordProtection(new char[0]);
 
@@ -29,14 +29,14 @@ final class FolderKeys extends KeyStore.Builder {
     /** Changes when Kubernetes changes the target of the link, or when the file is written. */
     private record Version(Path file, FileTime changed) {}
 
-    private FolderKeys(Path folder) {
+    private ReloadingKeyStore(Path folder) {
         this.certificate = folder.resolve("tls.crt");
         this.key = folder.resolve("tls.key");
     }
 
     /** Reads {@code tls.crt} and {@code tls.key}. Throws IllegalArgumentException with the reason if they cannot be used. */
     static KeyManagerFactory of(Path folder) {
-        var keys = new FolderKeys(folder);
+        var keys = new ReloadingKeyStore(folder);
         try {
             keys.refresh();
             var factory = KeyManagerFactory.getInstance("PKIX");

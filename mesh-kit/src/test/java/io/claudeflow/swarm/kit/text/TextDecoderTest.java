@@ -9,30 +9,30 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class SavedTextTest {
+class TextDecoderTest {
     @Test
     void marksAndLineEndsOfAnEditorAreNotPartOfTheText() {
-        assertEquals("a=1\necho $a\n", SavedText.plain("\uFEFFa=1\r\necho $a\r\n"));
-        assertEquals("a=1\necho $a", SavedText.plain("a=1\r\necho $a"));
-        assertEquals("echo", SavedText.plain("\uFEFFecho"));
+        assertEquals("a=1\necho $a\n", TextDecoder.plain("\uFEFFa=1\r\necho $a\r\n"));
+        assertEquals("a=1\necho $a", TextDecoder.plain("a=1\r\necho $a"));
+        assertEquals("echo", TextDecoder.plain("\uFEFFecho"));
     }
 
     @Test
     void theEncodingIsFoundOrTheLineNamedThatIsInAnother() {
         for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            assertEquals("echo Köln", SavedText.read("echo Köln".getBytes(charset)));
-            assertEquals("\uFEFFecho Köln", SavedText.read("\uFEFFecho Köln".getBytes(charset)));
+            assertEquals("echo Köln", TextDecoder.read("echo Köln".getBytes(charset)));
+            assertEquals("\uFEFFecho Köln", TextDecoder.read("\uFEFFecho Köln".getBytes(charset)));
         }
-        assertEquals("", SavedText.read(new byte[0]));
+        assertEquals("", TextDecoder.read(new byte[0]));
         var refused = assertThrows(SwarmException.class,
-                () -> SavedText.read("a\necho Köln".getBytes(StandardCharsets.ISO_8859_1)));
+                () -> TextDecoder.read("a\necho Köln".getBytes(StandardCharsets.ISO_8859_1)));
         assertTrue(refused.getMessage().startsWith("line 2 is no UTF-8"), refused::getMessage);
     }
 
     @Test
     void aCarriageReturnThatMayBeMeantStays() {
         for (var text : List.of("GET /\r\n\r\nEND\n", "a\rb", "a\n", "", "\r")) {
-            assertEquals(text, SavedText.plain(text));
+            assertEquals(text, TextDecoder.plain(text));
         }
     }
 }

@@ -8,10 +8,10 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /** Reads text as editors save it, also on Windows. */
-public final class SavedText {
+public final class TextDecoder {
     private static final String MARK = "\uFEFF";
 
-    private SavedText() {}
+    private TextDecoder() {}
 
     /**
      * Decodes UTF-8, or UTF-16 if the text begins with a byte-order mark or one of its first two bytes is 0.
