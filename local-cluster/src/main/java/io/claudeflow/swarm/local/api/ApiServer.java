@@ -6,8 +6,8 @@ import io.claudeflow.swarm.local.api.auth.Authenticator;
 import io.claudeflow.swarm.local.api.auth.Reviews;
 import io.claudeflow.swarm.local.api.auth.ServiceAccountTokens;
 import io.claudeflow.swarm.local.api.cel.CelRules;
-import io.claudeflow.swarm.local.api.http.HttpEdge;
-import io.claudeflow.swarm.local.api.http.SteadyStreams;
+import io.claudeflow.swarm.local.api.http.RequestDispatcher;
+import io.claudeflow.swarm.local.api.http.Http2StallWorkaround;
 import io.claudeflow.swarm.local.api.http.Verbs;
 import io.claudeflow.swarm.local.api.kind.Kinds;
 import io.claudeflow.swarm.local.api.resource.Catalog;
@@ -108,7 +108,7 @@ public final class ApiServer {
 
         private final ApiServerConfig config;
         private @Nullable HttpServer server;
-        private @Nullable HttpEdge edge;
+        private @Nullable RequestDispatcher edge;
         private Journal journal = Journal.none();
         private volatile int port;
         private volatile @Nullable Path socket;
@@ -152,7 +152,7 @@ public final class ApiServer {
             var verbs = verbs(cluster, tokens, new Reviews(authenticator, tokens));
             var definitions = new DefinitionLifecycle(cluster, verbs.deletion());
             definitions.start();
-            var served = new HttpEdge(vertx, cluster, verbs, authenticator, credentials.caPem(),
+            var served = new RequestDispatcher(vertx, cluster, verbs, authenticator, credentials.caPem(),
                     credentials.kubeletClient());
             edge = served;
             vertx.setPeriodic(SWEEP_MS, _ -> new EventExpiry(cluster).sweep());
@@ -172,7 +172,7 @@ public final class ApiServer {
                     new NamespaceFinalizing(updating), reviews, tokens);
         }
 
-        private Future<Void> listen(HttpEdge served) {
+        private Future<Void> listen(RequestDispatcher served) {
             var credentials = config.credentials();
             var options = new HttpServerOptions().setSsl(true)
                     .setUseAlpn(true)
@@ -186,7 +186,7 @@ public final class ApiServer {
                     .setWebSocketSubProtocols(Surface.sockets())
                     .setCompressionSupported(false);
             var http = vertx.createHttpServer(options)
-                    .connectionHandler(new SteadyStreams())
+                    .connectionHandler(new Http2StallWorkaround())
                     .requestHandler(served::handle);
             server = http;
             return http.listen(config.port(), config.host())
@@ -198,7 +198,7 @@ public final class ApiServer {
         }
 
         /** Listens on the socket file too. This fails on some systems and for some paths; then local clients use HTTPS like all others. */
-        private Future<Void> listenOnSocket(HttpEdge served) {
+        private Future<Void> listenOnSocket(RequestDispatcher served) {
             var file = config.socket();
             if (file == null) {
                 return Future.succeededFuture();

@@ -41,14 +41,14 @@ public final class Kubelet {
     private final Informers informers;
     private final EventRecorder events;
     private final NodeContext node;
-    private final HostsKeeper hosts;
+    private final HostsFileWriter hosts;
     private final KubeletServer server;
     private final NodeRegistration registration;
     private final SharedIndexInformer<Pod> pods;
     private final ConcurrentHashMap<String, PodWorker> workers;
 
     private Kubelet(KubernetesClient client, Informers informers, EventRecorder events, NodeContext node,
-            HostsKeeper hosts,
+            HostsFileWriter hosts,
             KubeletServer server, NodeRegistration registration, SharedIndexInformer<Pod> pods,
             ConcurrentHashMap<String, PodWorker> workers) {
         this.client = client;
@@ -85,7 +85,7 @@ public final class Kubelet {
             var pods = Informers.persistent(
                     client.pods().inAnyNamespace().withField("spec.nodeName", config.nodeName()).runnableInformer(0));
             var services = informers.of(Service.class);
-            var hosts = new HostsKeeper(hostsFile, services.getStore(), pods.getStore(), addresses);
+            var hosts = new HostsFileWriter(hostsFile, services.getStore(), pods.getStore(), addresses);
             var events = new EventRecorder(client, "kubelet", config.nodeName());
             var api = URI.create(client.getMasterUrl().toString());
             if (config.isolation() == Isolation.THREAD) {

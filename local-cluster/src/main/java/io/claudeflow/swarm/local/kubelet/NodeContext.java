@@ -18,7 +18,7 @@ import java.util.Map;
  * @param resources  the node's allocatable resources
  */
 record NodeContext(KubernetesClient client, EventRecorder events, Path pods, Map<String, Image> images,
-        ContainerRuntime runtime, PodLogs logs, PodAddresses addresses, HostsKeeper hosts, ApiSources sources,
+        ContainerRuntime runtime, PodLogs logs, PodAddresses addresses, HostsFileWriter hosts, ApiSources sources,
         Tokens tokens,
         String hostIp, String apiHost, int apiPort, Map<String, Quantity> resources) {
     /** The variables that the kubelet adds to every container. */

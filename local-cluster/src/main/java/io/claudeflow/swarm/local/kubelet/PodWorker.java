@@ -61,7 +61,7 @@ final class PodWorker {
         var began = pod.getStatus().getStartTime();
         this.startTime = began == null ? Instant.now() : Instant.parse(began);
         this.containers = new PodContainers(node, pod, folder.resolve("containers"), volumes, this::wake,
-                container -> new ProbeNews(node.events(), this::pod, container, this::wake));
+                container -> new ProbeResultHandler(node.events(), this::pod, container, this::wake));
         this.thread = Thread.ofVirtual().name("pod " + name).unstarted(this::run);
     }
 

@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The HTTP layer: authenticates and routes requests, and sends the answers. Runs on the API's context. */
-public final class HttpEdge {
-    private static final Logger LOG = LoggerFactory.getLogger(HttpEdge.class);
+public final class RequestDispatcher {
+    private static final Logger LOG = LoggerFactory.getLogger(RequestDispatcher.class);
     /** The same limit as in kube-apiserver. */
     private static final long MAX_BODY = 3L << 20;
     private static final int MAX_UNREAD = 8 << 20;
@@ -54,7 +54,7 @@ public final class HttpEdge {
      * @param caPem    the CA certificate for kubelets' server certificates
      * @param identity the client certificate for requests to kubelets
      */
-    public HttpEdge(Vertx vertx, Cluster cluster, Verbs verbs, Authenticator authenticator, String caPem,
+    public RequestDispatcher(Vertx vertx, Cluster cluster, Verbs verbs, Authenticator authenticator, String caPem,
             KeyedCertificate identity) {
         this.vertx = vertx;
         this.cluster = cluster;

@@ -13,7 +13,7 @@ import io.vertx.core.net.impl.ConnectionBase;
  * amount of data in flight is limited by HTTP/2 flow control, which notifies its streams reliably. HTTP/1 connections keep the default
  * mark.
  */
-public final class SteadyStreams implements Handler<HttpConnection> {
+public final class Http2StallWorkaround implements Handler<HttpConnection> {
     private static final int HIGH = 64 << 20;
     private static final int LOW = HIGH / 2;
 

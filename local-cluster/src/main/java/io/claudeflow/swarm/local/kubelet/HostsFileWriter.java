@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the hosts file up to date: rewrites it whenever pods or Services have changed, on its own thread. */
-final class HostsKeeper implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(HostsKeeper.class);
+final class HostsFileWriter implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HostsFileWriter.class);
 
     private final Path file;
     private final Store<Service> services;
@@ -26,7 +26,7 @@ final class HostsKeeper implements AutoCloseable {
     private final Thread writer;
     private String written = "";
 
-    HostsKeeper(Path file, Store<Service> services, Store<Pod> pods, PodAddresses addresses) {
+    HostsFileWriter(Path file, Store<Service> services, Store<Pod> pods, PodAddresses addresses) {
         this.file = file;
         this.services = services;
         this.pods = pods;
