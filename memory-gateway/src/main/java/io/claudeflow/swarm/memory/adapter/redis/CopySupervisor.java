@@ -38,10 +38,10 @@ final class CopySupervisor {
     private static final Duration CUT_OFF = Duration.ofSeconds(5);
 
     private final Vertx vertx;
-    private final RedisCopy redis;
+    private final RedisAdminClient redis;
     private final LeadershipLedger ledger;
     private final int copies;
-    private final Function<String, RedisCopy> others;
+    private final Function<String, RedisAdminClient> others;
     private final Runnable away;
     private final TimeoutScale timeoutScale;
     private boolean stopped;
@@ -67,8 +67,8 @@ final class CopySupervisor {
      * @param away   called when Redis is not running
      * @param timeoutScale scales the interval of checks while the copy serves
      */
-    CopySupervisor(Vertx vertx, RedisCopy redis, LeadershipLedger ledger, int copies,
-            Function<String, RedisCopy> others, Runnable away, TimeoutScale timeoutScale) {
+    CopySupervisor(Vertx vertx, RedisAdminClient redis, LeadershipLedger ledger, int copies,
+            Function<String, RedisAdminClient> others, Runnable away, TimeoutScale timeoutScale) {
         this.vertx = vertx;
         this.redis = redis;
         this.ledger = ledger;

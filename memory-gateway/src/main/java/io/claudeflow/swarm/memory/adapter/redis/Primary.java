@@ -91,8 +91,8 @@ final class Primary {
             return Future.succeededFuture();
         }
         long wanted = epoch;
-        return connection.batch(List.of(Request.cmd(Command.ROLE), Request.cmd(Command.GET).arg(RedisCopy.EPOCH)))
-                .compose(answers -> RedisCopy.leads(answers, wanted)
+        return connection.batch(List.of(Request.cmd(Command.ROLE), Request.cmd(Command.GET).arg(RedisAdminClient.EPOCH)))
+                .compose(answers -> RedisAdminClient.leads(answers, wanted)
                         ? Future.succeededFuture()
                         : look().transform(_ -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
                                 "it is not the primary of epoch " + wanted + " at the moment"))));

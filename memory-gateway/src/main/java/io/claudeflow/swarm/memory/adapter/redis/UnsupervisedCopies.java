@@ -117,7 +117,7 @@ final class UnsupervisedCopies {
         }
     }
 
-    private RedisCopy redis(String pod, String address, String user) {
-        return new RedisCopy(vertx, pod, address, user, config.password(), null);
+    private RedisAdminClient redis(String pod, String address, String user) {
+        return new RedisAdminClient(vertx, pod, address, user, config.password(), null);
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used on one Vert.x context.
  */
-final class RedisCopy {
+final class RedisAdminClient {
     /** The primary that a detached Redis is told to follow. Nothing listens there, so the Redis stays read-only. */
     static final String NOBODY = "127.0.0.1";
     static final int NO_PORT = 1;
@@ -56,7 +56,7 @@ final class RedisCopy {
      * @param user    a Redis user that may change the replication
      * @param note    on the server's volume; null when that is not accessible
      */
-    RedisCopy(Vertx vertx, String pod, String address, String user, String password, @Nullable ReplacementMarker note) {
+    RedisAdminClient(Vertx vertx, String pod, String address, String user, String password, @Nullable ReplacementMarker note) {
         this.vertx = vertx;
         this.pod = pod;
         this.address = address;
@@ -67,7 +67,7 @@ final class RedisCopy {
 
     /** Reads the state. Fails when the server does not answer, or is still loading its entries. */
     Future<Copy> look() {
-        return as(user, RedisFacts.ASKED).map(RedisFacts::of)
+        return as(user, RedisInfo.ASKED).map(RedisInfo::of)
                 .compose(facts -> open(facts).map(facts))
                 .compose(facts -> as(RedisUsers.GATEWAY,
                         List.of(Request.cmd(Command.GET).arg(EPOCH), Request.cmd(Command.GET).arg(CHANGES)))
@@ -75,14 +75,14 @@ final class RedisCopy {
     }
 
     /** Opens the server for health checks, once after each start. */
-    private Future<?> open(RedisFacts facts) {
+    private Future<?> open(RedisInfo facts) {
         var run = facts.word("run_id");
         return note == null || run.equals(opened)
                 ? Future.succeededFuture()
                 : as(user, List.of(Login.open())).onSuccess(_ -> opened = run);
     }
 
-    private Future<Copy> copy(RedisFacts facts, long epoch, long changes) {
+    private Future<Copy> copy(RedisInfo facts, long epoch, long changes) {
         var known = note;
         if (known == null) {
             return Future.succeededFuture(copy(facts, new Position(epoch > 0 || changes > 0, epoch, changes)));
@@ -97,7 +97,7 @@ final class RedisCopy {
         });
     }
 
-    private Copy copy(RedisFacts facts, Position position) {
+    private Copy copy(RedisInfo facts, Position position) {
         var follows = facts.word("master_host");
         var role = facts.primary() ? Role.PRIMARY : follows.equals(NOBODY) ? Role.DETACHED : Role.REPLICA;
         return new Copy(pod, address, facts.word("run_id"), role, follows,

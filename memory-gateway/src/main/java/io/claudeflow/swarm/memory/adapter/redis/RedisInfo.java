@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a Redis server, parsed from its answers to {@link #ASKED}. */
-record RedisFacts(Map<String, String> words) {
+record RedisInfo(Map<String, String> words) {
     /** Only the needed sections of INFO, because memory statistics would cost a Redis more than all other requests of a supervisor. */
     static final List<Request> ASKED = Stream.of("server", "replication", "persistence")
             .map(section -> Request.cmd(Command.INFO).arg(section))
             .toList();
 
-    static RedisFacts of(List<@Nullable Response> sections) {
-        return new RedisFacts(sections.stream()
+    static RedisInfo of(List<@Nullable Response> sections) {
+        return new RedisInfo(sections.stream()
                 .flatMap(section -> Objects.requireNonNull(section).toString().lines())
                 .filter(line -> line.contains(":"))
                 .collect(Collectors.toMap(line -> line.substring(0, line.indexOf(':')),
