@@ -17,7 +17,7 @@ import io.claudeflow.swarm.operator.adapter.kube.ReconcileTriggers;
 import io.claudeflow.swarm.operator.adapter.kube.TokenKeys;
 import io.claudeflow.swarm.operator.agent.SwarmAgentReconciler;
 import io.claudeflow.swarm.operator.agent.SwarmAgentReconciler.SwarmAgentParts;
-import io.claudeflow.swarm.operator.cluster.FoundingGroup;
+import io.claudeflow.swarm.operator.cluster.RaftBootstrap;
 import io.claudeflow.swarm.operator.identity.Labels;
 import io.claudeflow.swarm.operator.job.TaskJobs;
 import io.claudeflow.swarm.operator.job.TaskJobs.TaskJobsParts;
@@ -25,7 +25,7 @@ import io.claudeflow.swarm.operator.ledger.Acknowledgements;
 import io.claudeflow.swarm.operator.ledger.DeclaredAgents;
 import io.claudeflow.swarm.operator.ledger.DrainState;
 import io.claudeflow.swarm.operator.ledger.LedgerEventRouter;
-import io.claudeflow.swarm.operator.ledger.LedgerGate;
+import io.claudeflow.swarm.operator.ledger.InitialSyncGate;
 import io.claudeflow.swarm.operator.ledger.LedgerStateCache;
 import io.claudeflow.swarm.operator.ledger.LedgerSync;
 import io.claudeflow.swarm.operator.ledger.MeshReportReconciler;
@@ -90,7 +90,7 @@ final class MeshOperator {
         this.api = api;
         this.threads = threads;
         var clock = Clock.systemUTC();
-        var gate = new LedgerGate();
+        var gate = new InitialSyncGate();
         var ledgerState = new LedgerStateCache(swarm, System::nanoTime, this::heardOnBus);
         this.states = new TaskStateCache(this::heard);
         var drain = new DrainState(this::heard);
@@ -158,7 +158,7 @@ final class MeshOperator {
 
     private int replicas() {
         return clusters.complete()
-                ? clusters.get(swarm.namespace(), swarm.cluster()).map(FoundingGroup::replicas).orElse(REPLICAS_ASKED)
+                ? clusters.get(swarm.namespace(), swarm.cluster()).map(RaftBootstrap::replicas).orElse(REPLICAS_ASKED)
                 : REPLICAS_ASKED;
     }
 

@@ -22,7 +22,7 @@ final class Caller {
     /** Whether requests to one replica keep their order, as on the bus' connections; else each has its own delay. */
     private final boolean ordered;
     private final Map<Integer, Connection> connections = new HashMap<>();
-    private int believed = -1;
+    private int trusted = -1;
     private long term = -1;
 
     private static final class Request {
@@ -52,7 +52,7 @@ final class Caller {
     void heard(SwarmState state) {
         if (state.term() > term) {
             term = state.term();
-            believed = state.leader();
+            trusted = state.leader();
         }
     }
 
@@ -63,7 +63,7 @@ final class Caller {
 
     private void attempt(Request request) {
         int attempt = ++request.attempt;
-        int target = believed >= 0 ? believed : swarm.time.below(Swarm.REPLICAS);
+        int target = trusted >= 0 ? trusted : swarm.time.below(Swarm.REPLICAS);
         var replica = swarm.replica(target);
         transmit(replica, () -> replica.coordinator()
                 .role()
@@ -74,7 +74,7 @@ final class Caller {
             if (!request.done && request.attempt == attempt) {
                 swarm.tally.count(Fault.RETRIED_REQUEST);
                 // A replica that does not answer may have lost leadership.
-                believed = -1;
+                trusted = -1;
                 attempt(request);
             }
         });
@@ -98,7 +98,7 @@ final class Caller {
             return;
         }
         if (answer.succeeded() && answer.result() instanceof HivemindReply.NotLeader(int leader)) {
-            believed = leader;
+            trusted = leader;
             again(request);
         } else if (answer.succeeded()) {
             request.done = true;

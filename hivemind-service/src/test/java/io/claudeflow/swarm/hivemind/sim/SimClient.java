@@ -26,7 +26,7 @@ final class SimClient {
     /** Every request by its number. */
     private final TreeMap<Long, Request> requests = new TreeMap<>();
     private @Nullable Stream stream;
-    private int believed = -1;
+    private int trusted = -1;
     private long settled;
 
     private static final class Request {
@@ -95,7 +95,7 @@ final class SimClient {
 
     void connect() {
         if (stream == null) {
-            stream = new Stream(swarm.replica(believed >= 0 ? believed : swarm.time.below(Swarm.REPLICAS)));
+            stream = new Stream(swarm.replica(trusted >= 0 ? trusted : swarm.time.below(Swarm.REPLICAS)));
         }
     }
 
@@ -218,7 +218,7 @@ final class SimClient {
                 if (!closed) {
                     boolean waits = !welcomed || !unanswered().isEmpty();
                     if (waits && swarm.time.now() - heard > SILENCE) {
-                        believed = -1;
+                        trusted = -1;
                         over();
                     } else {
                         watch();
@@ -242,7 +242,7 @@ final class SimClient {
         }
 
         private void welcome(Welcome welcome) {
-            believed = welcome.getLeader();
+            trusted = welcome.getLeader();
             if (welcome.getLeads()) {
                 welcomed = true;
                 welcomed();

@@ -3,7 +3,7 @@ package io.claudeflow.swarm.operator.agent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.agent.SwarmAgentStatus;
 import io.claudeflow.swarm.operator.condition.Conditions;
-import io.claudeflow.swarm.operator.reference.BoundKind;
+import io.claudeflow.swarm.operator.reference.ClusterBinding;
 import io.claudeflow.swarm.operator.reference.ClusterResolution;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Binding of SwarmAgents to a SwarmCluster. */
-public final class AgentBinding implements BoundKind<SwarmAgent, SwarmAgentStatus> {
+public final class AgentBinding implements ClusterBinding<SwarmAgent, SwarmAgentStatus> {
     @Override
     public Class<SwarmAgent> type() {
         return SwarmAgent.class;

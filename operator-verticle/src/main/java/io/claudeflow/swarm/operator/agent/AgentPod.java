@@ -32,7 +32,7 @@ final class AgentPod {
     /** @param shared the variables of {@link AgentPodParts#shared} */
     static Pod desired(SwarmAgent agent, SwarmId swarm, Images images, List<EnvVar> shared) {
         var plain = pod(agent, swarm, images, shared);
-        var spec = swarm.secured() ? AgentPodParts.believing(plain, swarm.names()) : plain;
+        var spec = swarm.secured() ? AgentPodParts.trusting(plain, swarm.names()) : plain;
         var labels = Labels.of(swarm.cluster(), Labels.AGENT, Labels.MESH_OPERATOR);
         labels.put(Labels.TYPE, agent.getSpec().type());
         if (counted(agent)) {

@@ -16,7 +16,7 @@ import io.claudeflow.swarm.operator.identity.Labels;
 import io.claudeflow.swarm.operator.identity.Owner;
 import io.claudeflow.swarm.operator.ledger.DeclaredAgents;
 import io.claudeflow.swarm.operator.ledger.DrainState;
-import io.claudeflow.swarm.operator.ledger.LedgerGate;
+import io.claudeflow.swarm.operator.ledger.InitialSyncGate;
 import io.claudeflow.swarm.operator.ledger.LedgerStateCache;
 import io.claudeflow.swarm.operator.ledger.PodTerminations;
 import io.claudeflow.swarm.operator.ledger.StatusWriteThrottle;
@@ -265,7 +265,7 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
             LedgerStateCache ledgerState,
             TaskStateCache states,
             DeclaredAgents declarations,
-            LedgerGate gate, PodTerminations podEnds, DrainState drain, StatusWriteThrottle pacing,
+            InitialSyncGate gate, PodTerminations podEnds, DrainState drain, StatusWriteThrottle pacing,
             EventRecorder eventRecorder,
             Clock clock) {}
 }

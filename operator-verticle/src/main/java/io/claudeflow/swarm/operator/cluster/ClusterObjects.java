@@ -39,7 +39,7 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
     public static ClusterObjects desired(SwarmCluster cluster, ObservedResources observed, Images images,
             MeshOperators meshOperators) {
         var names = new ClusterNames(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
-        var group = FoundingGroup.desired(cluster, observed.group());
+        var group = RaftBootstrap.desired(cluster, observed.group());
         var mesh = new ArrayList<HasMetadata>(new AccessObjects(cluster, names, meshOperators.leaseRole()).desired());
         mesh.addAll(new MeshOperatorObjects(cluster, names, images, meshOperators.replicas()).desired());
         mesh.addAll(new HivemindObjects(cluster, names, images, group).desired(observed));

@@ -85,7 +85,7 @@ public final class ClusterStatus {
         facts.addAll(UnsupportedSection.notAvailable(cluster.getSpec()));
         facts.addAll(unchangeable());
         if (!cluster.isMarkedForDeletion()) {
-            RaftVoters.fact(cluster, FoundingGroup.desired(cluster, observed.group())).ifPresent(facts::add);
+            RaftVoters.fact(cluster, RaftBootstrap.desired(cluster, observed.group())).ifPresent(facts::add);
         }
         int made = ClusterObjects.made(cluster, observed).size();
         return SwarmClusterStatus.builder()
@@ -256,7 +256,7 @@ public final class ClusterStatus {
 
     /** Whether the hive-mind has ever had a quorum. */
     private boolean founded() {
-        return FoundingGroup.desired(cluster, observed.group()).state() == FoundingGroup.State.ESTABLISHED;
+        return RaftBootstrap.desired(cluster, observed.group()).state() == RaftBootstrap.State.ESTABLISHED;
     }
 
     private int connected() {

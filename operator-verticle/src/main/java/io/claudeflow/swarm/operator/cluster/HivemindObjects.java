@@ -41,9 +41,9 @@ final class HivemindObjects {
     private final SwarmCluster cluster;
     private final ClusterNames names;
     private final Images images;
-    private final FoundingGroup group;
+    private final RaftBootstrap group;
 
-    HivemindObjects(SwarmCluster cluster, ClusterNames names, Images images, FoundingGroup group) {
+    HivemindObjects(SwarmCluster cluster, ClusterNames names, Images images, RaftBootstrap group) {
         this.cluster = cluster;
         this.names = names;
         this.images = images;

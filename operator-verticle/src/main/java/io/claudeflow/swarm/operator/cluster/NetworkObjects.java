@@ -59,13 +59,13 @@ final class NetworkObjects {
         bus(Labels.OPERATOR);
         open(Labels.HIVEMIND, MeshPorts.RAFT, Labels.HIVEMIND);
         open(Labels.HIVEMIND, MeshPorts.PEER, Labels.HIVEMIND);
-        openToPeople(Labels.HIVEMIND, MeshPorts.GATEWAY);
+        openToClients(Labels.HIVEMIND, MeshPorts.GATEWAY);
     }
 
     /** @param server port of the memory backend */
     private void memory(int server) {
         bus(Labels.MEMORY_GATEWAY);
-        openToPeople(Labels.MEMORY_GATEWAY, MeshPorts.MEMORY);
+        openToClients(Labels.MEMORY_GATEWAY, MeshPorts.MEMORY);
         switch (server) {
             case MeshPorts.REDIS -> {
                 // Redis itself allows these clients only PING, unless they log in.
@@ -109,7 +109,7 @@ final class NetworkObjects {
         allowed.add(new AllowedTraffic(component, port, Stream.of(from).map(this::pods).toList()));
     }
 
-    private void openToPeople(String component, int port) {
+    private void openToClients(String component, int port) {
         var network = cluster.getSpec().network();
         var ingress = network == null ? null : network.ingress();
         var people = ingress == null || ingress.from() == null ? List.of(neighbours()) : ingress.from();

@@ -34,9 +34,9 @@ final class RaftVoters {
     }
 
     /** Replicas of the StatefulSet. */
-    static int pods(SwarmCluster cluster, ObservedResources observed, FoundingGroup group) {
-        int wanted = FoundingGroup.replicas(cluster);
-        if (group.state() == FoundingGroup.State.FOUNDING) {
+    static int pods(SwarmCluster cluster, ObservedResources observed, RaftBootstrap group) {
+        int wanted = RaftBootstrap.replicas(cluster);
+        if (group.state() == RaftBootstrap.State.FOUNDING) {
             return Math.max(wanted, group.founders().size());
         }
         int needed = ordinals(cluster).map(voters -> voters.getLast() + 1).orElse(present(observed));
@@ -60,11 +60,11 @@ final class RaftVoters {
     }
 
     /** Condition MembershipReady; empty while the group is being founded. */
-    static Optional<ConditionState> fact(SwarmCluster cluster, FoundingGroup group) {
-        if (group.state() == FoundingGroup.State.FOUNDING) {
+    static Optional<ConditionState> fact(SwarmCluster cluster, RaftBootstrap group) {
+        if (group.state() == RaftBootstrap.State.FOUNDING) {
             return Optional.empty();
         }
-        int wanted = FoundingGroup.replicas(cluster);
+        int wanted = RaftBootstrap.replicas(cluster);
         return Optional.of(ordinals(cluster).map(voters -> {
             var who = voters.stream().map(String::valueOf).collect(Collectors.joining(", "));
             return voters.equals(IntStream.range(0, wanted).boxed().toList())

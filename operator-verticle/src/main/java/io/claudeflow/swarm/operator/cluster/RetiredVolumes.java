@@ -18,7 +18,7 @@ final class RetiredVolumes {
 
     void delete(SwarmCluster cluster, ObservedResources observed, KubernetesClient client) {
         var uid = cluster.getMetadata().getUid();
-        var group = FoundingGroup.desired(cluster, observed.group());
+        var group = RaftBootstrap.desired(cluster, observed.group());
         int pods = RaftVoters.pods(cluster, observed, group);
         var known = free.get(uid);
         if (known != null && known > pods && !RaftVoters.goneFrom(pods, observed)) {
@@ -29,7 +29,7 @@ final class RetiredVolumes {
             free.put(uid, pods);
             return;
         }
-        if (group.state() == FoundingGroup.State.FOUNDING || RaftVoters.ordinals(cluster).isEmpty()
+        if (group.state() == RaftBootstrap.State.FOUNDING || RaftVoters.ordinals(cluster).isEmpty()
                 || !RaftVoters.goneFrom(pods, observed)
                 || HivemindObjects.retainedAsWritten(observed, HivemindObjects.retained(cluster))) {
             return;

@@ -4,7 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.operator.adapter.kube.ApplyResult;
 import io.claudeflow.swarm.operator.certificate.AuthoritySource;
 import io.claudeflow.swarm.operator.certificate.Issuance;
-import io.claudeflow.swarm.operator.certificate.Issue;
+import io.claudeflow.swarm.operator.certificate.IssuedCertificate;
 import io.claudeflow.swarm.operator.identity.ClusterNames;
 import io.claudeflow.swarm.operator.identity.Labels;
 import io.claudeflow.swarm.operator.identity.Owner;
@@ -87,7 +87,7 @@ final class SwarmCertificates {
                 // A running swarm keeps the authority that it has.
                 source = has -> offered == null ? Objects.requireNonNull(has) : offered;
             }
-            var issue = Issue.next(source, authorities == null ? null : SecretFiles.read(authorities),
+            var issue = IssuedCertificate.next(source, authorities == null ? null : SecretFiles.read(authorities),
                     present == null ? null : SecretFiles.read(present).get(PodCertificate.AUTHORITIES), hosts(names),
                     clock.instant(),
                     life);
@@ -131,9 +131,9 @@ final class SwarmCertificates {
         return client.secrets().inNamespace(names.namespace()).withName(name).get();
     }
 
-    private static Issue.Facts facts(Secret certificate) {
-        return Issue.Facts.of(SecretFiles.read(certificate).get(SecretFiles.CERTIFICATE))
-                .orElse(new Issue.Facts("", Instant.EPOCH, Instant.EPOCH));
+    private static IssuedCertificate.Facts facts(Secret certificate) {
+        return IssuedCertificate.Facts.of(SecretFiles.read(certificate).get(SecretFiles.CERTIFICATE))
+                .orElse(new IssuedCertificate.Facts("", Instant.EPOCH, Instant.EPOCH));
     }
 
     /** When the certificate in that Secret has to be renewed. */

@@ -79,7 +79,7 @@ public final class AgentPodParts {
     }
 
     /** Mounts the swarm's CA certificates into the first container, so that the agent trusts them. */
-    public static PodSpec believing(PodSpec pod, ClusterNames names) {
+    public static PodSpec trusting(PodSpec pod, ClusterNames names) {
         return new PodSpecBuilder(pod).addNewVolume()
                 .withName(AUTHORITIES)
                 .withNewConfigMap()

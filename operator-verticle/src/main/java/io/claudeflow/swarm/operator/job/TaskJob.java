@@ -102,7 +102,7 @@ final class TaskJob {
                 .withContainers(ours(container, swarm, mounts.paths(),
                         AgentPodParts.shared(swarm.names(), cluster, swarm.secured())))
                 .build();
-        return swarm.secured() ? AgentPodParts.believing(own, swarm.names()) : own;
+        return swarm.secured() ? AgentPodParts.trusting(own, swarm.names()) : own;
     }
 
     private static Container ours(Container container, SwarmId swarm, List<String> paths, List<EnvVar> shared) {

@@ -18,7 +18,7 @@ import io.claudeflow.swarm.operator.identity.Owner;
 import io.claudeflow.swarm.operator.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.ledger.DeclaredAgents;
 import io.claudeflow.swarm.operator.ledger.HivemindClient;
-import io.claudeflow.swarm.operator.ledger.LedgerGate;
+import io.claudeflow.swarm.operator.ledger.InitialSyncGate;
 import io.claudeflow.swarm.operator.ledger.PodTerminations;
 import io.claudeflow.swarm.operator.ledger.SwarmId;
 import io.claudeflow.swarm.operator.pod.PodProblem;
@@ -243,5 +243,5 @@ public final class TaskJobs {
 
     /** Dependencies of this class. */
     public record TaskJobsParts(SwarmId swarm, Images images, HivemindClient hivemind, DeclaredAgents declarations,
-            LedgerGate gate, PodTerminations ends, EventRecorder eventRecorder) {}
+            InitialSyncGate gate, PodTerminations ends, EventRecorder eventRecorder) {}
 }

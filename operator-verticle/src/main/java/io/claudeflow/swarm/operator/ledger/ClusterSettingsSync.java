@@ -11,7 +11,7 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.SetMembership;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.SetTopology;
 import io.claudeflow.swarm.mesh.hivemind.Topology;
 import io.claudeflow.swarm.operator.cluster.AgentTypeAllocation;
-import io.claudeflow.swarm.operator.cluster.FoundingGroup;
+import io.claudeflow.swarm.operator.cluster.RaftBootstrap;
 import io.claudeflow.swarm.operator.decision.ConsensusSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ final class ClusterSettingsSync {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterSettingsSync.class);
 
     private final HivemindClient hivemind;
-    private final LedgerGate gate;
+    private final InitialSyncGate gate;
     private volatile @Nullable Integer replicas;
     private volatile @Nullable Places places;
 
@@ -41,7 +41,7 @@ final class ClusterSettingsSync {
         }
     }
 
-    ClusterSettingsSync(HivemindClient hivemind, LedgerGate gate) {
+    ClusterSettingsSync(HivemindClient hivemind, InitialSyncGate gate) {
         this.hivemind = hivemind;
         this.gate = gate;
     }
@@ -53,7 +53,7 @@ final class ClusterSettingsSync {
         }
         long generation = cluster.getMetadata().getGeneration();
         try {
-            int wanted = FoundingGroup.replicas(cluster);
+            int wanted = RaftBootstrap.replicas(cluster);
             if (!Integer.valueOf(wanted).equals(replicas)) {
                 ask(cluster, CommandTrigger.REPLICAS_CHANGED, new SetMembership(wanted, generation));
                 replicas = wanted;

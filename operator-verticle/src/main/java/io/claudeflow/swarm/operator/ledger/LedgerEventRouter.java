@@ -25,7 +25,7 @@ public enum LedgerEventRouter {
     TASK_FORGOTTEN,
     /** Resync: {@link TaskStateCache} is cleared, and tasks that have not ended are submitted again. */
     LEDGER_RESYNCED(Target.TASKS),
-    /** Token keys and agents are in the ledger, so commands about single agents and tasks may follow: {@link LedgerGate}. */
+    /** Token keys and agents are in the ledger, so commands about single agents and tasks may follow: {@link InitialSyncGate}. */
     CONVERGED(Target.CLUSTER, Target.AGENTS, Target.TASKS),
     /** Nothing runs any more, or the drain timeout is over: {@link DrainState}. */
     DRAIN_OVER(Target.CLUSTER, Target.AGENTS, Target.TASKS, Target.MEMORIES);

@@ -50,7 +50,7 @@ public final class LedgerSync implements AutoCloseable {
     private final Inventory inventory;
     private final LedgerEventRouter.Listener listener;
     private final BlockingQueue<Boolean> wake = new ArrayBlockingQueue<>(1);
-    private final LedgerGate gate;
+    private final InitialSyncGate gate;
     private @Nullable Long epoch;
     private boolean swept;
     /** UIDs of the ledger's tasks at the previous step. */
@@ -65,7 +65,7 @@ public final class LedgerSync implements AutoCloseable {
      * @param gate opened and closed only here
      */
     public LedgerSync(HivemindClient hivemind, LedgerStateCache ledgerState, DeclaredAgents declarations,
-            TaskStateCache states, Supplier<TrustUpdate> trust, Inventory inventory, LedgerGate gate,
+            TaskStateCache states, Supplier<TrustUpdate> trust, Inventory inventory, InitialSyncGate gate,
             LedgerEventRouter.Listener listener) {
         this.hivemind = hivemind;
         this.ledgerState = ledgerState;

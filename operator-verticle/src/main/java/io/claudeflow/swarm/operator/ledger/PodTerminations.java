@@ -15,10 +15,10 @@ public final class PodTerminations {
     private static final Duration LEDGER_AWAY = Duration.ofSeconds(1);
 
     private final DeclaredAgents declarations;
-    private final LedgerGate gate;
+    private final InitialSyncGate gate;
     private final ThreadFactory threads;
 
-    public PodTerminations(DeclaredAgents declarations, LedgerGate gate, ThreadFactory threads) {
+    public PodTerminations(DeclaredAgents declarations, InitialSyncGate gate, ThreadFactory threads) {
         this.declarations = declarations;
         this.gate = gate;
         this.threads = threads;

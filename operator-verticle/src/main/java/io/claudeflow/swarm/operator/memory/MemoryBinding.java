@@ -3,7 +3,7 @@ package io.claudeflow.swarm.operator.memory;
 import io.claudeflow.swarm.api.v1alpha1.SwarmMemory;
 import io.claudeflow.swarm.api.v1alpha1.memory.SwarmMemoryStatus;
 import io.claudeflow.swarm.operator.condition.Conditions;
-import io.claudeflow.swarm.operator.reference.BoundKind;
+import io.claudeflow.swarm.operator.reference.ClusterBinding;
 import io.claudeflow.swarm.operator.reference.ClusterResolution;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Binding of SwarmMemories to a SwarmCluster. */
-public final class MemoryBinding implements BoundKind<SwarmMemory, SwarmMemoryStatus> {
+public final class MemoryBinding implements ClusterBinding<SwarmMemory, SwarmMemoryStatus> {
     @Override
     public Class<SwarmMemory> type() {
         return SwarmMemory.class;

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param <S> its status
  */
 public abstract class UnresolvedReconciler<T extends CustomResource<?, S>, S> implements Reconciler<T> {
-    private final BoundKind<T, S> kind;
+    private final ClusterBinding<T, S> kind;
     private final PrimaryResourceCache<SwarmCluster> clusters;
     private final @Nullable PrimaryResourceCache<T> view;
     private final Clock clock;
@@ -47,7 +47,7 @@ public abstract class UnresolvedReconciler<T extends CustomResource<?, S>, S> im
      *
      * @param view filled with the kind's resources for another controller, or null
      */
-    protected UnresolvedReconciler(BoundKind<T, S> kind, PrimaryResourceCache<SwarmCluster> clusters,
+    protected UnresolvedReconciler(ClusterBinding<T, S> kind, PrimaryResourceCache<SwarmCluster> clusters,
             @Nullable PrimaryResourceCache<T> view, Clock clock) {
         this.kind = kind;
         this.clusters = clusters;

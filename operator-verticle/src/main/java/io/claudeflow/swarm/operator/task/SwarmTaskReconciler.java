@@ -32,7 +32,7 @@ import io.claudeflow.swarm.operator.ledger.Acknowledgements;
 import io.claudeflow.swarm.operator.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.ledger.DrainState;
 import io.claudeflow.swarm.operator.ledger.HivemindClient;
-import io.claudeflow.swarm.operator.ledger.LedgerGate;
+import io.claudeflow.swarm.operator.ledger.InitialSyncGate;
 import io.claudeflow.swarm.operator.ledger.StatusWriteThrottle;
 import io.claudeflow.swarm.operator.ledger.SwarmId;
 import io.claudeflow.swarm.operator.ledger.TaskStateCache;
@@ -391,6 +391,6 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
             PrimaryResourceCache<SwarmAgent> agents,
             PrimaryResourceCache<SwarmTask> view, ReconcileTriggers<SwarmTask> signals, HivemindClient hivemind,
             TaskStateCache states,
-            Acknowledgements acknowledgements, LedgerGate gate, DrainState drain, StatusWriteThrottle pacing,
+            Acknowledgements acknowledgements, InitialSyncGate gate, DrainState drain, StatusWriteThrottle pacing,
             EventRecorder eventRecorder, Tracer tracer, Clock clock) {}
 }

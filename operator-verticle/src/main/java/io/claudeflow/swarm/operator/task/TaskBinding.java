@@ -7,7 +7,7 @@ import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
 import io.claudeflow.swarm.operator.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.condition.ConditionState;
 import io.claudeflow.swarm.operator.condition.Conditions;
-import io.claudeflow.swarm.operator.reference.BoundKind;
+import io.claudeflow.swarm.operator.reference.ClusterBinding;
 import io.claudeflow.swarm.operator.reference.ClusterResolution;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Binding of SwarmTasks to a SwarmCluster. */
-public final class TaskBinding implements BoundKind<SwarmTask, SwarmTaskStatus> {
+public final class TaskBinding implements ClusterBinding<SwarmTask, SwarmTaskStatus> {
     private static final String DELETED = "Its SwarmCluster was deleted";
 
     @Override

@@ -22,7 +22,7 @@ public final class TestLedger implements HivemindClient {
     public final LedgerStateCache ledgerState;
     public final TaskStateCache states = new TaskStateCache((_, _) -> {});
     public final DeclaredAgents declarations = new DeclaredAgents(this);
-    public final LedgerGate gate = new LedgerGate();
+    public final InitialSyncGate gate = new InitialSyncGate();
     public final PodTerminations podEnds = new PodTerminations(declarations, gate, Thread.ofVirtual().factory());
     public final DrainState drain = new DrainState((_, _) -> {});
 

@@ -93,7 +93,7 @@ public final class ServiceClient implements AutoCloseable {
             }
             var factory = route.authorities().isEmpty()
                     ? SSLSocketFactory.getDefault()
-                    : believing(route.authorities()).getSocketFactory();
+                    : trusting(route.authorities()).getSocketFactory();
             var secured = (SSLSocket) ((SSLSocketFactory) factory).createSocket(socket, url.getHost(), port, true);
             var parameters = secured.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -106,15 +106,15 @@ public final class ServiceClient implements AutoCloseable {
     }
 
     /** Trusts only certificates that these authorities have signed. */
-    private static SSLContext believing(String authorities) {
+    private static SSLContext trusting(String authorities) {
         try (var pem = new ByteArrayInputStream(authorities.getBytes(StandardCharsets.US_ASCII))) {
-            var believed = KeyStore.getInstance(KeyStore.getDefaultType());
-            believed.load(null, null);
+            var trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+            trusted.load(null, null);
             for (var authority : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-                believed.setCertificateEntry(String.valueOf(believed.size()), authority);
+                trusted.setCertificateEntry(String.valueOf(trusted.size()), authority);
             }
             var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(believed);
+            trust.init(trusted);
             var context = SSLContext.getInstance("TLS");
             context.init(null, trust.getTrustManagers(), null);
             return context;

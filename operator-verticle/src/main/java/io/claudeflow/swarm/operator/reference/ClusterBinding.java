@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the kind
  * @param <S> its status
  */
-public interface BoundKind<T extends CustomResource<?, S>, S> {
+public interface ClusterBinding<T extends CustomResource<?, S>, S> {
     Class<T> type();
 
     /** Creates an empty object of the kind. */

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param epoch of the ledger; a restore raises it
  * @param founders their ordinals
  */
-public record FoundingGroup(String groupId, long epoch, State state, List<Integer> founders) {
+public record RaftBootstrap(String groupId, long epoch, State state, List<Integer> founders) {
     private static final long FIRST_EPOCH = 1;
 
-    public FoundingGroup {
+    public RaftBootstrap {
         founders = List.copyOf(founders);
     }
 
@@ -38,12 +38,12 @@ public record FoundingGroup(String groupId, long epoch, State state, List<Intege
     }
 
     /** Computes the desired group from the spec and the existing ConfigMap. */
-    public static FoundingGroup desired(SwarmCluster cluster, @Nullable ConfigMap before) {
+    public static RaftBootstrap desired(SwarmCluster cluster, @Nullable ConfigMap before) {
         var uid = cluster.getMetadata().getUid();
         var written = before == null ? null : read(before.getData());
         if (written == null || !written.groupId.equals(uid)) {
             var ordinals = IntStream.range(0, replicas(cluster)).boxed().toList();
-            return new FoundingGroup(uid, FIRST_EPOCH, State.FOUNDING, ordinals);
+            return new RaftBootstrap(uid, FIRST_EPOCH, State.FOUNDING, ordinals);
         }
         var mesh = cluster.getStatus() == null ? null : cluster.getStatus().mesh();
         boolean quorum = mesh != null && mesh.leader() != null && mesh.voters().size() > written.founders.size() / 2;
@@ -68,11 +68,11 @@ public record FoundingGroup(String groupId, long epoch, State state, List<Intege
         return files;
     }
 
-    private FoundingGroup established() {
-        return new FoundingGroup(groupId, epoch, State.ESTABLISHED, founders);
+    private RaftBootstrap established() {
+        return new RaftBootstrap(groupId, epoch, State.ESTABLISHED, founders);
     }
 
-    private static @Nullable FoundingGroup read(@Nullable Map<String, String> files) {
+    private static @Nullable RaftBootstrap read(@Nullable Map<String, String> files) {
         var groupId = files == null ? null : files.get(HivemindVariables.GROUP_ID);
         if (files == null || groupId == null) {
             return null;
@@ -84,7 +84,7 @@ public record FoundingGroup(String groupId, long epoch, State state, List<Intege
             var state = State.ESTABLISHED.word.equals(files.get(HivemindVariables.STATE))
                     ? State.ESTABLISHED
                     : State.FOUNDING;
-            return new FoundingGroup(groupId, Long.parseLong(files.getOrDefault(HivemindVariables.EPOCH, "1")), state,
+            return new RaftBootstrap(groupId, Long.parseLong(files.getOrDefault(HivemindVariables.EPOCH, "1")), state,
                     founders);
         } catch (NumberFormatException e) {
             return null;

@@ -3,7 +3,7 @@ package io.claudeflow.swarm.operator.ledger;
 /**
  * Open once the ledger has the token keys and the complete list of agents; commands about single agents and tasks wait for it. Any thread.
  */
-public final class LedgerGate {
+public final class InitialSyncGate {
     private volatile boolean open;
 
     public boolean open() {

@@ -12,20 +12,20 @@ import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class IssueTest {
+class IssuedCertificateTest {
     private static final Duration LIFE = Duration.ofDays(30);
     private static final List<String> HOSTS = List.of("*.demo-mesh.lab.svc", "localhost");
 
-    private static String file(Issue issue, String name) {
+    private static String file(IssuedCertificate issue, String name) {
         return issue.certificate().getOrDefault(name, "");
     }
 
-    private static Issue.Facts facts(Issue issue) {
-        return Issue.Facts.of(file(issue, "tls.crt")).orElseThrow();
+    private static IssuedCertificate.Facts facts(IssuedCertificate issue) {
+        return IssuedCertificate.Facts.of(file(issue, "tls.crt")).orElseThrow();
     }
 
     /** Whether a pod with the certificates of one issue trusts a pod with those of another one. */
-    private static boolean believed(Issue shown, Issue by) throws GeneralSecurityException {
+    private static boolean trusted(IssuedCertificate shown, IssuedCertificate by) throws GeneralSecurityException {
         var leaf = Pem.certificate(file(shown, "tls.crt"));
         for (var pem : file(by, "ca.crt").split("(?=-----BEGIN)")) {
             var authority = Pem.certificate(pem);
@@ -39,16 +39,16 @@ class IssueTest {
         return false;
     }
 
-    private static Issue first(Instant now, Duration life) {
-        return Issue.next(AuthoritySource.own("demo", now, life), null, null, HOSTS, now, life);
+    private static IssuedCertificate first(Instant now, Duration life) {
+        return IssuedCertificate.next(AuthoritySource.own("demo", now, life), null, null, HOSTS, now, life);
     }
 
-    private static Issue after(Issue issue, Instant now, Duration life) {
+    private static IssuedCertificate after(IssuedCertificate issue, Instant now, Duration life) {
         return after(issue, AuthoritySource.own("demo", now, life), now, life);
     }
 
-    private static Issue after(Issue issue, AuthoritySource source, Instant now, Duration life) {
-        return Issue.next(source, issue.authorities(), file(issue, "ca.crt"), HOSTS, now, life);
+    private static IssuedCertificate after(IssuedCertificate issue, AuthoritySource source, Instant now, Duration life) {
+        return IssuedCertificate.next(source, issue.authorities(), file(issue, "ca.crt"), HOSTS, now, life);
     }
 
     @Test
@@ -60,7 +60,7 @@ class IssueTest {
             assertTrue(facts(issue).ends().isAfter(facts(issue).renewal()));
             now = facts(issue).renewal();
             var next = after(issue, now, LIFE);
-            assertTrue(believed(issue, next) && believed(next, issue), "generation " + generation);
+            assertTrue(trusted(issue, next) && trusted(next, issue), "generation " + generation);
             assertEquals(now.plus(LIFE), facts(next).ends(), "generation " + generation);
             signers.add(next.authorities().get("0.crt"));
             issue = next;
@@ -73,8 +73,8 @@ class IssueTest {
         var issue = first(Instant.now(), LIFE);
         var leaf = Pem.certificate(file(issue, "tls.crt"));
         assertEquals(HOSTS, leaf.getSubjectAlternativeNames().stream().map(name -> name.get(1)).toList());
-        assertTrue(Issue.Facts.of("nothing of that kind").isEmpty());
-        assertTrue(Issue.Facts.of(null).isEmpty());
+        assertTrue(IssuedCertificate.Facts.of("nothing of that kind").isEmpty());
+        assertTrue(IssuedCertificate.Facts.of(null).isEmpty());
     }
 
     @Test
@@ -83,7 +83,7 @@ class IssueTest {
         var former = first(now, Duration.ofHours(1));
         now = facts(former).renewal();
         var next = after(former, now, LIFE);
-        assertTrue(believed(next, former));
+        assertTrue(trusted(next, former));
         assertTrue(facts(next).renewal().isAfter(now.plus(Duration.ofHours(20))), () -> facts(next).toString());
     }
 
@@ -93,10 +93,10 @@ class IssueTest {
         var seen = first(now, LIFE);
         var later = now.plus(LIFE.multipliedBy(39));
         var unseen = after(seen, later, LIFE);
-        var again = Issue.next(AuthoritySource.own("demo", later, LIFE), unseen.authorities(), file(seen, "ca.crt"),
+        var again = IssuedCertificate.next(AuthoritySource.own("demo", later, LIFE), unseen.authorities(), file(seen, "ca.crt"),
                 HOSTS, later, LIFE);
         assertEquals(unseen.authorities(), again.authorities());
-        assertTrue(believed(again, seen));
+        assertTrue(trusted(again, seen));
     }
 
     /** The lifetime of cert-manager's authorities depends on its issuer, and cert-manager decides when to renew them. */
@@ -115,7 +115,7 @@ class IssueTest {
             }
             var latest = offered;
             var next = after(issue, _ -> latest, now, LIFE);
-            assertTrue(believed(issue, next) && believed(next, issue), "generation " + generation);
+            assertTrue(trusted(issue, next) && trusted(next, issue), "generation " + generation);
             assertTrue(facts(next).renewal().isAfter(now.plus(Duration.ofDays(3))), "generation " + generation);
             signers.add(next.authorities().get("0.crt"));
             issue = next;

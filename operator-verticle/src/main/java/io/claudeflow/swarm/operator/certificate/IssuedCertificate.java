@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param authorities certificates and keys of the authorities, as data of a Secret that only the cluster operator reads
  * @param certificate {@code tls.crt}, {@code tls.key} and {@code ca.crt}, as data of the Secret that the pods mount
  */
-public record Issue(Map<String, String> authorities, Map<String, String> certificate) {
-    public Issue {
+public record IssuedCertificate(Map<String, String> authorities, Map<String, String> certificate) {
+    public IssuedCertificate {
         authorities = Map.copyOf(authorities);
         certificate = Map.copyOf(certificate);
     }
@@ -29,21 +29,21 @@ public record Issue(Map<String, String> authorities, Map<String, String> certifi
      *
      * @param source provides new authorities
      * @param authorities of the last issue; null: there was none
-     * @param believed {@code ca.crt} of the pods' present certificate; null: they have none. The authorities rotate only if it matches
+     * @param trusted {@code ca.crt} of the pods' present certificate; null: they have none. The authorities rotate only if it matches
      * them: an issue that was interrupted before pods could see it is repeated
      * @param life lifetime of the certificate
      */
-    public static Issue next(AuthoritySource source, @Nullable Map<String, String> authorities,
-            @Nullable String believed,
+    public static IssuedCertificate next(AuthoritySource source, @Nullable Map<String, String> authorities,
+            @Nullable String trusted,
             List<String> hosts, Instant now, Duration life) {
         var signers = authorities == null
                 ? new Authorities(List.of(source.after(null)))
                 : Authorities.read(authorities);
-        if (signers.pem().equals(believed)) {
+        if (signers.pem().equals(trusted)) {
             signers = signers.next(source);
         }
         var leaf = CertificateSigner.issue(signers.all().getFirst(), Subject.peer(hosts), now, life);
-        return new Issue(signers.files(),
+        return new IssuedCertificate(signers.files(),
                 Map.of("tls.crt", leaf.certificatePem(), "tls.key", leaf.privateKeyPem(), "ca.crt", signers.pem()));
     }
 
