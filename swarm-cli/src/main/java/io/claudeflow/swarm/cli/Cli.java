@@ -32,7 +32,7 @@ import io.claudeflow.swarm.cli.command.TaskLogsCommand;
 import io.claudeflow.swarm.cli.command.TaskSubmitCommand;
 import io.claudeflow.swarm.cli.command.TokenCommand;
 import io.claudeflow.swarm.cli.command.TopologyCommand;
-import io.claudeflow.swarm.cli.command.TrainCommand;
+import io.claudeflow.swarm.cli.command.AotTrainingCommand;
 import io.claudeflow.swarm.cli.command.UpCommand;
 import io.claudeflow.swarm.cli.command.VersionCommand;
 import io.claudeflow.swarm.cli.console.Phrases;
@@ -64,75 +64,75 @@ public final class Cli {
     private Cli() {}
 
     /** Runs the command that the arguments name. Blocks; does not end the process. */
-    public static int run(CommandContext shell, String... arguments) {
-        var all = commands(shell);
+    public static int run(CommandContext context, String... arguments) {
+        var all = commands(context);
         var wanted = arguments.length == 0 ? null : all.get(arguments[0]);
         // Only the wanted command is created: reading the options of all takes longer than most commands run.
-        return line(shell, wanted == null ? all : Map.of(arguments[0], wanted)).execute(arguments);
+        return line(context, wanted == null ? all : Map.of(arguments[0], wanted)).execute(arguments);
     }
 
     /** The command line with all commands; runs nothing. */
-    public static CommandLine commandLine(CommandContext shell) {
-        return line(shell, commands(shell));
+    public static CommandLine commandLine(CommandContext context) {
+        return line(context, commands(context));
     }
 
     /** Factories of the commands by name, in the order of the help page. */
-    private static Map<String, Supplier<Object>> commands(CommandContext shell) {
+    private static Map<String, Supplier<Object>> commands(CommandContext context) {
         var commands = new LinkedHashMap<String, Supplier<Object>>();
-        commands.put("up", () -> new UpCommand(shell, Main.class.getName()));
-        commands.put("down", () -> new DownCommand(shell));
-        commands.put("status", () -> new StatusCommand(shell));
-        commands.put("get", () -> new GetCommand(shell));
-        commands.put("describe", () -> new DescribeCommand(shell));
-        commands.put("apply", () -> new ApplyCommand(shell));
-        commands.put("delete", () -> new DeleteCommand(shell));
-        commands.put("scale", () -> new ScaleCommand(shell));
-        commands.put("logs", () -> new LogsCommand(shell));
+        commands.put("up", () -> new UpCommand(context, Main.class.getName()));
+        commands.put("down", () -> new DownCommand(context));
+        commands.put("status", () -> new StatusCommand(context));
+        commands.put("get", () -> new GetCommand(context));
+        commands.put("describe", () -> new DescribeCommand(context));
+        commands.put("apply", () -> new ApplyCommand(context));
+        commands.put("delete", () -> new DeleteCommand(context));
+        commands.put("scale", () -> new ScaleCommand(context));
+        commands.put("logs", () -> new LogsCommand(context));
         commands.put("task", () -> new CommandLine(new TaskCommand())
-                .addSubcommand(new TaskSubmitCommand(shell))
-                .addSubcommand(new TaskListCommand(shell))
-                .addSubcommand(new TaskLogsCommand(shell))
-                .addSubcommand(new TaskGraphCommand(shell))
-                .addSubcommand(new TaskCancelCommand(shell)));
+                .addSubcommand(new TaskSubmitCommand(context))
+                .addSubcommand(new TaskListCommand(context))
+                .addSubcommand(new TaskLogsCommand(context))
+                .addSubcommand(new TaskGraphCommand(context))
+                .addSubcommand(new TaskCancelCommand(context)));
         commands.put("decision", () -> new CommandLine(new DecisionCommand())
-                .addSubcommand(new DecisionProposeCommand(shell))
-                .addSubcommand(new DecisionVoteCommand(shell))
-                .addSubcommand(new DecisionListCommand(shell))
-                .addSubcommand(new DecisionShowCommand(shell))
-                .addSubcommand(new DecisionWatchCommand(shell))
-                .addSubcommand(new DecisionExplainCommand(shell))
-                .addSubcommand(new DecisionRecountCommand(shell)));
+                .addSubcommand(new DecisionProposeCommand(context))
+                .addSubcommand(new DecisionVoteCommand(context))
+                .addSubcommand(new DecisionListCommand(context))
+                .addSubcommand(new DecisionShowCommand(context))
+                .addSubcommand(new DecisionWatchCommand(context))
+                .addSubcommand(new DecisionExplainCommand(context))
+                .addSubcommand(new DecisionRecountCommand(context)));
         commands.put("memory", () -> new CommandLine(new MemoryCommand())
-                .addSubcommand(new MemoryGetCommand(shell))
-                .addSubcommand(new MemoryPutCommand(shell))
-                .addSubcommand(new MemoryListCommand(shell))
-                .addSubcommand(new MemoryWatchCommand(shell))
-                .addSubcommand(new MemoryDeleteCommand(shell)));
-        commands.put("topology", () -> new TopologyCommand(shell));
-        commands.put("token", () -> new TokenCommand(shell));
-        commands.put("endpoint", () -> new EndpointCommand(shell));
-        commands.put("completion", () -> new CompletionCommand(shell));
-        commands.put("version", () -> new VersionCommand(shell));
-        commands.put("train", () -> new TrainCommand(shell));
+                .addSubcommand(new MemoryGetCommand(context))
+                .addSubcommand(new MemoryPutCommand(context))
+                .addSubcommand(new MemoryListCommand(context))
+                .addSubcommand(new MemoryWatchCommand(context))
+                .addSubcommand(new MemoryDeleteCommand(context)));
+        commands.put("topology", () -> new TopologyCommand(context));
+        commands.put("token", () -> new TokenCommand(context));
+        commands.put("endpoint", () -> new EndpointCommand(context));
+        commands.put("completion", () -> new CompletionCommand(context));
+        commands.put("version", () -> new VersionCommand(context));
+        commands.put("train", () -> new AotTrainingCommand(context));
         return commands;
     }
 
-    private static CommandLine line(CommandContext shell, Map<String, Supplier<Object>> commands) {
+    private static CommandLine line(CommandContext context, Map<String, Supplier<Object>> commands) {
         var line = new CommandLine(new SwarmCommand());
         commands.forEach((name, command) -> line.addSubcommand(name, command.get()));
-        var terminal = shell.terminal();
+        var terminal = context.terminal();
         line.setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8));
         line.setColorScheme(CommandLine.Help.defaultColorScheme(
                 terminal.colour() ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setExpandAtFiles(false);
-        line.setParameterExceptionHandler((failure, _) -> usage(shell, failure));
-        line.setExecutionExceptionHandler((failure, command, _) -> failed(shell, failure, command.getParseResult()));
+        line.setParameterExceptionHandler((failure, _) -> usage(context, failure));
+        line.setExecutionExceptionHandler((failure, command, _) -> failed(context, failure, command.getParseResult()));
         return line;
     }
 
-    private static int usage(CommandContext shell, ParameterException failure) {
+    private static int usage(CommandContext context, ParameterException failure) {
         var command = failure.getCommandLine().getCommandSpec();
         var text = failure.getMessage();
         if (failure instanceof UnmatchedArgumentException unmatched) {
@@ -147,16 +147,16 @@ public final class Cli {
                 text += "; did you mean " + unmatched.getSuggestions().getFirst() + "?";
             }
         }
-        shell.terminal().say("swarm: " + text + "; see: " + command.qualifiedName() + " --help");
+        context.terminal().say("swarm: " + text + "; see: " + command.qualifiedName() + " --help");
         return ExitCode.USAGE;
     }
 
     /** Completes the commands that a message recommends with the options that selected this swarm, so that people can copy them. */
-    private static String typed(String sentence, CommandContext shell, ParseResult typed) {
+    private static String typed(String sentence, CommandContext context, ParseResult typed) {
         var swarm = option(typed, "--swarm") + option(typed, "--data-dir");
         var server = swarm + option(typed, "--kubeconfig") + option(typed, "--namespace");
         return COMMAND.matcher(sentence)
-                .replaceAll(found -> Matcher.quoteReplacement(found.group(1) + shell.command()
+                .replaceAll(found -> Matcher.quoteReplacement(found.group(1) + context.command()
                         + " " + found.group(2) + (LOCAL.contains(found.group(2)) ? swarm : server)));
     }
 
@@ -169,11 +169,11 @@ public final class Cli {
         return option == null ? "" : " " + name + " " + Phrases.quoted(option.originalStringValues().getLast());
     }
 
-    private static int failed(CommandContext shell, Exception failure, ParseResult typed) {
-        var terminal = shell.terminal();
+    private static int failed(CommandContext context, Exception failure, ParseResult typed) {
+        var terminal = context.terminal();
         switch (failure) {
             case SwarmException expected -> {
-                typed(expected.getMessage(), shell, typed).lines().forEach(line -> terminal.say("swarm: " + line));
+                typed(expected.getMessage(), context, typed).lines().forEach(line -> terminal.say("swarm: " + line));
                 return ExitCode.of(expected.code());
             }
             case ConfigException config -> {
@@ -186,7 +186,7 @@ public final class Cli {
             default -> {
                 terminal.say("swarm: this is a defect: " + failure
                         + "; please report it with what 'SWARM_TRACE=1 swarm …' prints");
-                if (shell.variable(TRACE) != null) {
+                if (context.variable(TRACE) != null) {
                     failure.printStackTrace(terminal.err());
                 }
                 return ExitCode.FAILED;

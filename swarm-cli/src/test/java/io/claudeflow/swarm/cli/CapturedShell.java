@@ -11,23 +11,23 @@ import java.util.Map;
 public final class CapturedShell {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final CommandContext shell;
+    private final CommandContext context;
 
     public CapturedShell(Path directory, Map<String, String> variables) {
         var terminal = new Terminal(new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8), false, false, 24, 80);
-        shell = new CommandContext(terminal, variables, directory.toAbsolutePath());
+        context = new CommandContext(terminal, variables, directory.toAbsolutePath());
     }
 
-    public CommandContext shell() {
-        return shell;
+    public CommandContext context() {
+        return context;
     }
 
     /** Runs a command line. */
     public int run(String... arguments) {
         out.reset();
         err.reset();
-        return Cli.run(shell, arguments);
+        return Cli.run(context, arguments);
     }
 
     public String out() {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 /** {@code swarm apply}. */
 @Command(name = "apply", description = "Create or change what files say (server-side apply).")
 public final class ApplyCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -26,15 +26,15 @@ public final class ApplyCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Only ask the API server what it would do; change nothing.")
     private boolean dryRun;
 
-    public ApplyCommand(CommandContext shell) {
-        this.shell = shell;
+    public ApplyCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        var manifests = new ManifestReader(shell::resolve).read(files);
+        var manifests = new ManifestReader(context::resolve).read(files);
         int exit = ExitCode.OK;
-        try (var api = where.server.open(shell)) {
+        try (var api = where.server.open(context)) {
             var applier = new Applier(api);
             for (var manifest : manifests) {
                 try {
@@ -46,12 +46,12 @@ public final class ApplyCommand implements Callable<Integer> {
                                 + ", but -n says " + namespace + "; leave one of them out");
                     }
                     var applied = applier.apply(manifest, namespace, dryRun);
-                    shell.terminal().line(applied.sentence() + (dryRun ? " (dry run)" : ""));
+                    context.terminal().line(applied.sentence() + (dryRun ? " (dry run)" : ""));
                 } catch (SwarmException e) {
                     if (e.code().equals(ErrorCode.UNAVAILABLE)) {
                         throw e;
                     }
-                    shell.terminal().say("swarm: " + e.getMessage());
+                    context.terminal().say("swarm: " + e.getMessage());
                     exit = Math.max(exit, ExitCode.of(e.code()));
                 }
             }

@@ -14,20 +14,20 @@ import picocli.CommandLine.Parameters;
 @Command(name = "completion", description = {"Print a completion script.", "bash: source <(swarm completion bash)",
     "zsh: source <(swarm completion zsh)"})
 public final class CompletionCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Parameters(paramLabel = "SHELL", description = "${COMPLETION-CANDIDATES}.")
     private For kind = For.BASH;
 
-    public CompletionCommand(CommandContext shell) {
-        this.shell = shell;
+    public CompletionCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        var script = AutoComplete.bash("swarm", Cli.commandLine(shell));
-        shell.terminal().text(kind == For.ZSH ? "autoload -U +X bashcompinit && bashcompinit\n" + script : script);
+        var script = AutoComplete.bash("swarm", Cli.commandLine(context));
+        context.terminal().text(kind == For.ZSH ? "autoload -U +X bashcompinit && bashcompinit\n" + script : script);
         return ExitCode.OK;
     }
 

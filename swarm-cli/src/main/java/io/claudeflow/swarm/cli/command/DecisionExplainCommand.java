@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm decision explain}. */
 @Command(name = "explain", description = "Say why a decision came out as it did: the rules, the count, and who voted how and why.")
 public final class DecisionExplainCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -20,15 +20,15 @@ public final class DecisionExplainCommand implements Callable<Integer> {
     @Parameters(paramLabel = "ID", description = "Of the decision.")
     private String id = "";
 
-    public DecisionExplainCommand(CommandContext shell) {
-        this.shell = shell;
+    public DecisionExplainCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var hivemind = where.hivemind(shell)) {
+        try (var hivemind = where.hivemind(context)) {
             var ballots = hivemind.get(Decisions.path(id) + "/ballots");
-            Explanation.reasons(hivemind.get(Decisions.path(id)), ballots).forEach(shell.terminal()::line);
+            Explanation.reasons(hivemind.get(Decisions.path(id)), ballots).forEach(context.terminal()::line);
             return ExitCode.OK;
         }
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 /** {@code swarm decision list}. */
 @Command(name = "list", aliases = "ls", description = "List decisions, the last ones first.")
 public final class DecisionListCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -25,20 +25,20 @@ public final class DecisionListCommand implements Callable<Integer> {
     @Option(names = "--state", paramLabel = "STATE", description = "Only those that are Scheduled, Open, Provisional or Closed.")
     private @Nullable String state;
 
-    public DecisionListCommand(CommandContext shell) {
-        this.shell = shell;
+    public DecisionListCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var hivemind = where.hivemind(shell)) {
+        try (var hivemind = where.hivemind(context)) {
             var query = state == null ? "" : KubeApi.query(Map.of("state", state));
             var rows = new ArrayList<List<String>>();
             rows.add(List.of("ID", "STATE", "OUTCOME", "VOTED", "QUESTION"));
             hivemind.get(Decisions.PATH + query).path("decisions").forEach(one -> rows.add(Decisions.row(one)));
-            var columns = new Columns(shell.terminal().colour());
+            var columns = new Columns(context.terminal().colour());
             columns.fit(rows);
-            rows.forEach(row -> shell.terminal().line(columns.row(row)));
+            rows.forEach(row -> context.terminal().line(columns.row(row)));
             return ExitCode.OK;
         }
     }

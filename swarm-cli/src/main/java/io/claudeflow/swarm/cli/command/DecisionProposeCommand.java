@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
             + "when something was approved or selected, with 1 when not.",
     "For example: swarm decision propose 'Deploy?' --set mode=unanimous --wait"})
 public final class DecisionProposeCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -33,8 +33,8 @@ public final class DecisionProposeCommand implements Callable<Integer> {
     @Option(names = {"-w", "--wait"}, description = "Wait until it is decided.")
     private boolean wait;
 
-    public DecisionProposeCommand(CommandContext shell) {
-        this.shell = shell;
+    public DecisionProposeCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
@@ -48,14 +48,14 @@ public final class DecisionProposeCommand implements Callable<Integer> {
         if (!rules.isEmpty()) {
             rules.forEach(body.putObject("consensus")::put);
         }
-        try (var hivemind = where.hivemind(shell)) {
-            var decisions = new Decisions(hivemind, shell.terminal());
+        try (var hivemind = where.hivemind(context)) {
+            var decisions = new Decisions(hivemind, context.terminal());
             var id = hivemind.post(Decisions.PATH, body).path("id").asText();
             if (wait) {
-                shell.terminal().say("decision " + id);
+                context.terminal().say("decision " + id);
                 return decisions.await(id);
             }
-            shell.terminal().line(id);
+            context.terminal().line(id);
             return ExitCode.OK;
         }
     }

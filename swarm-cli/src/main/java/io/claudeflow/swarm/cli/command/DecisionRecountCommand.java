@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
     "For example, with nobody to ask: swarm decision recount ID --export > vote.json, and later swarm decision recount -f "
             + "vote.json"})
 public final class DecisionRecountCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -35,19 +35,19 @@ public final class DecisionRecountCommand implements Callable<Integer> {
     @Option(names = "--export", description = "Print everything that a recount needs, instead of counting.")
     private boolean export;
 
-    public DecisionRecountCommand(CommandContext shell) {
-        this.shell = shell;
+    public DecisionRecountCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
         var ballots = ballots();
         if (export) {
-            shell.terminal().line(ballots.toPrettyString());
+            context.terminal().line(ballots.toPrettyString());
             return ExitCode.OK;
         }
         var recount = Recount.of(ballots);
-        recount.lines().forEach(shell.terminal()::line);
+        recount.lines().forEach(context.terminal()::line);
         return recount.right() ? ExitCode.OK : ExitCode.FAILED;
     }
 
@@ -56,14 +56,14 @@ public final class DecisionRecountCommand implements Callable<Integer> {
             throw new SwarmException(ErrorCode.INVALID, "name a decision's id, or a file with -f");
         }
         if (file != null) {
-            var path = shell.resolve(file);
+            var path = context.resolve(file);
             try {
                 return new ObjectMapper().readTree(path.toFile());
             } catch (IOException e) {
                 throw new SwarmException(ErrorCode.INVALID, file + " cannot be read: " + e.getMessage(), e);
             }
         }
-        try (var hivemind = where.hivemind(shell)) {
+        try (var hivemind = where.hivemind(context)) {
             return hivemind.get(Decisions.path(String.valueOf(id)) + "/ballots");
         }
     }

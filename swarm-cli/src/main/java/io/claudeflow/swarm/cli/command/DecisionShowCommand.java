@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm decision show}. */
 @Command(name = "show", description = "Show a decision as it stands: who may vote, who has, and what it came to.")
 public final class DecisionShowCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -29,18 +29,18 @@ public final class DecisionShowCommand implements Callable<Integer> {
         text, json
     }
 
-    public DecisionShowCommand(CommandContext shell) {
-        this.shell = shell;
+    public DecisionShowCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var hivemind = where.hivemind(shell)) {
+        try (var hivemind = where.hivemind(context)) {
             var decision = hivemind.get(Decisions.path(id));
             if (output == Format.json) {
-                shell.terminal().line(decision.toPrettyString());
+                context.terminal().line(decision.toPrettyString());
             } else {
-                Explanation.facts(decision).forEach(shell.terminal()::line);
+                Explanation.facts(decision).forEach(context.terminal()::line);
             }
             return ExitCode.OK;
         }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
     "Vote in the name of an agent, and print the ballot's receipt: its place among all and its hash.",
     "For example: swarm decision vote ID for --agent researcher-0 --reason 'the tests are green'"})
 public final class DecisionVoteCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -29,16 +29,16 @@ public final class DecisionVoteCommand implements Callable<Integer> {
     @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Why; others read it once it is decided.")
     private String reason = "";
 
-    public DecisionVoteCommand(CommandContext shell) {
-        this.shell = shell;
+    public DecisionVoteCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
         var vote = JsonNodeFactory.instance.objectNode().put("choice", choice).put("reason", reason);
-        try (var hivemind = where.hivemind(shell, agent)) {
+        try (var hivemind = where.hivemind(context, agent)) {
             var receipt = hivemind.post(Decisions.path(id) + "/ballots", vote);
-            shell.terminal().line(receipt.path("index").asText() + " " + receipt.path("hash").asText());
+            context.terminal().line(receipt.path("index").asText() + " " + receipt.path("hash").asText());
             return ExitCode.OK;
         }
     }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "watch", description = {"Follow a decision to its end, and print what was decided.",
     "Exits with 0 when something was approved or selected, with 1 when not."})
 public final class DecisionWatchCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -19,14 +19,14 @@ public final class DecisionWatchCommand implements Callable<Integer> {
     @Parameters(paramLabel = "ID", description = "Of the decision.")
     private String id = "";
 
-    public DecisionWatchCommand(CommandContext shell) {
-        this.shell = shell;
+    public DecisionWatchCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var hivemind = where.hivemind(shell)) {
-            return new Decisions(hivemind, shell.terminal()).await(id);
+        try (var hivemind = where.hivemind(context)) {
+            return new Decisions(hivemind, context.terminal()).await(id);
         }
     }
 }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm delete}. */
 @Command(name = "delete", description = "Delete resources, and wait until they are gone.")
 public final class DeleteCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -44,8 +44,8 @@ public final class DeleteCommand implements Callable<Integer> {
     @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "2m", description = "How long to wait. Default: 2m.", converter = DurationConverter.class)
     private Duration timeout = Duration.ofMinutes(2);
 
-    public DeleteCommand(CommandContext shell) {
-        this.shell = shell;
+    public DeleteCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
@@ -54,20 +54,20 @@ public final class DeleteCommand implements Callable<Integer> {
             throw new SwarmException(ErrorCode.INVALID,
                     "name what to delete: either type/name (swarm delete swarmtask/word-count) or -f FILE");
         }
-        try (var api = where.server.open(shell)) {
+        try (var api = where.server.open(context)) {
             int exit = ExitCode.OK;
             var deleted = new ArrayList<Deletion>();
             for (var deletion : files.isEmpty() ? named(api) : ofFiles(api)) {
                 try {
                     if (deletion.start(api)) {
                         deleted.add(deletion);
-                        shell.terminal().line(deletion.name() + " deleted");
+                        context.terminal().line(deletion.name() + " deleted");
                     } else if (!ignoreMissing) {
-                        shell.terminal().say("swarm: " + deletion.name() + " not found");
+                        context.terminal().say("swarm: " + deletion.name() + " not found");
                         exit = ExitCode.NOT_FOUND;
                     }
                 } catch (SwarmException e) {
-                    shell.terminal().say("swarm: " + deletion.name() + ": " + e.getMessage());
+                    context.terminal().say("swarm: " + deletion.name() + ": " + e.getMessage());
                     exit = ExitCode.of(e.code());
                 }
             }
@@ -101,7 +101,7 @@ public final class DeleteCommand implements Callable<Integer> {
     private List<Deletion> ofFiles(KubeApi api) {
         var discovery = io.claudeflow.swarm.cli.adapter.kube.Discovery.of(api);
         var deletions = new ArrayList<Deletion>();
-        for (var manifest : new ManifestReader(shell::resolve).read(files).reversed()) {
+        for (var manifest : new ManifestReader(context::resolve).read(files).reversed()) {
             var type = discovery.byKind(manifest.apiVersion(), manifest.kind())
                     .orElseThrow(() -> new SwarmException(ErrorCode.INVALID, manifest.place("kind")
                             + ": the API server does not know " + manifest.apiVersion() + " " + manifest.kind()));

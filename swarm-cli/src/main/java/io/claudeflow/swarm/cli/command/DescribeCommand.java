@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm describe}. */
 @Command(name = "describe", description = "Show one object whole: spec, status, conditions and Events.")
 public final class DescribeCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -21,20 +21,20 @@ public final class DescribeCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "WHAT", description = "type/name, or type name….")
     private List<String> words = List.of();
 
-    public DescribeCommand(CommandContext shell) {
-        this.shell = shell;
+    public DescribeCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        try (var api = where.server.open(shell)) {
+        try (var api = where.server.open(context)) {
             var namespace = where.of(api);
-            var description = new Description(api, shell.terminal(), java.time.Clock.systemUTC());
+            var description = new Description(api, context.terminal(), java.time.Clock.systemUTC());
             boolean further = false;
             for (var target : Selection.of(api, words, namespace, null).targets()) {
                 for (var object : description.objects(target, namespace)) {
                     if (further) {
-                        shell.terminal().line("");
+                        context.terminal().line("");
                     }
                     description.print(object);
                     further = true;

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code swarm down}. */
 @Command(name = "down", description = "End a local swarm that runs; its state is kept for the next 'swarm up'.")
 public final class DownCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -20,13 +20,13 @@ public final class DownCommand implements Callable<Integer> {
     @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "30s", description = "How long it may take before it is killed. Default: 30s.", converter = DurationConverter.class)
     private Duration timeout = Duration.ofSeconds(30);
 
-    public DownCommand(CommandContext shell) {
-        this.shell = shell;
+    public DownCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        new SwarmShutdown(swarm.data(shell), shell).run(timeout);
+        new SwarmShutdown(swarm.data(context), context).run(timeout);
         return ExitCode.OK;
     }
 }

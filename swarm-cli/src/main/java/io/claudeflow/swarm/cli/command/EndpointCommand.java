@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "endpoint", description = {"Print the URL of one of the swarm's own doors, as it is reached from here.",
     "On a cluster it is a Service's name, which pods can reach. Other commands of swarm reach it from everywhere."})
 public final class EndpointCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -25,15 +25,15 @@ public final class EndpointCommand implements Callable<Integer> {
     @Option(names = "--cluster", paramLabel = "NAME", description = "SwarmCluster. Default: the namespace's only one.")
     private @Nullable String cluster;
 
-    public EndpointCommand(CommandContext shell) {
-        this.shell = shell;
+    public EndpointCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        try (var api = where.server.open(shell)) {
+        try (var api = where.server.open(context)) {
             var of = new Clusters(api, where.of(api)).choose(cluster);
-            shell.terminal().line(new Endpoints(api).url(of, service));
+            context.terminal().line(new Endpoints(api).url(of, service));
             return ExitCode.OK;
         }
     }

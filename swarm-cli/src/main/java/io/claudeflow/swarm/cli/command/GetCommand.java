@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm get}. */
 @Command(name = "get", description = "List resources of any kind, as kubectl prints them; -w goes on with every change.")
 public final class GetCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -34,17 +34,17 @@ public final class GetCommand implements Callable<Integer> {
         "--selector"}, paramLabel = "LABELS", description = "Only those with these labels: a=b,c!=d.")
     private @Nullable String selector;
 
-    public GetCommand(CommandContext shell) {
-        this.shell = shell;
+    public GetCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var api = where.server.open(shell)) {
+        try (var api = where.server.open(context)) {
             var selection = Selection.of(api, words, allNamespaces ? null : where.of(api), selector);
             return watch
-                    ? new WatchPrinter(api, shell.terminal()).print(selection, output)
-                    : new ListPrinter(api, shell.terminal()).print(selection, output);
+                    ? new WatchPrinter(api, context.terminal()).print(selection, output)
+                    : new ListPrinter(api, context.terminal()).print(selection, output);
         }
     }
 }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm logs}. */
 @Command(name = "logs", description = "Print logs of a pod, or of all pods of a workload, an agent, a swarm or a task.")
 public final class LogsCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -44,8 +44,8 @@ public final class LogsCommand implements Callable<Integer> {
         "--container"}, paramLabel = "NAME", description = "Container of the pod. Default: as kubectl, mostly its first.")
     private @Nullable String container;
 
-    public LogsCommand(CommandContext shell) {
-        this.shell = shell;
+    public LogsCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
@@ -56,9 +56,9 @@ public final class LogsCommand implements Callable<Integer> {
                     "name either a pod (swarm logs POD), what made it (swarm logs deployment/NAME), or -l LABELS");
         }
         var request = new LogRequest(follow, tail, since, null, previous, timestamps, container);
-        try (var api = where.server.open(shell)) {
+        try (var api = where.server.open(context)) {
             var namespace = where.of(api);
-            var logs = new PodLogs(api, shell.terminal());
+            var logs = new PodLogs(api, context.terminal());
             if (named == null) {
                 logs.copyAll(namespace, new PodSearch(api, namespace).labelled(String.valueOf(selector)), request);
             } else if (!named.contains("/")) {
@@ -73,7 +73,7 @@ public final class LogsCommand implements Callable<Integer> {
     private void of(ResourceWords.Named named, io.claudeflow.swarm.cli.adapter.kube.KubeApi api, String namespace,
             LogRequest request) throws InterruptedException {
         if (List.of("swarmtask", "swarmtasks", "swt").contains(named.type())) {
-            var log = new TaskLog(api, shell.terminal(), namespace, String.valueOf(named.name()), true);
+            var log = new TaskLog(api, context.terminal(), namespace, String.valueOf(named.name()), true);
             if (follow) {
                 log.follow();
             } else {
@@ -82,7 +82,7 @@ public final class LogsCommand implements Callable<Integer> {
             return;
         }
         var pods = new PodSearch(api, namespace).of(named);
-        var logs = new PodLogs(api, shell.terminal());
+        var logs = new PodLogs(api, context.terminal());
         if (pods.size() == 1) {
             logs.copy(namespace, pods.getFirst(), request);
         } else {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm memory delete}. */
 @Command(name = "delete", description = "Delete an entry.")
 public final class MemoryDeleteCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -22,15 +22,15 @@ public final class MemoryDeleteCommand implements Callable<Integer> {
     @Option(names = "--agent", paramLabel = "NAME", description = "In whose name. Default: a person's, who may delete all.")
     private @Nullable String agent;
 
-    public MemoryDeleteCommand(CommandContext shell) {
-        this.shell = shell;
+    public MemoryDeleteCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var memory = where.memory(shell, agent)) {
+        try (var memory = where.memory(context, agent)) {
             memory.delete(key);
-            shell.terminal().line(key + " deleted");
+            context.terminal().line(key + " deleted");
             return ExitCode.OK;
         }
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm memory get}. */
 @Command(name = "get", description = "Print a value, as it is.")
 public final class MemoryGetCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -22,15 +22,15 @@ public final class MemoryGetCommand implements Callable<Integer> {
     @Option(names = "--agent", paramLabel = "NAME", description = "In whose name. Default: a person's, who may read all.")
     private @Nullable String agent;
 
-    public MemoryGetCommand(CommandContext shell) {
-        this.shell = shell;
+    public MemoryGetCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var memory = where.memory(shell, agent)) {
+        try (var memory = where.memory(context, agent)) {
             var value = memory.get(key);
-            shell.terminal().bytes(value, value.length);
+            context.terminal().bytes(value, value.length);
             return ExitCode.OK;
         }
     }

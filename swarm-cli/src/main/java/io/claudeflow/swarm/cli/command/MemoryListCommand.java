@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 @Command(name = "list", aliases = "ls", description = {"List entries, without their values.",
     "For example: swarm memory list research/findings --tag urgent"})
 public final class MemoryListCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -29,19 +29,19 @@ public final class MemoryListCommand implements Callable<Integer> {
     @Option(names = "--agent", paramLabel = "NAME", description = "In whose name. Default: a person's, who may read all.")
     private @Nullable String agent;
 
-    public MemoryListCommand(CommandContext shell) {
-        this.shell = shell;
+    public MemoryListCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var memory = where.memory(shell, agent)) {
+        try (var memory = where.memory(context, agent)) {
             var rows = new ArrayList<List<String>>();
             rows.add(List.of("KEY", "TYPE", "TAGS", "OWNER", "SIZE", "UPDATED", "EXPIRES"));
             memory.list(which.namespace(), which.query(), entry -> rows.add(row(entry)));
-            var columns = new Columns(shell.terminal().colour());
+            var columns = new Columns(context.terminal().colour());
             columns.fit(rows);
-            rows.forEach(row -> shell.terminal().line(columns.row(row)));
+            rows.forEach(row -> context.terminal().line(columns.row(row)));
             return ExitCode.OK;
         }
     }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
     "What an option does not say stays as it was.",
     "For example: swarm memory put research/findings/2026 '{\"papers\": 12}' --ttl 24h"})
 public final class MemoryPutCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -45,15 +45,15 @@ public final class MemoryPutCommand implements Callable<Integer> {
     @Option(names = "--agent", paramLabel = "NAME", description = "In whose name. Default: a person's, who may write all.")
     private @Nullable String agent;
 
-    public MemoryPutCommand(CommandContext shell) {
-        this.shell = shell;
+    public MemoryPutCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
         var bytes = value();
-        try (var memory = where.memory(shell, agent)) {
-            shell.terminal().line(key + (memory.put(key, bytes, said()) ? " created" : " updated"));
+        try (var memory = where.memory(context, agent)) {
+            context.terminal().line(key + (memory.put(key, bytes, said()) ? " created" : " updated"));
             return ExitCode.OK;
         }
     }
@@ -83,7 +83,7 @@ public final class MemoryPutCommand implements Callable<Integer> {
             throw new SwarmException(ErrorCode.INVALID, "say the value, or --file FILE, and not both");
         }
         try {
-            return file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(shell.resolve(Path.of(file)));
+            return file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(context.resolve(Path.of(file)));
         } catch (IOException e) {
             throw new SwarmException(ErrorCode.INVALID, file + " cannot be read: " + e.getMessage(), e);
         }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 public final class MemoryWatchCommand implements Callable<Integer> {
     private static final long PAUSE_MS = 1_000;
 
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -33,20 +33,20 @@ public final class MemoryWatchCommand implements Callable<Integer> {
     private @Nullable String agent;
     private String last = MemoryClient.BEGINNING;
 
-    public MemoryWatchCommand(CommandContext shell) {
-        this.shell = shell;
+    public MemoryWatchCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        while (events > 0 && !shell.terminal().closed()) {
-            try (var memory = where.memory(shell, agent)) {
+        while (events > 0 && !context.terminal().closed()) {
+            try (var memory = where.memory(context, agent)) {
                 last = memory.watch(which.namespace(), which.query(), last, this::print);
             } catch (SwarmException e) {
                 if (!e.code().equals(ErrorCode.UNAVAILABLE)) {
                     throw e;
                 }
-                shell.terminal().say(e.getMessage() + "; trying again");
+                context.terminal().say(e.getMessage() + "; trying again");
             }
             if (events > 0) {
                 Thread.sleep(PAUSE_MS);
@@ -58,9 +58,9 @@ public final class MemoryWatchCommand implements Callable<Integer> {
     /** Prints the event; returns whether to continue. */
     private boolean print(Event event) {
         if (!event.kind().equals(Event.RESYNC)) {
-            shell.terminal().line(event.kind() + " " + event.entry().path("key").asText());
+            context.terminal().line(event.kind() + " " + event.entry().path("key").asText());
             events--;
         }
-        return events > 0 && !shell.terminal().closed();
+        return events > 0 && !context.terminal().closed();
     }
 }

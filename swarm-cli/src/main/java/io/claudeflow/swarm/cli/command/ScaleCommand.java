@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 public final class ScaleCommand implements Callable<Integer> {
     private static final String MERGE_PATCH = "application/merge-patch+json";
 
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -29,8 +29,8 @@ public final class ScaleCommand implements Callable<Integer> {
     @Option(names = "--replicas", required = true, paramLabel = "N", description = "How many.")
     private int replicas;
 
-    public ScaleCommand(CommandContext shell) {
-        this.shell = shell;
+    public ScaleCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
@@ -39,7 +39,7 @@ public final class ScaleCommand implements Callable<Integer> {
             throw new SwarmException(ErrorCode.INVALID, "--replicas " + replicas + " is not allowed: use 0 or more");
         }
         ResourceWords.one(words);
-        try (var api = where.server.open(shell)) {
+        try (var api = where.server.open(context)) {
             var target = Selection.of(api, words, where.of(api), null).targets().getFirst();
             if (!target.type().subresources().contains("scale")) {
                 throw new SwarmException(ErrorCode.INVALID, target.type().plural()
@@ -49,7 +49,7 @@ public final class ScaleCommand implements Callable<Integer> {
             body.putObject("spec").put("replicas", replicas);
             var name = String.valueOf(target.name());
             api.send("PATCH", target.type().path(where.of(api), name) + "/scale", MERGE_PATCH, body);
-            shell.terminal().line(target.type().qualifiedSingular() + "/" + name + " scaled");
+            context.terminal().line(target.type().qualifiedSingular() + "/" + name + " scaled");
             return ExitCode.OK;
         }
     }

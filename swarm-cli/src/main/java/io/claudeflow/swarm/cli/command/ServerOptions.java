@@ -18,7 +18,7 @@ final class ServerOptions {
     @Nullable
     Path kubeconfig;
 
-    KubeApi open(CommandContext shell) {
-        return KubeApi.open(KubeTarget.choose(shell, kubeconfig, swarm.name, swarm.dataDirectory));
+    KubeApi open(CommandContext context) {
+        return KubeApi.open(KubeTarget.choose(context, kubeconfig, swarm.name, swarm.dataDirectory));
     }
 }

@@ -24,22 +24,22 @@ final class ServiceOptions {
     private @Nullable String cluster;
 
     /** Client with the token of a person. */
-    HivemindClient hivemind(CommandContext shell) {
-        return hivemind(shell, null);
+    HivemindClient hivemind(CommandContext context) {
+        return hivemind(context, null);
     }
 
     /** @param agent whose token is used; null: that of a person */
-    HivemindClient hivemind(CommandContext shell, @Nullable String agent) {
-        return new HivemindClient(open(shell, "hivemind", agent));
+    HivemindClient hivemind(CommandContext context, @Nullable String agent) {
+        return new HivemindClient(open(context, "hivemind", agent));
     }
 
     /** @param agent whose token is used; null: that of a person */
-    MemoryClient memory(CommandContext shell, @Nullable String agent) {
-        return new MemoryClient(open(shell, "memory", agent));
+    MemoryClient memory(CommandContext context, @Nullable String agent) {
+        return new MemoryClient(open(context, "memory", agent));
     }
 
-    private ServiceClient open(CommandContext shell, String service, @Nullable String agent) {
-        try (var api = where.server.open(shell)) {
+    private ServiceClient open(CommandContext context, String service, @Nullable String agent) {
+        try (var api = where.server.open(context)) {
             return open(api, new Clusters(api, where.of(api)).choose(cluster), service, agent);
         }
     }

@@ -11,21 +11,21 @@ import picocli.CommandLine.Mixin;
 /** {@code swarm status}. */
 @Command(name = "status", description = "One screen: clusters, agents by type, tasks by phase, and what is not fine.")
 public final class StatusCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
 
-    public StatusCommand(CommandContext shell) {
-        this.shell = shell;
+    public StatusCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        try (var api = where.server.open(shell)) {
-            shell.terminal().line("API server " + api.address());
-            Overview.read(api, where.namespace, Clock.systemUTC()).print(shell.terminal());
+        try (var api = where.server.open(context)) {
+            context.terminal().line("API server " + api.address());
+            Overview.read(api, where.namespace, Clock.systemUTC()).print(context.terminal());
             return ExitCode.OK;
         }
     }

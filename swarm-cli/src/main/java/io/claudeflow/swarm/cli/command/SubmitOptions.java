@@ -27,8 +27,8 @@ final class SubmitOptions {
     @Nullable
     String namespace;
 
-    KubeApi open(CommandContext shell) {
-        return KubeApi.open(KubeTarget.choose(shell, kubeconfig, swarm, dataDirectory));
+    KubeApi open(CommandContext context) {
+        return KubeApi.open(KubeTarget.choose(context, kubeconfig, swarm, dataDirectory));
     }
 
     String of(KubeApi api) {

@@ -22,7 +22,7 @@ final class SwarmOptions {
         name = value;
     }
 
-    DataDirectory data(CommandContext shell) {
-        return DataDirectory.of(shell, name, dataDirectory);
+    DataDirectory data(CommandContext context) {
+        return DataDirectory.of(context, name, dataDirectory);
     }
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm task cancel}. */
 @Command(name = "cancel", description = "End tasks that have not ended; this cannot be undone.")
 public final class TaskCancelCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -20,19 +20,19 @@ public final class TaskCancelCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "TASK", description = "Their names.")
     private List<String> names = List.of();
 
-    public TaskCancelCommand(CommandContext shell) {
-        this.shell = shell;
+    public TaskCancelCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        try (var api = where.server.open(shell)) {
+        try (var api = where.server.open(context)) {
             var tasks = new Tasks(api, where.of(api));
             for (var name : names) {
                 if (tasks.cancel(name)) {
-                    shell.terminal().line("swarmtask.swarm.claudeflow.io/" + name + " cancelled");
+                    context.terminal().line("swarmtask.swarm.claudeflow.io/" + name + " cancelled");
                 } else {
-                    shell.terminal().say("swarmtask/" + name + " has ended already");
+                    context.terminal().say("swarmtask/" + name + " has ended already");
                 }
             }
             return ExitCode.OK;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "graph", description = {"Draw a task's subtasks: what depends on what, and where each stands.",
     "For example: swarm task graph build -o svg > build.svg"})
 public final class TaskGraphCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -33,15 +33,15 @@ public final class TaskGraphCommand implements Callable<Integer> {
         mermaid, svg
     }
 
-    public TaskGraphCommand(CommandContext shell) {
-        this.shell = shell;
+    public TaskGraphCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        try (var api = where.server.open(shell)) {
+        try (var api = where.server.open(context)) {
             var graph = TaskGraph.of(new KubeObject(api.get(TaskPaths.one(where.of(api), task))));
-            shell.terminal().line((switch (output) {
+            context.terminal().line((switch (output) {
                 case mermaid -> MermaidGraph.draw(graph);
                 case svg -> SvgGraph.draw(graph);
             }).stripTrailing());

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** {@code swarm task list}. */
 @Command(name = "list", aliases = "ls", description = "List tasks: 'swarm get swarmtasks'.")
 public final class TaskListCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -27,18 +27,18 @@ public final class TaskListCommand implements Callable<Integer> {
     @Option(names = {"-A", "--all-namespaces"}, description = "Of all namespaces.")
     private boolean allNamespaces;
 
-    public TaskListCommand(CommandContext shell) {
-        this.shell = shell;
+    public TaskListCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var api = where.server.open(shell)) {
+        try (var api = where.server.open(context)) {
             var selection = Selection.of(api, List.of("swarmtasks.swarm.claudeflow.io"),
                     allNamespaces ? null : where.of(api), null);
             return watch
-                    ? new WatchPrinter(api, shell.terminal()).print(selection, output)
-                    : new ListPrinter(api, shell.terminal()).print(selection, output);
+                    ? new WatchPrinter(api, context.terminal()).print(selection, output)
+                    : new ListPrinter(api, context.terminal()).print(selection, output);
         }
     }
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm task logs}. */
 @Command(name = "logs", description = "Print what a task printed, out of the logs of the agents that did it.")
 public final class TaskLogsCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -24,14 +24,14 @@ public final class TaskLogsCommand implements Callable<Integer> {
     @Option(names = "--prefix", description = "Each line behind its agent and attempt.")
     private boolean prefix;
 
-    public TaskLogsCommand(CommandContext shell) {
-        this.shell = shell;
+    public TaskLogsCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var api = where.server.open(shell)) {
-            var log = new TaskLog(api, shell.terminal(), where.of(api), task, prefix);
+        try (var api = where.server.open(context)) {
+            var log = new TaskLog(api, context.terminal(), where.of(api), task, prefix);
             if (follow) {
                 log.follow();
             } else {

@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
 public final class TaskSubmitCommand implements Callable<Integer> {
     private static final int MAX_SCRIPT = 256 * 1024;
 
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -81,33 +81,33 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    public TaskSubmitCommand(CommandContext shell) {
-        this.shell = shell;
+    public TaskSubmitCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
         var draft = draft();
-        try (var api = where.open(shell)) {
+        try (var api = where.open(context)) {
             var namespace = where.of(api);
             var task = new Tasks(api, namespace).submit(draft);
             if (!wait) {
-                shell.terminal().line("swarmtask.swarm.claudeflow.io/" + task.name() + " created");
+                context.terminal().line("swarmtask.swarm.claudeflow.io/" + task.name() + " created");
                 return ExitCode.OK;
             }
-            shell.terminal().say("swarmtask/" + task.name() + ": submitted");
+            context.terminal().say("swarmtask/" + task.name() + ": submitted");
             return waited(api, namespace, task.name());
         }
     }
 
     private int waited(KubeApi api, String namespace, String task) throws InterruptedException {
-        var ended = new TaskWait(api, shell.terminal()).await(namespace, task, waitTimeout);
+        var ended = new TaskWait(api, context.terminal()).await(namespace, task, waitTimeout);
         var end = TaskEnd.of(ended).orElseThrow();
         var result = result(api, namespace, ended);
         if (!result.isEmpty()) {
-            shell.terminal().line(result.stripTrailing());
+            context.terminal().line(result.stripTrailing());
         }
-        shell.terminal().say(end.sentence());
+        context.terminal().say(end.sentence());
         return end.exitCode();
     }
 
@@ -124,7 +124,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
                 ServiceOptions.open(api, new Clusters(api, namespace).choose(cluster), "memory", null))) {
             return new String(memory.get(AgentVariables.RESULTS + "/" + kept.get()), StandardCharsets.UTF_8);
         } catch (SwarmException e) {
-            shell.terminal().say("swarm: of the long result this is head and tail only: " + e.getMessage());
+            context.terminal().say("swarm: of the long result this is head and tail only: " + e.getMessage());
             return shown;
         }
     }
@@ -165,7 +165,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
             if (file.equals("-")) {
                 return text("standard input", System.in.readNBytes(MAX_SCRIPT + 1));
             }
-            var path = shell.resolve(Path.of(file));
+            var path = context.resolve(Path.of(file));
             if (!Files.isRegularFile(path)) {
                 throw new SwarmException(ErrorCode.INVALID, file + " is no file (looked for " + path
                         + "); name a script file, or put -- before a command");

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 @Command(name = "token", description = {"Print a token for the swarm's own doors: of a person, or of an agent.",
     "It is sent as 'Authorization: Bearer TOKEN'; keep it secret."})
 public final class TokenCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -27,15 +27,15 @@ public final class TokenCommand implements Callable<Integer> {
     @Option(names = "--duration", paramLabel = "TIME", defaultValue = "1h", description = "How long it is good. Default: 1h.", converter = DurationConverter.class)
     private Duration duration = Duration.ofHours(1);
 
-    public TokenCommand(CommandContext shell) {
-        this.shell = shell;
+    public TokenCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        try (var api = where.server.open(shell)) {
+        try (var api = where.server.open(context)) {
             var of = new Clusters(api, where.of(api)).choose(cluster);
-            shell.terminal().line(new Tokens(api, of).mint(agent, duration));
+            context.terminal().line(new Tokens(api, of).mint(agent, duration));
             return ExitCode.OK;
         }
     }

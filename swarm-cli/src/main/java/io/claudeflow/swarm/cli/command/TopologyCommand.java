@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
     "Draw who stands where in a swarm: its agents as the hive-mind hears them, and whom each is joined to.",
     "For example: swarm topology -o svg > swarm.svg"})
 public final class TopologyCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
@@ -29,16 +29,16 @@ public final class TopologyCommand implements Callable<Integer> {
         text, mermaid, svg
     }
 
-    public TopologyCommand(CommandContext shell) {
-        this.shell = shell;
+    public TopologyCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var hivemind = where.hivemind(shell)) {
+        try (var hivemind = where.hivemind(context)) {
             var agents = new AgentGraph(hivemind.get("/v1/topology"));
-            shell.terminal().line((switch (output) {
-                case text -> String.join("\n", agents.lines(shell.terminal().colour()));
+            context.terminal().line((switch (output) {
+                case text -> String.join("\n", agents.lines(context.terminal().colour()));
                 case mermaid -> MermaidGraph.draw(agents.graph());
                 case svg -> SvgGraph.draw(agents.graph());
             }).stripTrailing());

@@ -26,7 +26,7 @@ import picocli.CommandLine.TypeConversionException;
 public final class UpCommand implements Callable<Integer> {
     private static final String DEFAULT_API_SERVER = "embedded";
 
-    private final CommandContext shell;
+    private final CommandContext context;
     private final String mainClass;
     @Mixin
     private CommonOptions common = new CommonOptions();
@@ -49,19 +49,19 @@ public final class UpCommand implements Callable<Integer> {
     private boolean serve;
 
     /** {@code mainClass} is the main class of a background process. */
-    public UpCommand(CommandContext shell, String mainClass) {
-        this.shell = shell;
+    public UpCommand(CommandContext context, String mainClass) {
+        this.context = context;
         this.mainClass = mainClass;
     }
 
     @Override
     public Integer call() throws InterruptedException {
         var limit = timeout == null && detach ? Duration.ofMinutes(5) : timeout;
-        var request = new UpRequest(files, swarm.data(shell), isolation, apiServer, limit);
+        var request = new UpRequest(files, swarm.data(context), isolation, apiServer, limit);
         if (serve) {
-            return new Foreground(shell, request).serve();
+            return new Foreground(context, request).serve();
         }
-        return detach ? new Detached(shell, request, mainClass).run() : new Foreground(shell, request).run();
+        return detach ? new Detached(context, request, mainClass).run() : new Foreground(context, request).run();
     }
 
     private static <E extends Enum<E>> E word(String value, E[] allowed) {

@@ -10,17 +10,17 @@ import picocli.CommandLine.Mixin;
 /** {@code swarm version}. */
 @Command(name = "version", description = "Print the version of swarm and of the Java that runs it.")
 public final class VersionCommand implements Callable<Integer> {
-    private final CommandContext shell;
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
 
-    public VersionCommand(CommandContext shell) {
-        this.shell = shell;
+    public VersionCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        shell.terminal()
+        context.terminal()
                 .line("swarm " + Version.CURRENT.number() + ", Java " + Runtime.version()
                         + ", API swarm.claudeflow.io/v1alpha1");
         return ExitCode.OK;

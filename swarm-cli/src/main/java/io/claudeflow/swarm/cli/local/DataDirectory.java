@@ -21,17 +21,17 @@ public record DataDirectory(Path path, String option) {
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?");
 
     /** The directory of {@code --data-dir}, else that of the swarm with this name. */
-    public static DataDirectory of(CommandContext shell, @Nullable String name, @Nullable Path directory) {
+    public static DataDirectory of(CommandContext context, @Nullable String name, @Nullable Path directory) {
         if (directory != null) {
-            return new DataDirectory(shell.resolve(directory), " --data-dir " + Phrases.quoted(directory.toString()));
+            return new DataDirectory(context.resolve(directory), " --data-dir " + Phrases.quoted(directory.toString()));
         }
         var chosen = name == null ? DEFAULT_NAME : name;
         if (!NAME.matcher(chosen).matches()) {
             throw new SwarmException(ErrorCode.INVALID, "--swarm '" + chosen
                     + "' is not allowed: use at most 40 lower-case letters, digits and hyphens, for example 'local'");
         }
-        var state = shell.variable("XDG_STATE_HOME");
-        var base = state != null && Path.of(state).isAbsolute() ? Path.of(state) : shell.home().resolve(".local/state");
+        var state = context.variable("XDG_STATE_HOME");
+        var base = state != null && Path.of(state).isAbsolute() ? Path.of(state) : context.home().resolve(".local/state");
         return new DataDirectory(base.resolve("swarm").resolve(chosen),
                 chosen.equals(DEFAULT_NAME) ? "" : " --swarm " + chosen);
     }

@@ -29,20 +29,20 @@ public record KubeTarget(List<Path> kubeconfigs, String unreachable) {
      * Selects {@code --kubeconfig}; else the local swarm of {@code --swarm} or {@code --data-dir}; else the files of KUBECONFIG, like
      * kubectl; else the local swarm {@value DataDirectory#DEFAULT_NAME}.
      */
-    public static KubeTarget choose(CommandContext shell, @Nullable Path kubeconfig, @Nullable String name,
+    public static KubeTarget choose(CommandContext context, @Nullable Path kubeconfig, @Nullable String name,
             @Nullable Path directory) {
         if (kubeconfig != null) {
-            return files(List.of(shell.resolve(kubeconfig)), "--kubeconfig");
+            return files(List.of(context.resolve(kubeconfig)), "--kubeconfig");
         }
-        var variable = shell.variable("KUBECONFIG");
+        var variable = context.variable("KUBECONFIG");
         var files = variable == null || name != null || directory != null
                 ? List.<Path>of()
                 : Arrays.stream(variable.split(File.pathSeparator))
                         .filter(file -> !file.isEmpty())
-                        .map(file -> shell.resolve(Path.of(file)))
+                        .map(file -> context.resolve(Path.of(file)))
                         .distinct()
                         .toList();
-        return files.isEmpty() ? local(DataDirectory.of(shell, name, directory)) : files(files, "KUBECONFIG");
+        return files.isEmpty() ? local(DataDirectory.of(context, name, directory)) : files(files, "KUBECONFIG");
     }
 
     /** The local swarm in that directory, which must be running. */

@@ -11,10 +11,10 @@ import java.util.Map;
 public final class HivemindClient implements AutoCloseable {
     private static final Map<String, String> HEADERS = Map.of("Content-Type", "application/json");
 
-    private final ServiceClient door;
+    private final ServiceClient service;
 
-    public HivemindClient(ServiceClient door) {
-        this.door = door;
+    public HivemindClient(ServiceClient service) {
+        this.service = service;
     }
 
     /** Sends a GET, for example for {@code /v1/topology}. */
@@ -27,7 +27,7 @@ public final class HivemindClient implements AutoCloseable {
     }
 
     private JsonNode send(String method, String path, byte[] body) throws InterruptedException {
-        var answer = door.send(method, path, HEADERS, body);
+        var answer = service.send(method, path, HEADERS, body);
         try {
             return Json.read(answer.body());
         } catch (IOException e) {
@@ -37,6 +37,6 @@ public final class HivemindClient implements AutoCloseable {
 
     @Override
     public void close() {
-        door.close();
+        service.close();
     }
 }

@@ -24,14 +24,14 @@ public final class MemoryClient implements AutoCloseable {
     /** Position from which a watch starts with the existing entries. */
     public static final String BEGINNING = "0";
 
-    private final ServiceClient door;
+    private final ServiceClient service;
 
-    public MemoryClient(ServiceClient door) {
-        this.door = door;
+    public MemoryClient(ServiceClient service) {
+        this.service = service;
     }
 
     public byte[] get(String key) throws InterruptedException {
-        return door.send("GET", path(key), Map.of(), NOTHING).body();
+        return service.send("GET", path(key), Map.of(), NOTHING).body();
     }
 
     /**
@@ -41,11 +41,11 @@ public final class MemoryClient implements AutoCloseable {
      * @return whether the entry is new
      */
     public boolean put(String key, byte[] value, Map<String, String> said) throws InterruptedException {
-        return door.send("PUT", path(key), said, value).status() == CREATED;
+        return service.send("PUT", path(key), said, value).status() == CREATED;
     }
 
     public void delete(String key) throws InterruptedException {
-        door.send("DELETE", path(key), Map.of(), NOTHING);
+        service.send("DELETE", path(key), Map.of(), NOTHING);
     }
 
     /**
@@ -57,7 +57,7 @@ public final class MemoryClient implements AutoCloseable {
             throws InterruptedException {
         var page = new HashMap<>(query);
         do {
-            var answer = json(door.send("GET", path(namespace) + KubeApi.query(page), Map.of(), NOTHING).body());
+            var answer = json(service.send("GET", path(namespace) + KubeApi.query(page), Map.of(), NOTHING).body());
             answer.path("entries").forEach(each);
             page.put("cursor", answer.path("cursor").asText());
         } while (!page.get("cursor").isEmpty());
@@ -86,7 +86,7 @@ public final class MemoryClient implements AutoCloseable {
         watch.put("watch", "");
         var position = last;
         var kind = "";
-        try (var lines = door.lines(path(namespace) + KubeApi.query(watch), Map.of("Last-Event-ID", last))) {
+        try (var lines = service.lines(path(namespace) + KubeApi.query(watch), Map.of("Last-Event-ID", last))) {
             for (var line : (Iterable<String>) lines::iterator) {
                 if (line.startsWith("id: ")) {
                     position = line.substring(4);
@@ -120,6 +120,6 @@ public final class MemoryClient implements AutoCloseable {
 
     @Override
     public void close() {
-        door.close();
+        service.close();
     }
 }

@@ -18,12 +18,12 @@ final class ClusterConfigs {
 
     private ClusterConfigs() {}
 
-    static LocalClusterConfig of(CommandContext shell, UpRequest request) {
-        var path = shell.variables().getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin");
+    static LocalClusterConfig of(CommandContext context, UpRequest request) {
+        var path = context.variables().getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin");
         var folders = new ArrayList<Path>();
-        var assets = shell.variable("KUBEBUILDER_ASSETS");
+        var assets = context.variable("KUBEBUILDER_ASSETS");
         if (assets != null) {
-            folders.add(shell.resolve(Path.of(assets)));
+            folders.add(context.resolve(Path.of(assets)));
         }
         folders.addAll(SearchPath.parse(path).folders());
         var programs = new SearchPath(folders);
@@ -32,7 +32,7 @@ final class ClusterConfigs {
                 System.getProperty("java.class.path"), SearchPath.parse(path));
         return new LocalClusterConfig(NAME, request.data().path(), request.apiServer(), programs,
                 request.isolation(),
-                ImageTable.of(new LocalAgent(shell.directory().toString(), path), programs, arguments),
+                ImageTable.of(new LocalAgent(context.directory().toString(), path), programs, arguments),
                 java, ClusterConfigs::renewSecrets);
     }
 

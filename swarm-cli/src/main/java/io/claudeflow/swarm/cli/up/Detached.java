@@ -22,13 +22,13 @@ public final class Detached {
     private static final Duration GRACE = Duration.ofSeconds(30);
     private static final int LAST_LINES = 5;
 
-    private final CommandContext shell;
+    private final CommandContext context;
     private final UpRequest request;
     private final String mainClass;
 
     /** {@code mainClass} is the main class of this process and of the new one. */
-    public Detached(CommandContext shell, UpRequest request, String mainClass) {
-        this.shell = shell;
+    public Detached(CommandContext context, UpRequest request, String mainClass) {
+        this.context = context;
         this.request = request;
         this.mainClass = mainClass;
     }
@@ -36,11 +36,11 @@ public final class Detached {
     /** Starts the process, shows its progress and returns. If the start fails or is interrupted, the process is stopped. */
     public int run() throws InterruptedException {
         long begin = System.nanoTime();
-        var files = Foreground.files(shell, request);
+        var files = Foreground.files(context, request);
         DataFolder.make(request.data());
         var process = start();
         var abandon = new Thread(() -> {
-            shell.terminal().clear();
+            context.terminal().clear();
             process.destroy();
         }, "abandon");
         Runtime.getRuntime().addShutdownHook(abandon);
@@ -48,9 +48,9 @@ public final class Detached {
             var record = served(process);
             try (var api = KubeApi.open(new KubeTarget(request.data().kubeconfig(),
                     "the swarm does not answer; see " + request.data().log()))) {
-                int exit = new SwarmStartup(shell, request.data(), api, begin).run(files, record.terms(),
+                int exit = new SwarmStartup(context, request.data(), api, begin).run(files, record.terms(),
                         request.limit(),
-                        "It runs in the background (process " + process.pid() + "); end it with: " + shell.command()
+                        "It runs in the background (process " + process.pid() + "); end it with: " + context.command()
                                 + " down"
                                 + request.data().option());
                 Runtime.getRuntime().removeShutdownHook(abandon);
@@ -59,14 +59,14 @@ public final class Detached {
         } catch (RuntimeException e) {
             Runtime.getRuntime().removeShutdownHook(abandon);
             if (process.isAlive()) {
-                new SwarmShutdown(request.data(), shell).end(process.toHandle(), GRACE);
+                new SwarmShutdown(request.data(), context).end(process.toHandle(), GRACE);
             }
             throw e;
         }
     }
 
     private Process start() {
-        var builder = new ProcessBuilder(command()).directory(shell.directory().toFile())
+        var builder = new ProcessBuilder(command()).directory(context.directory().toFile())
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(request.data().console().toFile());
@@ -98,7 +98,7 @@ public final class Detached {
     }
 
     private Optional<String> setsid() {
-        var path = shell.variable("PATH");
+        var path = context.variable("PATH");
         return path == null
                 ? Optional.empty()
                 : List.of(path.split(File.pathSeparator))

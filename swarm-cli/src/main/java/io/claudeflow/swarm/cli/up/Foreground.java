@@ -11,19 +11,19 @@ import java.util.List;
 
 /** Runs a swarm in this process until Ctrl-C or SIGTERM. */
 public final class Foreground {
-    private final CommandContext shell;
+    private final CommandContext context;
     private final UpRequest request;
 
-    public Foreground(CommandContext shell, UpRequest request) {
-        this.shell = shell;
+    public Foreground(CommandContext context, UpRequest request) {
+        this.context = context;
         this.request = request;
     }
 
     /** Starts the swarm, shows its progress, and blocks while it runs. */
     public int run() throws InterruptedException {
         long begin = System.nanoTime();
-        var files = files(shell, request);
-        try (var serving = LocalSwarmServer.start(shell, request)) {
+        var files = files(context, request);
+        try (var serving = LocalSwarmServer.start(context, request)) {
             stopOnSignal(serving);
             arrive(serving, files, begin);
             serving.awaitEnd();
@@ -33,7 +33,7 @@ public final class Foreground {
 
     private void arrive(LocalSwarmServer serving, List<Manifest> files, long begin) throws InterruptedException {
         try {
-            new SwarmStartup(shell, request.data(), serving.api(), begin).run(files, serving.terms(), request.limit(),
+            new SwarmStartup(context, request.data(), serving.api(), begin).run(files, serving.terms(), request.limit(),
                     "Ctrl-C stops it; its state stays in " + request.data().path());
         } catch (SwarmException e) {
             // After a signal, failures are a consequence of the shutdown.
@@ -45,7 +45,7 @@ public final class Foreground {
 
     /** Runs the swarm for a background process: without files and without display. */
     public int serve() throws InterruptedException {
-        try (var serving = LocalSwarmServer.start(shell, request)) {
+        try (var serving = LocalSwarmServer.start(context, request)) {
             stopOnSignal(serving);
             serving.awaitEnd();
         }
@@ -53,14 +53,14 @@ public final class Foreground {
     }
 
     /** Reads the files before anything is started, so that mistakes are reported at once. */
-    static List<Manifest> files(CommandContext shell, UpRequest request) {
+    static List<Manifest> files(CommandContext context, UpRequest request) {
         DataFolder.requireFree(request.data());
-        return request.files().isEmpty() ? List.of() : new ManifestReader(shell::resolve).read(request.files());
+        return request.files().isEmpty() ? List.of() : new ManifestReader(context::resolve).read(request.files());
     }
 
     private void stopOnSignal(LocalSwarmServer serving) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            var terminal = shell.terminal();
+            var terminal = context.terminal();
             long begin = System.nanoTime();
             serving.close();
             terminal.line(

@@ -43,12 +43,12 @@ final class LocalSwarmServer implements AutoCloseable {
     }
 
     /** Blocks until the cluster is ready for swarms; if that fails, the cluster is stopped. */
-    static LocalSwarmServer start(CommandContext shell, UpRequest request) throws InterruptedException {
+    static LocalSwarmServer start(CommandContext context, UpRequest request) throws InterruptedException {
         var data = request.data();
         DataFolder.make(data);
-        SwarmLog.open(shell, data.log());
+        SwarmLog.open(context, data.log());
         long begin = System.nanoTime();
-        var cluster = LocalCluster.start(ClusterConfigs.of(shell, request));
+        var cluster = LocalCluster.start(ClusterConfigs.of(context, request));
         took("cluster started", begin);
         try {
             var api = KubeApi.open(new KubeTarget(data.kubeconfig(), "the API server of this swarm does not answer"));
@@ -57,7 +57,7 @@ final class LocalSwarmServer implements AutoCloseable {
             new Installation(api, new OperatorManifests()).run();
             took("definitions and operator installed", begin);
             DataFolder.record(data, terms);
-            return new LocalSwarmServer(shell.terminal(), data, cluster, api, terms);
+            return new LocalSwarmServer(context.terminal(), data, cluster, api, terms);
         } catch (RuntimeException | InterruptedException e) {
             cluster.stop(STOP);
             throw e;

@@ -20,10 +20,10 @@ public final class SwarmShutdown {
     private final Terminal terminal;
     private final String command;
 
-    public SwarmShutdown(DataDirectory data, CommandContext shell) {
+    public SwarmShutdown(DataDirectory data, CommandContext context) {
         this.data = data;
-        this.terminal = shell.terminal();
-        this.command = shell.command();
+        this.terminal = context.terminal();
+        this.command = context.command();
     }
 
     /** Blocks until the process has ended. */

@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Brings up a swarm on a running API server: applies the files, shows the progress, and prints what to do next. */
 final class SwarmStartup {
-    private final CommandContext shell;
+    private final CommandContext context;
     private final DataDirectory data;
     private final KubeApi api;
     private final long begin;
 
     /** {@code begin} is the System.nanoTime() at which the user started to wait. */
-    SwarmStartup(CommandContext shell, DataDirectory data, KubeApi api, long begin) {
-        this.shell = shell;
+    SwarmStartup(CommandContext context, DataDirectory data, KubeApi api, long begin) {
+        this.context = context;
         this.data = data;
         this.api = api;
         this.begin = begin;
@@ -44,7 +44,7 @@ final class SwarmStartup {
      */
     int run(List<Manifest> files, Map<String, Long> terms, @Nullable Duration limit, String how)
             throws InterruptedException {
-        var terminal = shell.terminal();
+        var terminal = context.terminal();
         var manifests = new Manifests(api, terminal);
         manifests.apply(files);
         var wanted = files.isEmpty() ? List.copyOf(terms.keySet()) : manifests.clusters();
@@ -60,7 +60,7 @@ final class SwarmStartup {
                                     + ", " + Phrases.counted(board.connected(), "agent")));
         } else {
             terminal.say("swarm: not ready after " + waited + ": " + String.join("; ", board.unready(wanted))
-                    + "; it goes on, see: " + shell.command() + " status" + data.option());
+                    + "; it goes on, see: " + context.command() + " status" + data.option());
         }
         next(wanted.isEmpty(), how);
         var unresolved = manifests.unresolved();
@@ -69,8 +69,8 @@ final class SwarmStartup {
     }
 
     private void next(boolean empty, String how) {
-        var terminal = shell.terminal();
-        var swarm = shell.command();
+        var terminal = context.terminal();
+        var swarm = context.command();
         terminal.line("");
         terminal.line("  export KUBECONFIG=" + Phrases.quoted(data.kubeconfig().toString()));
         if (empty) {
@@ -88,7 +88,7 @@ final class SwarmStartup {
     }
 
     private boolean kubectl() {
-        var path = shell.variable("PATH");
+        var path = context.variable("PATH");
         return path != null && Arrays.stream(path.split(File.pathSeparator))
                 .filter(folder -> !folder.isBlank())
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, "kubectl")));

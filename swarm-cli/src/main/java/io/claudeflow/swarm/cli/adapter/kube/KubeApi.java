@@ -35,13 +35,13 @@ public final class KubeApi implements AutoCloseable {
     private static final int TRIES = 10;
 
     private final Kubeconfig kubeconfig;
-    private final Wire wire;
+    private final Transport transport;
     private final String base;
     private final String unreachable;
 
     private KubeApi(Kubeconfig kubeconfig, String unreachable) {
         this.kubeconfig = kubeconfig;
-        this.wire = kubeconfig.socket().orElseGet(() -> new ClientWire(kubeconfig.client(), DEADLINE));
+        this.transport = kubeconfig.socket().orElseGet(() -> new HttpsTransport(kubeconfig.client(), DEADLINE));
         this.base = kubeconfig.server();
         this.unreachable = unreachable;
     }
@@ -108,9 +108,9 @@ public final class KubeApi implements AutoCloseable {
         return new PortForward(kubeconfig.client(), namespace, service, port);
     }
 
-    private static Wire.Call call(String method, String path, String accept, @Nullable String contentType,
+    private static Transport.Call call(String method, String path, String accept, @Nullable String contentType,
             @Nullable JsonNode body) {
-        return new Wire.Call(method, encoded(path), accept, contentType == null ? PLAIN_JSON : contentType,
+        return new Transport.Call(method, encoded(path), accept, contentType == null ? PLAIN_JSON : contentType,
                 body == null ? null : Json.bytes(body));
     }
 
@@ -127,7 +127,7 @@ public final class KubeApi implements AutoCloseable {
         return encoded.toString();
     }
 
-    private Answer answer(Wire.Call call) {
+    private Answer answer(Transport.Call call) {
         var answer = tried(call, true);
         try (var body = answer.body()) {
             if (answer.status() >= REFUSED) {
@@ -146,9 +146,9 @@ public final class KubeApi implements AutoCloseable {
         return new String(body.readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    private Wire.Answer tried(Wire.Call call, boolean whole) {
+    private Transport.Answer tried(Transport.Call call, boolean whole) {
         for (int tries = 1;; tries++) {
-            var answer = join(call.path(), wire.send(call, whole), whole ? DEADLINE : Duration.ofDays(1));
+            var answer = join(call.path(), transport.send(call, whole), whole ? DEADLINE : Duration.ofDays(1));
             var pause = tries == TRIES ? Optional.<Duration>empty() : retryAfter(answer);
             if (pause.isEmpty()) {
                 return answer;
@@ -159,7 +159,7 @@ public final class KubeApi implements AutoCloseable {
     }
 
     /** Time after which the server wants the request repeated; empty if the answer is final. */
-    private static Optional<Duration> retryAfter(Wire.Answer answer) {
+    private static Optional<Duration> retryAfter(Transport.Answer answer) {
         if (answer.status() != TOO_MANY_REQUESTS && answer.status() < SERVER_ERROR) {
             return Optional.empty();
         }
@@ -222,7 +222,7 @@ public final class KubeApi implements AutoCloseable {
 
     @Override
     public void close() {
-        wire.close();
+        transport.close();
     }
 
     /** A successful response. */

@@ -127,12 +127,12 @@ final class Kubeconfig {
     }
 
     /** Connection through the Unix socket that a local swarm offers on its own machine. */
-    Optional<Wire> socket() {
+    Optional<Transport> socket() {
         var token = entry("users", context.path("user").asText(), "user").path("token").asText("");
         return find(cluster().path("extensions"), io.claudeflow.swarm.local.pki.Kubeconfig.EXTENSION)
                 .map(entry -> Path.of(entry.path("extension").path("path").asText()))
                 .filter(file -> !token.isEmpty() && Files.exists(file))
-                .map(file -> new SocketWire(file, token));
+                .map(file -> new UnixSocketTransport(file, token));
     }
 
     /**

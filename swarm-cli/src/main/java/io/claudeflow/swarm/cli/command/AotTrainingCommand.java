@@ -2,7 +2,7 @@ package io.claudeflow.swarm.cli.command;
 
 import io.claudeflow.swarm.cli.Cli;
 import io.claudeflow.swarm.cli.CommandContext;
-import io.claudeflow.swarm.cli.up.Training;
+import io.claudeflow.swarm.cli.up.AotTraining;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -13,8 +13,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code swarm train}, which the launcher runs to create its AOT caches. */
 @Command(name = "train", hidden = true, description = "Live through a swarm's life unseen, for the launcher's AOT caches.")
-public final class TrainCommand implements Callable<Integer> {
-    private final CommandContext shell;
+public final class AotTrainingCommand implements Callable<Integer> {
+    private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Parameters(index = "0", paramLabel = "DIR", description = "A data directory that nobody needs afterwards.")
@@ -24,13 +24,13 @@ public final class TrainCommand implements Callable<Integer> {
     @Option(names = "--use", description = "Only give the usual commands, to the swarm that lives in DIR.")
     private boolean use;
 
-    public TrainCommand(CommandContext shell) {
-        this.shell = shell;
+    public AotTrainingCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        var training = new Training(shell, folder);
+        var training = new AotTraining(context, folder);
         if (use) {
             return training.use(Cli::run);
         }

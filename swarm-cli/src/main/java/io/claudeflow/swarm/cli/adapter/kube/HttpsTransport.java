@@ -13,13 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Connects to any API server, with the certificates, tokens and plugins of its kubeconfig. */
-final class ClientWire implements Wire {
+final class HttpsTransport implements Transport {
     private final HttpClient http;
     private final String base;
     private final Duration deadline;
 
     /** @param deadline of requests that are not streams */
-    ClientWire(Config config, Duration deadline) {
+    HttpsTransport(Config config, Duration deadline) {
         this.http = new JdkHttpClientFactory().newBuilder(config).build();
         this.base = config.getMasterUrl();
         this.deadline = deadline;

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to an API server. */
-interface Wire extends AutoCloseable {
+interface Transport extends AutoCloseable {
     /**
      * A request.
      *

@@ -14,11 +14,11 @@ import java.util.concurrent.CompletableFuture;
  * Connects to the API server of a local swarm by its Unix socket, because most commands would otherwise spend more time on TLS than on
  * everything else.
  */
-final class SocketWire implements Wire {
+final class UnixSocketTransport implements Transport {
     private final Path file;
     private final String token;
 
-    SocketWire(Path file, String token) {
+    UnixSocketTransport(Path file, String token) {
         this.file = file;
         this.token = token;
     }

@@ -36,7 +36,7 @@ import java.util.function.ToIntBiFunction;
  * the usual commands, so that the cache for commands has only the classes that they need. Also starts a bus of two members, which a swarm
  * in one process does not need.
  */
-public final class Training {
+public final class AotTraining {
     private static final Duration READY = Duration.ofMinutes(3);
     private static final List<String> MEMBERS = List.of("127.0.0.1", "127.0.0.2");
     private static final Duration MESH = Duration.ofSeconds(20);
@@ -53,12 +53,12 @@ public final class Training {
             List.of("task", "list"), List.of("token"), List.of("endpoint", "hivemind"), List.of("topology"),
             List.of("scale", "swarmcluster/training", "--replicas=3"));
 
-    private final CommandContext shell;
+    private final CommandContext context;
     private final DataDirectory data;
 
-    public Training(CommandContext shell, Path folder) {
-        this.shell = new CommandContext(quiet(), shell.variables(), shell.directory());
-        this.data = new DataDirectory(shell.resolve(folder), "");
+    public AotTraining(CommandContext context, Path folder) {
+        this.context = new CommandContext(quiet(), context.variables(), context.directory());
+        this.data = new DataDirectory(context.resolve(folder), "");
     }
 
     private static Terminal quiet() {
@@ -74,8 +74,8 @@ public final class Training {
     public int live(IntSupplier user) throws InterruptedException {
         mesh();
         var request = new UpRequest(List.of(), data, Isolation.THREAD, ApiServerKind.EMBEDDED, READY);
-        try (var serving = LocalSwarmServer.start(shell, request)) {
-            int exit = new SwarmStartup(shell, data, serving.api(), System.nanoTime()).run(
+        try (var serving = LocalSwarmServer.start(context, request)) {
+            int exit = new SwarmStartup(context, data, serving.api(), System.nanoTime()).run(
                     ManifestReader.parse("training", SWARM),
                     serving.terms(), READY, "");
             return Math.max(exit, user.getAsInt());
@@ -104,7 +104,7 @@ public final class Training {
             var words = new ArrayList<>(command);
             int dashes = command.indexOf("--");
             words.addAll(dashes < 0 ? words.size() : dashes, List.of("--data-dir", data.path().toString()));
-            exit = Math.max(exit, commands.applyAsInt(shell, words.toArray(String[]::new)));
+            exit = Math.max(exit, commands.applyAsInt(context, words.toArray(String[]::new)));
         }
         return exit;
     }
