@@ -968,7 +968,7 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: a task that has begun keeps its spec, but for priority, suspend,
+        - message: a task that has begun keeps its spec, except priority, suspend,
             cancel and ttlSecondsAfterFinished; delete it and apply it again, or apply
             it under another name
           rule: '!has(oldSelf.status) || !has(oldSelf.status.startedAt) && !has(oldSelf.status.finishedAt)

@@ -208,7 +208,7 @@ class CheckpointsIT {
         agent.gateway.assign(assign(1, "true").clearCheckpointPaths().addCheckpointPaths("state"));
 
         assertEquals(Outcome.NOT_STARTED, agent.result().getOutcome());
-        assertEquals("checkpoint: 'state' is no absolute path", agent.result().getMessage());
+        assertEquals("checkpoint: 'state' is not an absolute path", agent.result().getMessage());
     }
 
     private Assign.Builder assign(int attempt, String script) {

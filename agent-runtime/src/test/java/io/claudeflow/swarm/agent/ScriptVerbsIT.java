@@ -114,7 +114,7 @@ class ScriptVerbsIT {
                             2
                             swarm-agent: checkpoint: has 65537 bytes, allowed are 65536
                             1
-                            swarm-agent: -f: '/nowhere' is no file that can be read
+                            swarm-agent: -f: '/nowhere' is not a file that can be read
                             2
                             swarm-agent: submit needs one script, not 0: swarm-agent submit 'echo hello', or -f FILE
                             2

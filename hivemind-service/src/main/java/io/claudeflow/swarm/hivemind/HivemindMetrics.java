@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** All metrics of a replica. Only the leader reports those of the swarm. */
 final class HivemindMetrics implements LeaderMetrics, RequestMetrics {
     private static final Family COMPLETED = Family.counter("swarm_tasks_completed_total", "tasks",
-            "Tasks that ended well.", "task");
+            "Tasks that succeeded.", "task");
     private static final Family FAILURES_TOTAL = Family.counter("swarm_task_failures_total", "tasks",
             "Tasks that failed.", "task");
     /** The same metric under the name that the alerts in the user documentation use. */
@@ -46,7 +46,7 @@ final class HivemindMetrics implements LeaderMetrics, RequestMetrics {
     private static final Family SUBMITTED = Family.counter("swarm_tasks_submitted_total", "tasks",
             "Tasks that came into the ledger, by where they came from.", "origin");
     private static final Family CLIENTS = Family.gauge("swarm_hivemind_clients", "clients",
-            "Clients connected to the leader's door for tasks.");
+            "Clients connected to the leader's task API.");
     private static final Family REQUESTS = Family.counter("swarm_hivemind_requests_total", "requests",
             "Requests over HTTP that this replica has answered, also those it passed on to the leader.", "route",
             "status");

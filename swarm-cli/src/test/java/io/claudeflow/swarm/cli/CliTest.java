@@ -65,7 +65,7 @@ class CliTest {
         fails(2, "swarm: no.yaml does not exist (looked for " + folder.resolve("no.yaml") + "); check the path",
                 "apply", "-f",
                 "no.yaml");
-        fails(2, "swarm: no.sh is no file (looked for " + folder.resolve("no.sh")
+        fails(2, "swarm: no.sh is not a file (looked for " + folder.resolve("no.sh")
                 + "); name a script file, or put -- before a command", "task", "submit", "no.sh");
         fails(2, "swarm: --param a is given twice; say it once", "task", "submit", "--param", "a=1", "--param", "a=2",
                 "--", "env");

@@ -52,7 +52,7 @@ final class FolderCopies {
         if (!Files.exists(path)) {
             return new CopyResult.Unchanged(0);
         } else if (!Files.isDirectory(path)) {
-            return new CopyResult.Refused(path + " is no folder; name the folder that it lies in");
+            return new CopyResult.Refused(path + " is not a folder; name the folder that it lies in");
         }
         var source = FileTree.of(path, MAX_FILES, (long) MAX_MEBIBYTES << 20);
         if (source.isEmpty()) {

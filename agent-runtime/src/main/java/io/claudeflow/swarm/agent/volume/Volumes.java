@@ -38,7 +38,7 @@ public record Volumes(Path root, List<Path> paths) {
     public Path real(String scriptPath) {
         var path = Path.of(scriptPath).normalize();
         if (!path.isAbsolute()) {
-            throw new IllegalArgumentException("'" + scriptPath + "' is no absolute path");
+            throw new IllegalArgumentException("'" + scriptPath + "' is not an absolute path");
         }
         return paths.stream().anyMatch(path::startsWith) ? root.resolve(SYSTEM.relativize(path)) : path;
     }

@@ -96,7 +96,7 @@ public record Question(String text, Kind kind, List<Option> options) {
         for (var name : whole.split(BETTER, -1)) {
             int option = indexOf(name.strip());
             if (option < 0) {
-                throw new IllegalArgumentException("choice: '" + name.strip() + "' is no option; there are "
+                throw new IllegalArgumentException("choice: '" + name.strip() + "' is not an option; there are "
                         + String.join(", ", options.stream().map(Option::name).toList()) + " and abstain");
             }
             ranking.add(option);

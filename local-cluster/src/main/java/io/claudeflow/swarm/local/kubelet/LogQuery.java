@@ -30,7 +30,7 @@ record LogQuery(long tailLines, long limitBytes, @Nullable Instant since, boolea
                 since = Instant.parse(time);
             }
         } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException("sinceTime: '" + time + "' is no RFC 3339 time", e);
+            throw new IllegalArgumentException("sinceTime: '" + time + "' is not an RFC 3339 time", e);
         }
         return new LogQuery(number("tailLines", parameter.apply("tailLines")),
                 number("limitBytes", parameter.apply("limitBytes")), since, flag(parameter.apply("timestamps")),

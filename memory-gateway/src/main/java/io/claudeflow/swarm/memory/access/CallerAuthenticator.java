@@ -69,7 +69,7 @@ public final class CallerAuthenticator {
         var known = present();
         if (known == null) {
             throw new SwarmException(ErrorCode.UNAVAILABLE,
-                    "the hive-mind has not said yet whose tokens are believed: ask again");
+                    "the hive-mind has not sent the trusted token issuers yet; try again");
         }
         return switch (verifier.verify(token, known.trust())) {
             case Verification.User(var account, _) -> new Caller.Person(account);

@@ -3,7 +3,7 @@ package io.claudeflow.swarm.mesh.hivemind;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import java.util.Map;
 
-/** Builds a {@link TaskSpec}: a field that is not set has the default of every door, which is written here and nowhere else. */
+/** Builds a {@link TaskSpec}: a field that is not set has the default of every API, which is written here and nowhere else. */
 public final class TaskSpecBuilder {
     private String executor = ExecutorType.SHELL.word();
     private String script = "";

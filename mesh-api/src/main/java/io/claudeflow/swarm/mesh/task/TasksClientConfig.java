@@ -23,7 +23,7 @@ public record TasksClientConfig(List<SocketAddress> endpoints, Supplier<String> 
     public TasksClientConfig {
         endpoints = List.copyOf(endpoints);
         if (endpoints.isEmpty()) {
-            throw new IllegalArgumentException("doors: is empty; name at least one replica");
+            throw new IllegalArgumentException("endpoints: is empty; name at least one replica");
         }
     }
 
@@ -37,6 +37,6 @@ public record TasksClientConfig(List<SocketAddress> endpoints, Supplier<String> 
 
     @Override
     public String toString() {
-        return "TasksClientConfig[doors=" + endpoints + ", session=" + session + ", token=****]";
+        return "TasksClientConfig[endpoints=" + endpoints + ", session=" + session + ", token=****]";
     }
 }

@@ -106,7 +106,7 @@ public final class JwtVerifier implements TokenVerifier {
         }
         if (!(claims.getClaim(KUBERNETES) instanceof Map<?, ?> bound)
                 || !(bound.get("serviceaccount") instanceof Map<?, ?> account)) {
-            return rejected("it is no service-account token");
+            return rejected("it is not a service-account token");
         }
         return owner(bound, account.get("name"), trust, expires.toInstant());
     }

@@ -56,7 +56,7 @@ class JwtVerifierTest {
         rejected("its issuer is not " + Tokens.ISSUER, good().issuer("https://elsewhere"));
         rejected("its audience is not swarm", good().audience("api"));
         rejected("it has no expiry", good().expirationTime(null));
-        rejected("it is no service-account token", good().claim("kubernetes.io", null));
+        rejected("it is not a service-account token", good().claim("kubernetes.io", null));
         rejected("it is not bound to a pod", good().claim("kubernetes.io",
                 Map.of("namespace", Tokens.NAMESPACE, "serviceaccount", Map.of("name", Tokens.ACCOUNT))));
         rejected("it is not of ServiceAccount ns/demo-agent", good().claim("kubernetes.io",

@@ -37,7 +37,7 @@ public record ErrorCode(String name, Blame blame) implements Serializable {
 
     public ErrorCode {
         if (!PASCAL.matcher(name).matches()) {
-            throw new IllegalArgumentException("name: '" + name + "' is no PascalCase word of 2 to 64 letters");
+            throw new IllegalArgumentException("name: '" + name + "' is not a PascalCase word of 2 to 64 letters");
         }
     }
 

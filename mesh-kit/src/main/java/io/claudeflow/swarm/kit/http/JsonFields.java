@@ -55,13 +55,13 @@ public final class JsonFields {
         } catch (JsonProcessingException e) {
             var place = e.getLocation();
             throw new UnreadableRequestException("body",
-                    "is no JSON object" + (place == null
+                    "is not a JSON object" + (place == null
                             ? ""
                             : ": line " + place.getLineNr() + ", column "
                                     + place.getColumnNr())
                             + ": " + e.getOriginalMessage());
         } catch (IOException e) {
-            throw new UnreadableRequestException("body", "is no JSON object: " + e.getMessage());
+            throw new UnreadableRequestException("body", "is not a JSON object: " + e.getMessage());
         }
     }
 

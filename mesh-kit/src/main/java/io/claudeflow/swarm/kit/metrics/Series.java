@@ -45,7 +45,7 @@ final class Series {
 
     Histogram histogram(String... labels) {
         if (family.kind() != Family.Kind.HISTOGRAM) {
-            throw new IllegalArgumentException(family.name() + ": is no histogram");
+            throw new IllegalArgumentException(family.name() + ": is not a histogram");
         }
         return histograms.computeIfAbsent(capped(List.of(labels)), _ -> new Histogram(family.buckets()));
     }
@@ -59,7 +59,7 @@ final class Series {
 
     void read(Distribution.Source supplier) {
         if (family.kind() != Family.Kind.HISTOGRAM || !family.labels().isEmpty()) {
-            throw new IllegalArgumentException(family.name() + ": is no histogram without labels");
+            throw new IllegalArgumentException(family.name() + ": is not a histogram without labels");
         }
         distribution = supplier;
     }

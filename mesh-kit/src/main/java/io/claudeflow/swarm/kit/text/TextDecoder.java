@@ -24,7 +24,7 @@ public final class TextDecoder {
             return charset.newDecoder().decode(ByteBuffer.wrap(saved)).toString();
         } catch (CharacterCodingException e) {
             throw new SwarmException(ErrorCode.INVALID, "line " + line(saved, charset)
-                    + " is no UTF-8: it was saved in another encoding, such as Latin-1 or Windows-1252. Save it as UTF-8, or convert"
+                    + " is not UTF-8: it was saved in another encoding, such as Latin-1 or Windows-1252. Save it as UTF-8, or convert"
                     + " it: iconv -f WINDOWS-1252 -t UTF-8", e);
         }
     }

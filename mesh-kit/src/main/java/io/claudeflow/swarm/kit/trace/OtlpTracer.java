@@ -52,7 +52,7 @@ public final class OtlpTracer implements Tracer {
      * @param service  the service's name
      * @param endpoint the collector, for example {@code http://collector:4318}; without a path, {@code /v1/traces} is meant
      * @param resource what else describes this process, for example its pod's name
-     * @throws IllegalArgumentException saying what is allowed, when the endpoint is no HTTP address
+     * @throws IllegalArgumentException saying what is allowed, when the endpoint is not an HTTP address
      */
     public static Tracer open(String service, String endpoint, Map<String, String> resource) {
         var exporter = OtlpHttpSpanExporter.builder()

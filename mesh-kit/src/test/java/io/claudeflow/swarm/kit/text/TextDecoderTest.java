@@ -26,7 +26,7 @@ class TextDecoderTest {
         assertEquals("", TextDecoder.read(new byte[0]));
         var refused = assertThrows(SwarmException.class,
                 () -> TextDecoder.read("a\necho Köln".getBytes(StandardCharsets.ISO_8859_1)));
-        assertTrue(refused.getMessage().startsWith("line 2 is no UTF-8"), refused::getMessage);
+        assertTrue(refused.getMessage().startsWith("line 2 is not UTF-8"), refused::getMessage);
     }
 
     @Test

@@ -206,7 +206,7 @@ public final class ConditionCatalog {
             row(TASK, DECIDED, "False", VOTING, "They are at work, or not all of them have answered."),
             row(TASK, DECIDED, "False", PROVISIONAL, "They have agreed, and that may still be vetoed."),
             row(TASK, DECIDED, "False", UNDECIDED, "They have not agreed; the message says how the votes fell."),
-            row(TASK, COMPLETE, "True", COMPLETED, "It ended well."),
+            row(TASK, COMPLETE, "True", COMPLETED, "It succeeded."),
             row(TASK, COMPLETE, "False", RUNNING, "It has not ended."),
             row(TASK, COMPLETE, "False", FAILED, "It ended otherwise."),
             row(TASK, COMPLETE, "False", CANCELLED, "It was cancelled."),
@@ -227,7 +227,7 @@ public final class ConditionCatalog {
             row(TASK, FAILED, "True", CLUSTER_DELETED, "Its SwarmCluster was deleted after it had begun, and onLost is"
                     + " never."),
             row(TASK, FAILED, "False", RUNNING, "It has not ended."),
-            row(TASK, FAILED, "False", COMPLETED, "It ended well."),
+            row(TASK, FAILED, "False", COMPLETED, "It succeeded."),
             row(MEMORY, CLUSTER_RESOLVED, "True", RESOLVED, "A SwarmCluster has taken it."),
             row(MEMORY, CLUSTER_RESOLVED, "False", NO_CLUSTER, "No SwarmCluster of the namespace can take it."),
             row(MEMORY, CLUSTER_RESOLVED, "False", AMBIGUOUS, "Several could; spec.clusterRef has to name one."),

@@ -194,7 +194,7 @@ final class TaskStatus {
     private static ConditionState complete(TaskState state) {
         return switch (state.phase()) {
             case COMPLETED ->
-                ConditionState.yes(ConditionCatalog.COMPLETE, ConditionCatalog.COMPLETED, "It ended well.");
+                ConditionState.yes(ConditionCatalog.COMPLETE, ConditionCatalog.COMPLETED, "It succeeded.");
             case FAILED -> ConditionState.no(ConditionCatalog.COMPLETE, ConditionCatalog.FAILED, sentence(state));
             case CANCELLED -> ConditionState.no(ConditionCatalog.COMPLETE, ConditionCatalog.CANCELLED, sentence(state));
             case PENDING, RUNNING, SUSPENDED ->
@@ -204,7 +204,7 @@ final class TaskStatus {
 
     private static ConditionState failed(TaskState state) {
         return switch (state.phase()) {
-            case COMPLETED -> ConditionState.no(ConditionCatalog.FAILED, ConditionCatalog.COMPLETED, "It ended well.");
+            case COMPLETED -> ConditionState.no(ConditionCatalog.FAILED, ConditionCatalog.COMPLETED, "It succeeded.");
             case FAILED -> ConditionState.yes(ConditionCatalog.FAILED,
                     state.reason() == null ? ConditionCatalog.EXIT_CODE : state.reason(),
                     sentence(state));

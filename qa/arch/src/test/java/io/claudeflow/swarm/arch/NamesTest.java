@@ -19,7 +19,7 @@ class NamesTest {
             .should()
             .haveNameMatching(
                     ".*(Desk|Door|Doorkeeper|Crew|Lane|Bench|Hindrance|Upkeep|Surroundings|Letter|Rehearsal|Proceedings"
-                            + "|Council|Holdings|Wish|Bringing|Picture|Trouble|Enrolment|Tidings)(\\$.*)?")
+                            + "|Council|Holdings|Wish|Bringing|Picture|Trouble|Enrolment|Tidings|Keeper|Facts|Wire)(\\$.*)?")
             .because("a type has the name that its field gives it");
 
     @Test

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm endpoint}. */
-@Command(name = "endpoint", description = {"Print the URL of one of the swarm's own doors, as it is reached from here.",
+@Command(name = "endpoint", description = {"Print the URL of one of the swarm's HTTP APIs, as it is reached from here.",
     "On a cluster it is a Service's name, which pods can reach. Other commands of swarm reach it from everywhere."})
 public final class EndpointCommand implements Callable<Integer> {
     private final CommandContext context;

@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
                 + "task completed, with the script's own exit code when it failed with one, with 124 when it ran "
                 + "into its --timeout, and with 1 when it was cancelled or lost. (2 to 5 mean what they mean for "
                 + "every command; scripts that care exit with 10 to 120.)"}, exitCodeList = {
-                    "0:submitted; with --wait: completed", "1:it was tried and failed; with --wait: cancelled or lost",
+                    "0:submitted; with --wait: completed", "1:failed; with --wait: cancelled or lost",
                     "2:the command line or a file is wrong",
                     "3:no API server answers (usually: no local swarm is running)",
                     "4:no SwarmCluster is there to do it", "5:--wait-timeout is over; the task goes on",
@@ -167,7 +167,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
             }
             var path = context.resolve(Path.of(file));
             if (!Files.isRegularFile(path)) {
-                throw new SwarmException(ErrorCode.INVALID, file + " is no file (looked for " + path
+                throw new SwarmException(ErrorCode.INVALID, file + " is not a file (looked for " + path
                         + "); name a script file, or put -- before a command");
             }
             try (var saved = Files.newInputStream(path)) {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code swarm token}. */
-@Command(name = "token", description = {"Print a token for the swarm's own doors: of a person, or of an agent.",
+@Command(name = "token", description = {"Print a token for the swarm's HTTP APIs: of a person, or of an agent.",
     "It is sent as 'Authorization: Bearer TOKEN'; keep it secret."})
 public final class TokenCommand implements Callable<Integer> {
     private final CommandContext context;

@@ -28,7 +28,7 @@ final class JsonFields {
         try {
             object = new JsonObject(body.toString(StandardCharsets.UTF_8));
         } catch (DecodeException | ClassCastException e) {
-            throw invalid("body: is no JSON object: " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+            throw invalid("body: is not a JSON object: " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
         for (var name : object.fieldNames()) {
             if (!known.contains(name)) {
@@ -49,7 +49,7 @@ final class JsonFields {
         if (value instanceof String text) {
             return text;
         }
-        throw invalid(name + ": is no text in quotation marks");
+        throw invalid(name + ": is not a text in quotation marks");
     }
 
     OptionalInt number(String name) {
@@ -73,7 +73,7 @@ final class JsonFields {
             }
             return texts;
         }
-        throw invalid(name + ": is no object of texts");
+        throw invalid(name + ": is not an object of texts");
     }
 
     List<String> list(String name) {
@@ -83,7 +83,7 @@ final class JsonFields {
         } else if (value instanceof JsonArray entries) {
             return entries.stream().map(entry -> text(name, entry)).toList();
         }
-        throw invalid(name + ": is no list of texts");
+        throw invalid(name + ": is not a list of texts");
     }
 
     static SwarmException invalid(String sentence) {

@@ -39,6 +39,6 @@ record MessageBody(OutgoingMessage outgoing, @Nullable Duration patience) {
         } catch (IllegalArgumentException e) {
             // Refused below, like a duration that is too long.
         }
-        throw JsonFields.invalid(name + ": '" + text + "' is no duration up to 1d, for example 30s");
+        throw JsonFields.invalid(name + ": '" + text + "' is not a duration up to 1d, for example 30s");
     }
 }

@@ -135,7 +135,7 @@ public final class ScriptApiServer {
     private static Future<ScriptApiReply> lastCheckpoint(HttpServerRequest request, ScriptCalls run) {
         return run.lastCheckpoint()
                 .map(data -> Future.succeededFuture(ScriptApiReply.bytes(data.bytes())))
-                .orElseGet(() -> refused(ErrorCode.NOT_FOUND, "there is no checkpoint to go on from"));
+                .orElseGet(() -> refused(ErrorCode.NOT_FOUND, "there is no checkpoint to resume from"));
     }
 
     private Future<ScriptApiReply> say(HttpServerRequest request, ScriptCalls run) {

@@ -73,16 +73,16 @@ class ScriptApiServerIT {
         problem(400, "Invalid", "percent: 101 is not in 0 to 100", post("/v1/progress", "{\"percent\":101}"));
         problem(400, "Invalid", "percent: '4.5' is not a whole number", post("/v1/progress", "{\"percent\":4.5}"));
         problem(400, "Invalid", "percent: is missing; allowed are 0 to 100", post("/v1/progress", "{}"));
-        problem(400, "Invalid", "message: is no text in quotation marks",
+        problem(400, "Invalid", "message: is not a text in quotation marks",
                 post("/v1/progress", "{\"percent\":1,\"message\":2}"));
         problem(400, "Invalid", "precent: is not a known field; known are message, percent",
                 post("/v1/progress", "{\"precent\":1}"));
         problem(400, "Invalid", "priority: 101 is not in 0 to 100",
                 post("/v1/tasks", "{\"script\":\"true\",\"priority\":101}"));
         problem(400, "Invalid", "script: is empty; it is what the task runs", post("/v1/tasks", "{\"name\":\"a\"}"));
-        problem(400, "Invalid", "parameters.a: is no text in quotation marks",
+        problem(400, "Invalid", "parameters.a: is not a text in quotation marks",
                 post("/v1/tasks", "{\"script\":\"true\",\"parameters\":{\"a\":1}}"));
-        assertTrue(post("/v1/progress", "not JSON").body().contains("body: is no JSON object"));
+        assertTrue(post("/v1/progress", "not JSON").body().contains("body: is not a JSON object"));
         assertEquals(List.of(), run.heard);
     }
 
@@ -103,7 +103,7 @@ class ScriptApiServerIT {
 
     @Test
     void withoutACheckpointThereIsNone() throws Exception {
-        problem(404, "NotFound", "there is no checkpoint to go on from", get("/v1/checkpoint"));
+        problem(404, "NotFound", "there is no checkpoint to resume from", get("/v1/checkpoint"));
     }
 
     @Test
@@ -147,7 +147,7 @@ class ScriptApiServerIT {
         assertEquals(List.of("OutgoingMessage[to=, topic=t, text=hi]", "yes", "d for "), run.heard);
         problem(400, "Invalid", "to: is missing; it is the agent that is asked",
                 post("/v1/messages", "{\"text\":\"hi\",\"wait\":\"1s\"}"));
-        problem(400, "Invalid", "wait: 'soon' is no duration up to 1d, for example 30s", get("/v1/messages?wait=soon"));
+        problem(400, "Invalid", "wait: 'soon' is not a duration up to 1d, for example 30s", get("/v1/messages?wait=soon"));
     }
 
     @Test

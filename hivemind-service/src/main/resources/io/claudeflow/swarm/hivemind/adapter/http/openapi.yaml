@@ -680,7 +680,7 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
     Forbidden:
-      description: The token's pod is no agent of the swarm, or the requestId is another submitter's.
+      description: The token's pod is not an agent of the swarm, or the requestId is another submitter's.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}

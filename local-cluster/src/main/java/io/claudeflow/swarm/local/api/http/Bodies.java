@@ -36,7 +36,7 @@ final class Bodies {
         if (tree(body) instanceof ObjectNode object) {
             return object;
         }
-        throw ApiException.badRequest("the body of the request is no object");
+        throw ApiException.badRequest("the body of the request is not an object");
     }
 
     /** Parses DeleteOptions, which may be missing. */

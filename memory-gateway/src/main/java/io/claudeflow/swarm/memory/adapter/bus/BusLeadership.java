@@ -83,7 +83,7 @@ public final class BusLeadership implements LeadershipLedger {
         try {
             return Json.MAPPER.writeValueAsString(leadership);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a record that is no JSON", e);
+            throw new IllegalStateException("a record that is not JSON", e);
         }
     }
 

@@ -47,7 +47,7 @@ public final class EtcdStore implements EntryStore {
     /** How long a write to a full etcd waits until old data is compacted. */
     private static final long ROOM_MS = 5_000;
 
-    /** The key of the write probe, which is no entry. */
+    /** The key of the write probe, which is not an entry. */
     private static final ByteString PROBE = ByteString.copyFromUtf8("probe");
 
     private final Vertx vertx;

@@ -94,7 +94,7 @@ final class EntryHeaders {
         try {
             return said == null ? null : Integer.valueOf(said.strip());
         } catch (NumberFormatException e) {
-            throw new SwarmException(ErrorCode.INVALID, PRIORITY + ": '" + said + "' is no number", e);
+            throw new SwarmException(ErrorCode.INVALID, PRIORITY + ": '" + said + "' is not a number", e);
         }
     }
 
@@ -137,7 +137,7 @@ final class EntryHeaders {
         } catch (CharacterCodingException e) {
             return said;
         } catch (IllegalArgumentException e) {
-            throw new SwarmException(ErrorCode.INVALID, name + ": '" + said + "' is no percent-encoded UTF-8", e);
+            throw new SwarmException(ErrorCode.INVALID, name + ": '" + said + "' is not percent-encoded UTF-8", e);
         }
     }
 

@@ -68,7 +68,7 @@ final class EntryPath {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes.toByteArray())).toString();
         } catch (IllegalArgumentException | IndexOutOfBoundsException | CharacterCodingException e) {
             throw new SwarmException(MemoryCodes.INVALID_KEY,
-                    "key: '" + path.substring(from) + "' is no percent-encoded UTF-8", e);
+                    "key: '" + path.substring(from) + "' is not percent-encoded UTF-8", e);
         }
     }
 }

@@ -69,7 +69,7 @@ final class JsonText extends JsonDeserializer<JsonNode> {
         try {
             return WRITER.writeValueAsBytes(node);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree is no JSON", e);
+            throw new IllegalStateException("a tree is not JSON", e);
         }
     }
 
@@ -91,7 +91,7 @@ final class JsonText extends JsonDeserializer<JsonNode> {
     }
 
     private static SwarmException wrong(String what, String why, JsonLocation where, @Nullable Throwable cause) {
-        return new SwarmException(ErrorCode.INVALID, what + " is no JSON: line " + where.getLineNr() + ", column "
+        return new SwarmException(ErrorCode.INVALID, what + " is not JSON: line " + where.getLineNr() + ", column "
                 + where.getColumnNr() + ": " + why, cause);
     }
 

@@ -130,7 +130,7 @@ final class NamespaceRequests {
                     .putHeader(EntryHeaders.CONTENT_TYPE, ContentType.JSON)
                     .end(Buffer.buffer(Json.MAPPER.writeValueAsBytes(document)));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("an answer is no JSON", e);
+            throw new IllegalStateException("an answer is not JSON", e);
         }
     }
 }

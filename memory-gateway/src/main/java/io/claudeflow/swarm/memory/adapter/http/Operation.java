@@ -19,7 +19,7 @@ public enum Operation {
         try {
             return asked(request);
         } catch (IllegalArgumentException e) {
-            throw new SwarmException(ErrorCode.INVALID, "the query is no percent-encoded UTF-8", e);
+            throw new SwarmException(ErrorCode.INVALID, "the query is not percent-encoded UTF-8", e);
         }
     }
 

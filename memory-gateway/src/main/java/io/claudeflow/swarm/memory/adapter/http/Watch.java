@@ -136,7 +136,7 @@ final class Watch {
                     .appendBytes(Json.MAPPER.writeValueAsBytes(EntryJson.of(entry)))
                     .appendString("\n\n");
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("an entry is no JSON", e);
+            throw new IllegalStateException("an entry is not JSON", e);
         }
     }
 

@@ -19,7 +19,7 @@ public record NetworkSpec(
         @JsonPropertyDescription("Whom agents and Jobs may reach: open (default), closed (the swarm itself and"
                 + " DNS), or whom beside these: egress rules as in a NetworkPolicy.") //
         @Nullable EgressSpec egress,
-        @JsonPropertyDescription("Who may reach people's doors: the gateway and the memory API.") //
+        @JsonPropertyDescription("Who may reach the APIs for users: the gateway and the memory API.") //
         @Nullable IngressSpec ingress) {
     /** The clients that may reach the swarm. */
     @JsonIgnoreProperties(ignoreUnknown = true)

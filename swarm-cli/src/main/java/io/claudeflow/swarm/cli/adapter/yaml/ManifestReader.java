@@ -79,7 +79,7 @@ public final class ManifestReader {
                 throw wrong(name + " does not exist (looked for " + path + "); check the path", null);
             }
             if (Files.size(path) > MAX_BYTES) {
-                throw wrong(name + " is larger than " + (MAX_BYTES >> 20) + " MiB, which is no manifest", null);
+                throw wrong(name + " is larger than " + (MAX_BYTES >> 20) + " MiB, which is not a manifest", null);
             }
             return Files.readString(path);
         } catch (MalformedInputException e) {
@@ -131,7 +131,7 @@ public final class ManifestReader {
         }
         int line = tree.lines().getOrDefault("", 1);
         if (!(tree.json() instanceof ObjectNode object)) {
-            throw wrong(file + ":" + line + ": this is no object; a manifest has apiVersion, kind and metadata.name",
+            throw wrong(file + ":" + line + ": this is not an object; a manifest has apiVersion, kind and metadata.name",
                     null);
         }
         for (var field : List.of("apiVersion", "kind")) {

@@ -99,7 +99,7 @@ class ManifestReaderTest {
                 "---\n# x\napiVersion: v1\nmetadata: {name: a}\n");
         refused("f.yaml:1: metadata.name is missing, or is no text", "apiVersion: v1\nkind: A\nmetadata: {name: 5}\n");
         refused("f.yaml:5: data is there twice; keep one", HEAD + "data: {}\ndata: {}\n");
-        refused("f.yaml:1: this is no object; a manifest has apiVersion, kind and metadata.name", "- a\n");
+        refused("f.yaml:1: this is not an object; a manifest has apiVersion, kind and metadata.name", "- a\n");
         refused("f.yaml holds no object; a manifest has apiVersion, kind and metadata.name", "# nothing\n");
         refused("f.yaml:4: an anchor repeats itself without end", HEAD + "data: &a\n  b: *a\n");
     }
