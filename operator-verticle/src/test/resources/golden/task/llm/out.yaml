@@ -1,2 +1,2 @@
 ---
-refused: "spec.executor: this release runs shell scripts only."
+refused: "spec.executor: this release has only shell."

@@ -95,7 +95,7 @@ public record MemoryConfig(String cluster, String clusterUid, String host, int m
         var config = new SupervisorConfig(settings.text(MeshVariables.CLUSTER_UID),
                 settings.text(MeshVariables.POD_NAME), settings.text(MeshVariables.POD_IP),
                 settings.port(MeshVariables.MONITORING_PORT, MeshPorts.MONITORING),
-                List.of(settings.text(MemoryVariables.REDIS).split(",")),
+                List.of(settings.text(MemoryBackend.REDIS.variable()).split(",")),
                 settings.required(MemoryVariables.DATA, Path.of(""), environment::path),
                 settings.required(MemoryVariables.CREDENTIALS, "",
                         mount -> environment.text(mount, MemoryVariables.PASSWORD)),

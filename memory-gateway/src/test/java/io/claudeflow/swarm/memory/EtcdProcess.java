@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.memory;
 
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,18 +30,18 @@ public final class EtcdProcess extends ServerProcess {
     }
 
     private EtcdProcess(String host, List<String> command) {
-        super(host, MeshPorts.ETCD, command);
+        super(host, MemoryBackend.ETCD.port(), command);
     }
 
     /** {@code host:port} of each of three members. */
     public static List<String> members() {
-        return HOSTS.stream().map(host -> host + ":" + MeshPorts.ETCD).toList();
+        return HOSTS.stream().map(host -> host + ":" + MemoryBackend.ETCD.port()).toList();
     }
 
     /** One of three members; it listens at once, but serves only when another one is running. */
     public static EtcdProcess member(Path folder, int ordinal) {
         var host = HOSTS.get(ordinal);
-        var clients = "http://" + host + ":" + MeshPorts.ETCD;
+        var clients = "http://" + host + ":" + MemoryBackend.ETCD.port();
         var peers = IntStream.range(0, HOSTS.size()).mapToObj(at -> "m" + at + "=" + peer(HOSTS.get(at)));
         return new EtcdProcess(host,
                 List.of(program().orElseThrow().toString(), "--data-dir", folder + "/etcd-" + ordinal, "--name",

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.memory;
 
 import io.claudeflow.swarm.memory.adapter.hazelcast.member.Main;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -91,7 +92,7 @@ public final class HazelcastProcess extends ServerProcess {
             throw new UncheckedIOException(e);
         }
         var command = new ArrayList<>(List.of("/usr/bin/env", MeshVariables.POD_IP + "=" + host,
-                MeshVariables.MONITORING_PORT + "=" + monitoring, MemoryVariables.HAZELCAST + "=" + members,
+                MeshVariables.MONITORING_PORT + "=" + monitoring, MemoryBackend.HAZELCAST.variable() + "=" + members,
                 MemoryVariables.ROOM + "=" + room, MemoryVariables.CREDENTIALS + "=" + folder,
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindChannels;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.MemoryChannels;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
@@ -57,7 +58,7 @@ final class TestGateway implements AutoCloseable {
         Files.writeString(folder.resolve(MemoryVariables.PASSWORD), RedisProcess.PASSWORD);
         Files.writeString(Files.createDirectory(folder.resolve("keys")).resolve("key"), "0123456789".repeat(4));
         gateway = MemoryApplication.create(new Environment(Map.of(MeshVariables.CLUSTER, "demo",
-                MeshVariables.CLUSTER_UID, UID, MeshVariables.POD_IP, HOST, MemoryVariables.REDIS, redis.address(),
+                MeshVariables.CLUSTER_UID, UID, MeshVariables.POD_IP, HOST, MemoryBackend.REDIS.variable(), redis.address(),
                 MemoryVariables.CREDENTIALS, "/", MemoryVariables.KEYS, "/keys/key",
                 MemoryVariables.AGENT_QUOTA, String.valueOf(QUOTA)), folder), vertx);
         await(bus.serve(HivemindChannels.replica(0), (request, _) -> Future.succeededFuture(answer(request))));

@@ -6,14 +6,11 @@ public final class OperatorVariables {
     public static final String PREFIX = "OPERATOR_";
     /** {@code cluster} or {@code mesh}. */
     public static final String ROLE = "OPERATOR_ROLE";
-    /** Images to use instead of those of the release. */
+    /** Images to use instead of those of the release; {@code MemoryBackend} has the variables for memory servers. */
     public static final String IMAGE = "OPERATOR_IMAGE";
     public static final String HIVEMIND_IMAGE = "OPERATOR_HIVEMIND_IMAGE";
     public static final String AGENT_IMAGE = "OPERATOR_AGENT_IMAGE";
     public static final String MEMORY_GATEWAY_IMAGE = "OPERATOR_MEMORY_GATEWAY_IMAGE";
-    public static final String MEMORY_MEMBER_IMAGE = "OPERATOR_MEMORY_MEMBER_IMAGE";
-    public static final String REDIS_IMAGE = "OPERATOR_REDIS_IMAGE";
-    public static final String ETCD_IMAGE = "OPERATOR_ETCD_IMAGE";
     public static final String PULL_POLICY = "OPERATOR_IMAGE_PULL_POLICY";
     /** Replicas of each mesh operator's Deployment. */
     public static final String MESH_REPLICAS = "OPERATOR_MESH_REPLICAS";

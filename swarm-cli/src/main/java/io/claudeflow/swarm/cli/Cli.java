@@ -1,46 +1,10 @@
 package io.claudeflow.swarm.cli;
 
-import io.claudeflow.swarm.cli.command.ApplyCommand;
-import io.claudeflow.swarm.cli.command.CompletionCommand;
-import io.claudeflow.swarm.cli.command.DecisionCommand;
-import io.claudeflow.swarm.cli.command.DecisionExplainCommand;
-import io.claudeflow.swarm.cli.command.DecisionListCommand;
-import io.claudeflow.swarm.cli.command.DecisionProposeCommand;
-import io.claudeflow.swarm.cli.command.DecisionRecountCommand;
-import io.claudeflow.swarm.cli.command.DecisionShowCommand;
-import io.claudeflow.swarm.cli.command.DecisionVoteCommand;
-import io.claudeflow.swarm.cli.command.DecisionWatchCommand;
-import io.claudeflow.swarm.cli.command.DeleteCommand;
-import io.claudeflow.swarm.cli.command.DescribeCommand;
-import io.claudeflow.swarm.cli.command.DownCommand;
-import io.claudeflow.swarm.cli.command.EndpointCommand;
-import io.claudeflow.swarm.cli.command.GetCommand;
-import io.claudeflow.swarm.cli.command.LogsCommand;
-import io.claudeflow.swarm.cli.command.MemoryCommand;
-import io.claudeflow.swarm.cli.command.MemoryDeleteCommand;
-import io.claudeflow.swarm.cli.command.MemoryGetCommand;
-import io.claudeflow.swarm.cli.command.MemoryListCommand;
-import io.claudeflow.swarm.cli.command.MemoryPutCommand;
-import io.claudeflow.swarm.cli.command.MemoryWatchCommand;
-import io.claudeflow.swarm.cli.command.ScaleCommand;
-import io.claudeflow.swarm.cli.command.StatusCommand;
-import io.claudeflow.swarm.cli.command.TaskCancelCommand;
-import io.claudeflow.swarm.cli.command.TaskCommand;
-import io.claudeflow.swarm.cli.command.TaskGraphCommand;
-import io.claudeflow.swarm.cli.command.TaskListCommand;
-import io.claudeflow.swarm.cli.command.TaskLogsCommand;
-import io.claudeflow.swarm.cli.command.TaskSubmitCommand;
-import io.claudeflow.swarm.cli.command.TokenCommand;
-import io.claudeflow.swarm.cli.command.TopologyCommand;
-import io.claudeflow.swarm.cli.command.AotTrainingCommand;
-import io.claudeflow.swarm.cli.command.UpCommand;
-import io.claudeflow.swarm.cli.command.VersionCommand;
 import io.claudeflow.swarm.cli.console.Phrases;
 import io.claudeflow.swarm.kit.config.ConfigException;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -65,7 +29,7 @@ public final class Cli {
 
     /** Runs the command that the arguments name. Blocks; does not end the process. */
     public static int run(CommandContext context, String... arguments) {
-        var all = commands(context);
+        var all = SwarmCommand.verbs(context);
         var wanted = arguments.length == 0 ? null : all.get(arguments[0]);
         // Only the wanted command is created: reading the options of all takes longer than most commands run.
         return line(context, wanted == null ? all : Map.of(arguments[0], wanted)).execute(arguments);
@@ -73,48 +37,7 @@ public final class Cli {
 
     /** The command line with all commands; runs nothing. */
     public static CommandLine commandLine(CommandContext context) {
-        return line(context, commands(context));
-    }
-
-    /** Factories of the commands by name, in the order of the help page. */
-    private static Map<String, Supplier<Object>> commands(CommandContext context) {
-        var commands = new LinkedHashMap<String, Supplier<Object>>();
-        commands.put("up", () -> new UpCommand(context, Main.class.getName()));
-        commands.put("down", () -> new DownCommand(context));
-        commands.put("status", () -> new StatusCommand(context));
-        commands.put("get", () -> new GetCommand(context));
-        commands.put("describe", () -> new DescribeCommand(context));
-        commands.put("apply", () -> new ApplyCommand(context));
-        commands.put("delete", () -> new DeleteCommand(context));
-        commands.put("scale", () -> new ScaleCommand(context));
-        commands.put("logs", () -> new LogsCommand(context));
-        commands.put("task", () -> new CommandLine(new TaskCommand())
-                .addSubcommand(new TaskSubmitCommand(context))
-                .addSubcommand(new TaskListCommand(context))
-                .addSubcommand(new TaskLogsCommand(context))
-                .addSubcommand(new TaskGraphCommand(context))
-                .addSubcommand(new TaskCancelCommand(context)));
-        commands.put("decision", () -> new CommandLine(new DecisionCommand())
-                .addSubcommand(new DecisionProposeCommand(context))
-                .addSubcommand(new DecisionVoteCommand(context))
-                .addSubcommand(new DecisionListCommand(context))
-                .addSubcommand(new DecisionShowCommand(context))
-                .addSubcommand(new DecisionWatchCommand(context))
-                .addSubcommand(new DecisionExplainCommand(context))
-                .addSubcommand(new DecisionRecountCommand(context)));
-        commands.put("memory", () -> new CommandLine(new MemoryCommand())
-                .addSubcommand(new MemoryGetCommand(context))
-                .addSubcommand(new MemoryPutCommand(context))
-                .addSubcommand(new MemoryListCommand(context))
-                .addSubcommand(new MemoryWatchCommand(context))
-                .addSubcommand(new MemoryDeleteCommand(context)));
-        commands.put("topology", () -> new TopologyCommand(context));
-        commands.put("token", () -> new TokenCommand(context));
-        commands.put("endpoint", () -> new EndpointCommand(context));
-        commands.put("completion", () -> new CompletionCommand(context));
-        commands.put("version", () -> new VersionCommand(context));
-        commands.put("train", () -> new AotTrainingCommand(context));
-        return commands;
+        return line(context, SwarmCommand.verbs(context));
     }
 
     private static CommandLine line(CommandContext context, Map<String, Supplier<Object>> commands) {

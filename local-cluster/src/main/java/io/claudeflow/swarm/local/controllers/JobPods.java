@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.local.controllers;
 
+import io.claudeflow.swarm.kit.retry.Backoff;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -97,8 +98,7 @@ final class JobPods {
         if (failures.size() < 2) {
             return null;
         }
-        var wait = Duration.ofSeconds(1L << Math.min(10, failures.size() - 2));
-        return failures.getLast().plus(wait.compareTo(LAST_WAIT) > 0 ? LAST_WAIT : wait);
+        return failures.getLast().plus(Backoff.delay(Duration.ofSeconds(1), LAST_WAIT, failures.size() - 2));
     }
 
     private static Instant finished(Pod pod) {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.local.controllers;
 
+import io.claudeflow.swarm.kit.retry.Backoff;
 import io.claudeflow.swarm.local.watch.Informers;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -35,8 +36,7 @@ final class NamespaceController implements Controller {
         static final Rest UNKNOWN = new Rest(List.of(), FIRST_LOOK);
 
         Rest next(List<ResourceKind> left) {
-            var longer = pause.multipliedBy(2);
-            return new Rest(left, longer.compareTo(LAST_LOOK) < 0 ? longer : LAST_LOOK);
+            return new Rest(left, Backoff.delay(pause, LAST_LOOK, 1));
         }
     }
 

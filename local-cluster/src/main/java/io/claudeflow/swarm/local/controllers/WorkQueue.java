@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.local.controllers;
 
+import io.claudeflow.swarm.kit.retry.Backoff;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -109,8 +110,7 @@ final class WorkQueue<K> implements AutoCloseable {
                 .addKeyValue("failures", entry.failures)
                 .setCause(cause)
                 .log("reconciliation failed, trying again");
-        long delay = Math.min(LAST_RETRY.toMillis(), FIRST_RETRY.toMillis() << Math.min(20, entry.failures - 1));
-        addAfter(key, Duration.ofMillis(delay));
+        addAfter(key, Backoff.delay(FIRST_RETRY, LAST_RETRY, entry.failures - 1));
     }
 
     private void next(K key, Entry entry) {

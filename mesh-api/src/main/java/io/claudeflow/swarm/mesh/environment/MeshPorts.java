@@ -21,16 +21,10 @@ public final class MeshPorts {
 
     /** The memory gateway's HTTP API. */
     public static final int MEMORY = 7_446;
-    /** Redis, when it stores the shared memory. */
-    public static final int REDIS = 6_379;
     /** The Sentinels of a replicated Redis in the previous release. */
     public static final int SENTINEL = 26_379;
-    /** etcd, when it stores the shared memory. */
-    public static final int ETCD = 2_379;
     /** etcd's traffic between members. */
     public static final int ETCD_PEER = 2_380;
-    /** Hazelcast, when it stores the shared memory, for its members and the gateway. */
-    public static final int HAZELCAST_MEMORY = 5_702;
 
     private MeshPorts() {}
 }

@@ -4,18 +4,6 @@ package io.claudeflow.swarm.mesh.memory;
 public final class MemoryVariables {
     /** The prefix of the gateway's variables. */
     public static final String PREFIX = "MEMORY_";
-    /**
-     * {@code host:port} of the Redis that stores the entries, or of each copy, by ordinal and separated by commas. Alternative to
-     * {@link #ETCD}.
-     */
-    public static final String REDIS = "MEMORY_REDIS";
-    /** {@code host:port} of the etcd that stores the entries, or of its members, separated by commas. Alternative to {@link #REDIS}. */
-    public static final String ETCD = "MEMORY_ETCD";
-    /**
-     * {@code host:port} of each member of the Hazelcast cluster that stores the entries, separated by commas. Alternative to
-     * {@link #REDIS}. The members themselves read it too.
-     */
-    public static final String HAZELCAST = "MEMORY_HAZELCAST";
     /** For a Hazelcast member: its limit for entries, in bytes. */
     public static final String ROOM = "MEMORY_ROOM";
     /** The number of Redis replicas that must have a write before it is acknowledged; default 0. */

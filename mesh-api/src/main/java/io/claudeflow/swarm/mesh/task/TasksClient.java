@@ -2,6 +2,7 @@ package io.claudeflow.swarm.mesh.task;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.retry.Backoff;
 import io.claudeflow.swarm.mesh.task.v1.Cancel;
 import io.claudeflow.swarm.mesh.task.v1.ClientFrame;
 import io.claudeflow.swarm.mesh.task.v1.Rejected;
@@ -14,6 +15,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.client.GrpcClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,8 +38,8 @@ public final class TasksClient {
     private static final long SETTLE_AFTER = 50;
     private static final long CLOCK = 20;
     /** The shortest delay before a request is sent again after a temporary error, in milliseconds. */
-    private static final long AGAIN = 50;
-    private static final int MAX_DOUBLINGS = 5;
+    private static final Duration FIRST_RETRY = Duration.ofMillis(50);
+    private static final Duration LAST_RETRY = Duration.ofMillis(1_600);
 
     private final Vertx vertx;
     private final TasksClientConfig config;
@@ -291,7 +293,7 @@ public final class TasksClient {
                 || code.equals(ErrorCode.EXHAUSTED.name())) {
             one.said = false;
             said--;
-            one.notBefore = now() + (AGAIN << Math.min(MAX_DOUBLINGS, one.refusals++));
+            one.notBefore = now() + Backoff.delay(FIRST_RETRY, LAST_RETRY, one.refusals++).toMillis();
             later = true;
             lastRefusal = code + ": " + rejected.getMessage();
         } else {

@@ -10,11 +10,13 @@ import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.http.ProblemDetails.FieldError;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,8 +48,18 @@ public final class JsonFields {
 
     /** An empty body has no fields. Throws UnreadableRequestException if the body is not a JSON object. */
     public static JsonFields of(Buffer body) {
+        return of(body, READER);
+    }
+
+    /** For bodies that shell scripts put together: invalid UTF-8 is replaced, and the last of several equal names counts. */
+    public static JsonFields lenient(Buffer body) {
+        return of(Buffer.buffer(body.toString(StandardCharsets.UTF_8)),
+                READER.without(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY));
+    }
+
+    private static JsonFields of(Buffer body, ObjectReader reader) {
         try {
-            var json = body.length() == 0 ? JsonNodeFactory.instance.objectNode() : READER.readTree(body.getBytes());
+            var json = body.length() == 0 ? JsonNodeFactory.instance.objectNode() : reader.readTree(body.getBytes());
             if (json.isObject()) {
                 return new JsonFields("", json, new ArrayList<>());
             }
@@ -67,6 +79,11 @@ public final class JsonFields {
 
     public @Nullable String text(String name, int most) {
         return text(name, 1, most);
+    }
+
+    /** A text of any length; empty if it is absent. */
+    public String textOrEmpty(String name) {
+        return Objects.requireNonNullElse(text(name, 0, Integer.MAX_VALUE), "");
     }
 
     /** @param least minimum length in characters */

@@ -18,9 +18,17 @@ public final class Backoff {
     /** The next delay. */
     public Duration next() {
         var delay = next;
-        var twice = next.multipliedBy(2);
-        next = twice.compareTo(longest) < 0 ? twice : longest;
+        next = delay(next, longest, 1);
         return delay;
+    }
+
+    /** The delay after so many earlier ones, for callers that count the failures themselves. */
+    public static Duration delay(Duration first, Duration longest, int earlier) {
+        var delay = first;
+        for (int i = 0; i < earlier && delay.compareTo(longest) < 0; i++) {
+            delay = delay.multipliedBy(2);
+        }
+        return delay.compareTo(longest) < 0 ? delay : longest;
     }
 
     /**

@@ -85,7 +85,8 @@ final class MemoryObjects {
         }
         int copies = copies(spec, observed);
         var volume = volume(spec, observed);
-        var server = server(observed, volume != null);
+        var server = MemoryServer.of(backend(spec, observed), names, room(spec, observed), volume != null,
+spec.durability() == MemorySpec.Durability.ASYNC, copies);
         var desired = new ArrayList<>(
                 List.of(service(names.memory(), Labels.MEMORY, server.backend().word(), server.backend().port(),
                         copies > 1),
@@ -166,7 +167,7 @@ final class MemoryObjects {
 
     private Container container(MemoryServer server) {
         return new ContainerBuilder().withName(Labels.MEMORY)
-                .withImage(server.image())
+                .withImage(images.memoryServer(server.backend()))
                 .withImagePullPolicy(images.pullPolicy())
                 .withCommand(server.command())
                 .withArgs(server.arguments())
@@ -194,20 +195,8 @@ final class MemoryObjects {
                 new VolumeMountBuilder().withName("credentials").withMountPath(CREDENTIALS).withReadOnly(true).build());
     }
 
-    private MemoryServer server(ObservedResources observed, boolean persistent) {
-        var room = room(spec, observed);
-        int copies = copies(spec, observed);
-        return switch (backend(spec, observed)) {
-            case REDIS -> MemoryServer.redis(names, images, room, persistent,
-                    spec.durability() == MemorySpec.Durability.ASYNC, copies);
-            case HAZELCAST -> MemoryServer.hazelcast(names, images, room, copies);
-            case ETCD -> MemoryServer.etcd(names, images, room, copies);
-        };
-    }
-
-    /** Port of the backend. */
-    static int port(SwarmClusterSpec cluster, ObservedResources observed) {
-        return backend(Objects.requireNonNullElse(cluster.memory(), NOTHING_SAID), observed).port();
+    static MemoryBackend backend(SwarmClusterSpec cluster, ObservedResources observed) {
+        return backend(Objects.requireNonNullElse(cluster.memory(), NOTHING_SAID), observed);
     }
 
     /** Backend of the running memory, else the one in the spec. */

@@ -5,7 +5,6 @@ import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import io.claudeflow.swarm.operator.identity.ClusterNames;
-import io.claudeflow.swarm.operator.identity.Images;
 import io.claudeflow.swarm.operator.identity.PodParts;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -28,7 +27,7 @@ import java.util.stream.Collectors;
  * @param ready readiness probe
  * @param beside memory of a pod in addition to twice the size of its entries
  */
-record MemoryServer(MemoryBackend backend, String address, int replicas, String image,
+record MemoryServer(MemoryBackend backend, String address, int replicas, 
         List<String> command, List<String> arguments, List<EnvVar> env, Probe ready, Quantity beside) {
     private static final Quantity NOTHING = new Quantity("0");
     /** Memory that a JVM needs besides its heap. */
@@ -38,6 +37,15 @@ record MemoryServer(MemoryBackend backend, String address, int replicas, String 
     private static final String POD = "$(" + MeshVariables.POD_NAME + ")";
     /** All addresses of the pod, IPv4 and IPv6: a single IPv6 address would need brackets here, an IPv4 address must not have any. */
     private static final String ANY = "http://0.0.0.0:";
+
+    static MemoryServer of(MemoryBackend backend, ClusterNames names, BigInteger room, boolean persistent,
+            boolean async, int copies) {
+        return switch (backend) {
+            case REDIS -> redis(names, room, persistent, async, copies);
+            case HAZELCAST -> hazelcast(names, room, copies);
+            case ETCD -> etcd(names, room, copies);
+        };
+    }
 
     /**
      * A Redis that refuses writes when it is full, instead of evicting entries. With copies, each server starts as a replica without a
@@ -49,7 +57,7 @@ record MemoryServer(MemoryBackend backend, String address, int replicas, String 
      * @param persistent whether it writes to its volume before it acknowledges
      * @param async whether it acknowledges writes that are neither on a replica nor on disk
      */
-    static MemoryServer redis(ClusterNames names, Images images, BigInteger room, boolean persistent, boolean async,
+    private static MemoryServer redis(ClusterNames names,  BigInteger room, boolean persistent, boolean async,
             int copies) {
         boolean alone = copies == 1;
         var arguments = new ArrayList<String>();
@@ -68,8 +76,8 @@ record MemoryServer(MemoryBackend backend, String address, int replicas, String 
                     "--repl-ping-replica-period", "1"));
         }
         return new MemoryServer(MemoryBackend.REDIS,
-                alone ? names.memoryServer(MeshPorts.REDIS) : names.memoryServers(copies, MeshPorts.REDIS),
-                async ? 0 : copies / 2, images.redis(), List.of(), arguments, List.of(), listening(MeshPorts.REDIS),
+                alone ? names.memoryServer(MemoryBackend.REDIS.port()) : names.memoryServers(copies, MemoryBackend.REDIS.port()),
+                async ? 0 : copies / 2,  List.of(), arguments, List.of(), listening(MemoryBackend.REDIS.port()),
                 NOTHING);
     }
 
@@ -77,10 +85,10 @@ record MemoryServer(MemoryBackend backend, String address, int replicas, String 
      * An etcd, whose members write to their volumes before they acknowledge. The gateway sets the password. The log, which etcd also keeps
      * in memory, is truncated early: by default it grows to 15,000 writes of any size.
      */
-    static MemoryServer etcd(ClusterNames names, Images images, BigInteger room, int copies) {
+    private static MemoryServer etcd(ClusterNames names,  BigInteger room, int copies) {
         var arguments = new ArrayList<>(
-                List.of("--data-dir", MemoryObjects.DATA + "/etcd", "--listen-client-urls", ANY + MeshPorts.ETCD,
-                        "--advertise-client-urls", "http://" + POD + "." + names.memoryServer(MeshPorts.ETCD),
+                List.of("--data-dir", MemoryObjects.DATA + "/etcd", "--listen-client-urls", ANY + MemoryBackend.ETCD.port(),
+                        "--advertise-client-urls", "http://" + POD + "." + names.memoryServer(MemoryBackend.ETCD.port()),
                         "--listen-peer-urls", ANY + MeshPorts.ETCD_PEER, "--quota-backend-bytes", room.toString(),
                         "--snapshot-count", "100"));
         // A variable, because etcd before 3.6 does not know this setting and would reject it as an argument.
@@ -100,23 +108,23 @@ record MemoryServer(MemoryBackend backend, String address, int replicas, String 
                             .collect(Collectors.joining(","))));
         }
         return new MemoryServer(MemoryBackend.ETCD,
-                copies == 1 ? names.memoryServer(MeshPorts.ETCD) : names.memoryServers(copies, MeshPorts.ETCD), 0,
-                images.etcd(), List.of("etcd"), arguments, early, healthy(), NOTHING);
+                copies == 1 ? names.memoryServer(MemoryBackend.ETCD.port()) : names.memoryServers(copies, MemoryBackend.ETCD.port()), 0,
+                 List.of("etcd"), arguments, early, healthy(), NOTHING);
     }
 
     /**
      * A Hazelcast cluster with one member per copy. The heap is twice the size of the entries, because a large value may take two regions
      * of it. A member is ready once it has made the backups that it owes, so that a rollout does not stop the next one earlier.
      */
-    static MemoryServer hazelcast(ClusterNames names, Images images, BigInteger room, int members) {
-        var address = names.memoryServers(members, MeshPorts.HAZELCAST_MEMORY);
+    private static MemoryServer hazelcast(ClusterNames names,  BigInteger room, int members) {
+        var address = names.memoryServers(members, MemoryBackend.HAZELCAST.port());
         var env = List.of(PodParts.env(MeshVariables.MONITORING_PORT, String.valueOf(MeshPorts.MONITORING)),
-                PodParts.env(MemoryVariables.HAZELCAST, address),
+                PodParts.env(MemoryBackend.HAZELCAST.variable(), address),
                 PodParts.env(MemoryVariables.ROOM, room.toString()),
                 PodParts.env(MemoryVariables.CREDENTIALS, MemoryObjects.CREDENTIALS),
                 PodParts.env("JAVA_TOOL_OPTIONS", "-Xmx" + room.shiftRight(19).add(BigInteger.valueOf(128)) + "m"));
         return new MemoryServer(MemoryBackend.HAZELCAST, address, 0,
-                images.memoryMember(), List.of(), List.of(), env, PodParts.readiness(MeshPorts.MONITORING), JVM);
+                 List.of(), List.of(), env, PodParts.readiness(MeshPorts.MONITORING), JVM);
     }
 
     /**
@@ -126,7 +134,7 @@ record MemoryServer(MemoryBackend backend, String address, int replicas, String 
     private static Probe healthy() {
         return new ProbeBuilder().withNewHttpGet()
                 .withPath("/health?exclude=NOSPACE")
-                .withPort(new IntOrString(MeshPorts.ETCD))
+                .withPort(new IntOrString(MemoryBackend.ETCD.port()))
                 .endHttpGet()
                 .withPeriodSeconds(2)
                 .withTimeoutSeconds(2)

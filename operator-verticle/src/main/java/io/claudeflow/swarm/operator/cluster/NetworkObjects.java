@@ -3,6 +3,7 @@ package io.claudeflow.swarm.operator.cluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.EgressSpec;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.operator.identity.ClusterNames;
 import io.claudeflow.swarm.operator.identity.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -47,7 +48,7 @@ final class NetworkObjects {
         hivemind();
         var components = new ArrayList<>(List.of(Labels.HIVEMIND, Labels.OPERATOR, Labels.AGENT, Labels.JOB));
         if (MemoryObjects.wanted(cluster.getSpec()) || observed.memory() != null) {
-            memory(MemoryObjects.port(cluster.getSpec(), observed));
+            memory(MemoryObjects.backend(cluster.getSpec(), observed));
             components.addAll(List.of(Labels.MEMORY_GATEWAY, Labels.MEMORY));
         }
         metrics(components);
@@ -63,18 +64,19 @@ final class NetworkObjects {
     }
 
     /** @param server port of the memory backend */
-    private void memory(int server) {
+    private void memory(MemoryBackend backend) {
         bus(Labels.MEMORY_GATEWAY);
         openToClients(Labels.MEMORY_GATEWAY, MeshPorts.MEMORY);
-        switch (server) {
-            case MeshPorts.REDIS -> {
+        int server = backend.port();
+switch (backend) {
+            case REDIS -> {
                 // Redis itself allows these clients only PING, unless they log in.
                 open(Labels.MEMORY, server, Labels.MEMORY_GATEWAY, Labels.MEMORY, Labels.AGENT);
                 bus(Labels.MEMORY);
                 // For a rolling update from an older release, whose pods have a Sentinel.
                 open(Labels.MEMORY, MeshPorts.SENTINEL, Labels.MEMORY);
             }
-            case MeshPorts.ETCD -> {
+            case ETCD -> {
                 open(Labels.MEMORY, server, Labels.MEMORY_GATEWAY);
                 open(Labels.MEMORY, MeshPorts.ETCD_PEER, Labels.MEMORY);
             }

@@ -1,31 +1,44 @@
 package io.claudeflow.swarm.operator.identity;
 
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Container images of this release; a variable of the operator can replace each.
  *
  * @param pullPolicy of every container that the operators create
  */
-public record Images(String operator, String hivemind, String agent, String memoryGateway, String memoryMember,
-        String redis, String etcd, String pullPolicy) {
+public record Images(String operator, String hivemind, String agent, String memoryGateway, Map<MemoryBackend, String> memoryServers, String pullPolicy) {
     public static final String OPERATOR = "claudeflow/swarm-operator";
     public static final String HIVEMIND = "claudeflow/swarm-hivemind";
     public static final String AGENT = "claudeflow/swarm-agent";
     public static final String MEMORY_GATEWAY = "claudeflow/swarm-memory-gateway";
-    /** For members of a Hazelcast cluster that stores the memory. */
-    public static final String MEMORY_MEMBER = "claudeflow/swarm-memory-member";
-    /** The last release line under a BSD licence. */
-    public static final String REDIS = "redis:7.2";
-    public static final String ETCD = "quay.io/coreos/etcd:v3.6.8";
     public static final String PULL_POLICY = "IfNotPresent";
 
     /** This project's images, tagged with the release, and the third-party images that belong to it. */
     public static Images ofRelease() {
         return new Images(tagged(OPERATOR), tagged(HIVEMIND), tagged(AGENT), tagged(MEMORY_GATEWAY),
-                tagged(MEMORY_MEMBER), REDIS, ETCD, PULL_POLICY);
+                memoryServers((_, image) -> image), PULL_POLICY);
+    }
+
+    /** The image of each backend; {@code chosen} gets the name of its variable and the release's image. */
+    public static Map<MemoryBackend, String> memoryServers(BinaryOperator<String> chosen) {
+        return Stream.of(MemoryBackend.values()).collect(Collectors.toUnmodifiableMap(backend -> backend, backend -> {
+            var server = backend.server();
+            return chosen.apply(server.imageVariable(),
+                    server.repository() + ":" + Objects.requireNonNullElseGet(server.tag(), Images::release));
+        }));
+    }
+
+    public String memoryServer(MemoryBackend backend) {
+        return Objects.requireNonNull(memoryServers.get(backend));
     }
 
     /** The repository with the release as its tag. */

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 record UnsupportedFields(Predicate<SwarmTaskSpec> asked, String reason, String sentence) {
     private static final List<UnsupportedFields> ALL = List.of(
             missing(task -> task.executor() != null && ExecutorType.of(task.executor().word()).isEmpty(),
-                    "spec.executor: this release runs shell scripts only."),
+                    "spec.executor: this release has only " + ExecutorType.allowed() + "."),
             missing(task -> task.subtasks().stream().anyMatch(subtask -> subtask.strategy() == Strategy.CONSENSUS),
                     "spec.subtasks[].strategy consensus: in this release a whole task is agreed on, not a part of it."),
             missing(task -> task.result() != null && task.result().memoryKey() != null,

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.local.kubelet.Image;
 import io.claudeflow.swarm.local.process.SearchPath;
 import io.claudeflow.swarm.memory.MemoryApplication;
 import io.claudeflow.swarm.memory.adapter.hazelcast.member.MemberApplication;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.operator.OperatorApplication;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -28,8 +30,8 @@ import redis.embedded.core.ExecutableProvider;
 final class ImageTable {
     private static final String JVM_ARGUMENTS = "/io/claudeflow/swarm/cli/jvm.args";
     private static final String AOT = "-XX:AOT";
-    /** It looks after itself twice a second, not ten times, and waits for no second replica before it copies its few entries to the first. */
-    private static final List<String> PATIENT_REDIS = List.of("--hz", "2", "--repl-diskless-sync-delay", "0");
+    /** Redis runs its background tasks twice a second, not ten times, and waits for no second replica before it copies its few entries to the first. */
+    private static final List<String> LOCAL_REDIS = List.of("--hz", "2", "--repl-diskless-sync-delay", "0");
 
     private ImageTable() {}
 
@@ -44,21 +46,27 @@ final class ImageTable {
         arguments.stream().filter(argument -> argument.startsWith(AOT)).forEach(jvm::add);
         var agents = new ArrayList<>(jvm);
         agents.addAll(agent.jvmArguments());
-        return Map.of(
+        var images = new HashMap<String, Image>(Map.of(
                 "claudeflow/swarm-operator",
                 new Image.Service(OperatorApplication::create, io.claudeflow.swarm.operator.Main.class.getName(), jvm),
                 "claudeflow/swarm-hivemind",
                 new Image.Service(HivemindApplication::create, io.claudeflow.swarm.hivemind.Main.class.getName(), jvm),
                 "claudeflow/swarm-memory-gateway",
                 new Image.Service(MemoryApplication::create, io.claudeflow.swarm.memory.Main.class.getName(), jvm),
-                "claudeflow/swarm-memory-member",
+                MemoryBackend.HAZELCAST.server().repository(),
                 new Image.Service(MemberApplication::create,
                         io.claudeflow.swarm.memory.adapter.hazelcast.member.Main.class.getName(), jvm),
-                "redis", new Image.Program("redis-server", new BundledRedis(), PATIENT_REDIS),
-                "quay.io/coreos/etcd",
-                new Image.Program("etcd", () -> installedEtcd(programs), List.of()),
                 "claudeflow/swarm-agent",
-                new Image.Service(agent.factory(), io.claudeflow.swarm.cli.agent.Main.class.getName(), agents));
+                new Image.Service(agent.factory(), io.claudeflow.swarm.cli.agent.Main.class.getName(), agents)));
+        for (var backend : MemoryBackend.values()) {
+            var program = backend.server().program();
+            if (program != null) {
+                images.put(backend.server().repository(), backend == MemoryBackend.REDIS
+                        ? new Image.Program(program, new BundledRedis(), LOCAL_REDIS)
+                        : new Image.Program(program, () -> installed(program, backend, programs), List.of()));
+            }
+        }
+        return images;
     }
 
     /** The Redis from a Maven artifact, extracted at the first start, or again when the file is gone, and deleted when this process ends. */
@@ -85,10 +93,11 @@ final class ImageTable {
         }
     }
 
-    private static Path installedEtcd(SearchPath programs) {
-        return programs.find("etcd")
-                .orElseThrow(() -> new SwarmException(ErrorCode.UNAVAILABLE, "there is no etcd on the PATH or in"
-                        + " KUBEBUILDER_ASSETS: install etcd 3.6 or newer"));
+    private static Path installed(String program, MemoryBackend backend, SearchPath programs) {
+        return programs.find(program)
+                .orElseThrow(() -> new SwarmException(ErrorCode.UNAVAILABLE, "there is no " + program
++ " on the PATH or in KUBEBUILDER_ASSETS: install " + backend.word() + ", for example "
++ backend.server().tag()));
     }
 
     /** The launcher's JVM arguments, except those that are only for this process: heap size and log. */

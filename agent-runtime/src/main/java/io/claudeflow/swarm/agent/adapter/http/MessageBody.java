@@ -2,9 +2,10 @@ package io.claudeflow.swarm.agent.adapter.http;
 
 import io.claudeflow.swarm.agent.script.OutgoingMessage;
 import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.kit.http.JsonFields;
+import io.claudeflow.swarm.kit.http.UnreadableRequestException;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,11 +18,15 @@ record MessageBody(OutgoingMessage outgoing, @Nullable Duration patience) {
     static final Duration LONGEST = Duration.ofDays(1);
 
     static MessageBody parse(Buffer body) {
-        var fields = JsonFields.of(body, Set.of("to", "topic", "text", "wait"));
-        var outgoing = new OutgoingMessage(fields.text("to"), fields.text("topic"), fields.text("text"));
-        var wait = duration("wait", fields.text("wait"));
+        var fields = JsonFields.lenient(body);
+        var to = fields.textOrEmpty("to");
+        var topic = fields.textOrEmpty("topic");
+        var text = fields.textOrEmpty("text");
+        var wait = duration("wait", fields.textOrEmpty("wait"));
+        fields.finish();
+        var outgoing = new OutgoingMessage(to, topic, text);
         if (wait != null && outgoing.to().isEmpty()) {
-            throw JsonFields.invalid("to: is missing; it is the agent that is asked");
+            throw new UnreadableRequestException("to", "is missing; it is the agent that is asked");
         }
         return new MessageBody(outgoing, wait);
     }
@@ -39,6 +44,6 @@ record MessageBody(OutgoingMessage outgoing, @Nullable Duration patience) {
         } catch (IllegalArgumentException e) {
             // Refused below, like a duration that is too long.
         }
-        throw JsonFields.invalid(name + ": '" + text + "' is not a duration up to 1d, for example 30s");
+        throw new UnreadableRequestException(name, "'" + text + "' is not a duration up to 1d, for example 30s");
     }
 }

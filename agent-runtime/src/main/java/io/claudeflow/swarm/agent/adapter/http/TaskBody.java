@@ -1,19 +1,27 @@
 package io.claudeflow.swarm.agent.adapter.http;
 
 import io.claudeflow.swarm.agent.script.Submission;
+import io.claudeflow.swarm.kit.http.JsonFields;
 import io.vertx.core.buffer.Buffer;
-import java.util.Set;
+import java.util.OptionalInt;
 
 /** The body of {@code POST /v1/tasks}. */
 final class TaskBody {
-    private static final Set<String> FIELDS = Set.of("name", "script", "parameters", "priority", "agentType",
-            "requiredCapabilities");
+    /** Only the size of the body limits lists and maps here. */
+    private static final int MOST = 1_000_000;
 
     private TaskBody() {}
 
     static Submission parse(Buffer body) {
-        var fields = JsonFields.of(body, FIELDS);
-        return new Submission(fields.text("name"), fields.text("script"), fields.texts("parameters"),
-                fields.number("priority"), fields.text("agentType"), fields.list("requiredCapabilities"));
+        var fields = JsonFields.lenient(body);
+        var name = fields.textOrEmpty("name");
+        var script = fields.textOrEmpty("script");
+        var parameters = fields.texts("parameters", MOST);
+        var priority = fields.number("priority", 0, 100);
+        var agentType = fields.textOrEmpty("agentType");
+        var capabilities = fields.list("requiredCapabilities", MOST, MOST);
+        fields.finish();
+        return new Submission(name, script, parameters,
+                priority == null ? OptionalInt.empty() : OptionalInt.of(priority), agentType, capabilities);
     }
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
+import io.claudeflow.swarm.kit.retry.Backoff;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -70,10 +71,9 @@ final class StepProcesses {
             signal(Posix.SIGTERM);
             strays().forEach(ProcessHandle::destroy);
         }
-        var look = LOOK;
+        var backoff = new Backoff(LOOK, LONGEST_LOOK);
         while (!killed && System.nanoTime() < end && (main.isAlive() || !strays().isEmpty())) {
-            Thread.sleep(look);
-            look = look.compareTo(LONGEST_LOOK) < 0 ? look.multipliedBy(2) : LONGEST_LOOK;
+            Thread.sleep(backoff.next());
         }
     }
 

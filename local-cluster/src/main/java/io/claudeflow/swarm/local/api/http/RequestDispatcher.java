@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.local.api.http;
 
+import io.claudeflow.swarm.kit.http.BearerToken;
 import io.claudeflow.swarm.kit.pki.KeyedCertificate;
 import io.claudeflow.swarm.local.api.auth.Authenticator;
 import io.claudeflow.swarm.local.api.auth.User;
@@ -117,9 +118,9 @@ public final class RequestDispatcher {
     }
 
     private Optional<User> authenticated(HttpServerRequest http) {
-        var header = Request.header(http, "Authorization");
-        if (header.regionMatches(true, 0, "Bearer ", 0, 7)) {
-            return authenticator.byToken(header.substring(7).strip());
+        var token = BearerToken.of(http);
+if (token != null) {
+return authenticator.byToken(token);
         }
         var session = http.connection().sslSession();
         try {

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.memory.adapter.redis;
 
 import io.claudeflow.swarm.kit.app.AlignedTimers;
-import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
@@ -32,7 +32,7 @@ final class OtherReplicas {
         this.waiting = waiting;
         addresses = config.others()
                 .stream()
-                .map(copy -> SocketAddress.inetSocketAddress(MeshPorts.REDIS, copy.host()))
+                .map(copy -> SocketAddress.inetSocketAddress(MemoryBackend.REDIS.port(), copy.host()))
                 .toList();
         client = vertx.createNetClient(new NetClientOptions().setConnectTimeout((int) PERIOD_MS));
     }

@@ -7,7 +7,7 @@ import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.memory.failover.Leadership;
 import io.claudeflow.swarm.memory.port.LeadershipLedger;
 import io.claudeflow.swarm.memory.port.StoreConfig;
-import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
@@ -70,7 +70,7 @@ final class Primary {
             return;
         }
         epoch = leadership.epoch();
-        address = ServerAddress.at(primary.address(), MeshPorts.REDIS);
+        address = ServerAddress.at(primary.address(), MemoryBackend.REDIS.port());
         LOG.atInfo().addKeyValue("pod", primary.pod()).addKeyValue("epoch", epoch).log("the ledger names a primary");
         followers.forEach(Runnable::run);
     }

@@ -4,7 +4,7 @@ import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.memory.failover.Copy;
 import io.claudeflow.swarm.memory.failover.Copy.Role;
 import io.claudeflow.swarm.memory.failover.Position;
-import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.RedisUsers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -139,7 +139,7 @@ final class RedisAdminClient {
      */
     Future<Void> follow(String primary, String run) {
         return (note == null ? Future.succeededFuture() : note.begin(run))
-                .compose(_ -> as(user, List.of(replicaOf(primary, String.valueOf(MeshPorts.REDIS)))))
+                .compose(_ -> as(user, List.of(replicaOf(primary, String.valueOf(MemoryBackend.REDIS.port())))))
                 .mapEmpty();
     }
 
@@ -169,7 +169,7 @@ final class RedisAdminClient {
 
     private Held connect(String who) {
         var client = Redis.createClient(vertx,
-                Login.to(ServerAddress.at(address, MeshPorts.REDIS), who, password, DEADLINE));
+                Login.to(ServerAddress.at(address, MemoryBackend.REDIS.port()), who, password, DEADLINE));
         var held = new Held(client, client.connect());
         held.connection().onSuccess(connection -> {
             connection.exceptionHandler(_ -> letGo(who, held));

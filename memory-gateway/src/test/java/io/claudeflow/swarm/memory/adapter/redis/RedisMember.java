@@ -5,6 +5,7 @@ import io.claudeflow.swarm.memory.RedisProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.port.LeadershipLedger;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.RedisUsers;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -22,7 +23,7 @@ final class RedisMember implements AutoCloseable {
 
     private static final class Program extends ServerProcess {
         Program(String host, List<String> command) {
-            super(host, MeshPorts.REDIS, command);
+            super(host, MemoryBackend.REDIS.port(), command);
         }
     }
 
@@ -39,7 +40,7 @@ final class RedisMember implements AutoCloseable {
 
     /** {@code host:port} of each copy. */
     static List<String> addresses(int network, int copies) {
-        return IntStream.range(0, copies).mapToObj(ordinal -> host(network, ordinal) + ":" + MeshPorts.REDIS).toList();
+        return IntStream.range(0, copies).mapToObj(ordinal -> host(network, ordinal) + ":" + MemoryBackend.REDIS.port()).toList();
     }
 
     /**

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.memory.adapter.redis;
 import io.claudeflow.swarm.memory.RedisProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.RedisUsers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ final class SentinelRelease implements AutoCloseable {
         var config = Files.writeString(folder.resolve("former.conf"),
                 "masteruser replica\nmasterauth %s\nreplica-announce-ip %s\n".formatted(ServerProcess.PASSWORD, host)
                         + (ordinal == 0 ? "" : "replicaof " + primary + " 6379\n"));
-        redis = new Program(host, MeshPorts.REDIS, List.of(RedisProcess.program(), config.toString(), "--bind", host,
+        redis = new Program(host, MemoryBackend.REDIS.port(), List.of(RedisProcess.program(), config.toString(), "--bind", host,
                 "--protected-mode", "no", "--aclfile", users.toString(), "--dir", folder.toString(), "--save", "",
                 "--appendonly", "yes", "--min-replicas-to-write", "1", "--repl-diskless-sync-delay", "0"));
         var watch = Files.writeString(folder.resolve("sentinel.conf"),

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmMemory;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.kit.retry.Backoff;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -31,11 +32,10 @@ public final class CrdReadiness {
     public static void await(KubernetesClient client, @Nullable String namespace) throws InterruptedException {
         for (var kind : List.<Class<? extends HasMetadata>>of(SwarmCluster.class, SwarmAgent.class, SwarmTask.class,
                 SwarmMemory.class)) {
-            var pause = FIRST;
+            var backoff = new Backoff(FIRST, LONGEST);
             while (!served(client, kind, namespace)) {
                 LOG.atDebug().addKeyValue("kind", kind.getSimpleName()).log("not defined yet");
-                Thread.sleep(pause);
-                pause = pause.multipliedBy(2).compareTo(LONGEST) > 0 ? LONGEST : pause.multipliedBy(2);
+                Thread.sleep(backoff.next());
             }
         }
     }

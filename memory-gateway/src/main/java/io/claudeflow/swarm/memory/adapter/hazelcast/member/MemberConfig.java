@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import java.util.List;
 
@@ -31,7 +32,7 @@ record MemberConfig(List<String> members, String host, int monitoringPort, Strin
     static MemberConfig from(Environment environment) {
         var settings = Settings.of(environment.variables(), MemoryVariables.PREFIX);
         var config = new MemberConfig(
-                settings.required(MemoryVariables.HAZELCAST, List.of("localhost:0"), MemberConfig::members),
+                settings.required(MemoryBackend.HAZELCAST.variable(), List.of("localhost:0"), MemberConfig::members),
                 settings.text(MeshVariables.POD_IP),
                 settings.port(MeshVariables.MONITORING_PORT, MeshPorts.MONITORING),
                 settings.required(MemoryVariables.CREDENTIALS, "",

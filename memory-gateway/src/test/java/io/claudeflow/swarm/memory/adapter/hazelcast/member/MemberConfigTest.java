@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.config.ConfigException;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ class MemberConfigTest {
     }
 
     private MemberConfig config(String members) {
-        return MemberConfig.from(new Environment(Map.of(MeshVariables.POD_IP, "127.0.0.1", MemoryVariables.HAZELCAST,
+        return MemberConfig.from(new Environment(Map.of(MeshVariables.POD_IP, "127.0.0.1", MemoryBackend.HAZELCAST.variable(),
                 members, MemoryVariables.ROOM, "1024", MemoryVariables.CREDENTIALS, "/"), mounts));
     }
 
