@@ -10,7 +10,7 @@ import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.operator.certificate.Issuance;
 import io.claudeflow.swarm.operator.certificate.Issuer;
-import io.claudeflow.swarm.operator.cluster.MeshOperators;
+import io.claudeflow.swarm.operator.cluster.resources.MeshOperators;
 import io.claudeflow.swarm.operator.identity.Images;
 import io.claudeflow.swarm.operator.ledger.SwarmId;
 import java.time.Duration;

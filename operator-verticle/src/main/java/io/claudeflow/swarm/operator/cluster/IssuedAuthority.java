@@ -5,6 +5,7 @@ import io.claudeflow.swarm.kit.pki.KeyedCertificate;
 import io.claudeflow.swarm.operator.adapter.kube.ApplyResult;
 import io.claudeflow.swarm.operator.adapter.kube.ServerSideApply;
 import io.claudeflow.swarm.operator.certificate.Issuer;
+import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
 import io.claudeflow.swarm.operator.identity.ClusterNames;
 import io.claudeflow.swarm.operator.identity.Labels;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.cluster;
 
+import io.claudeflow.swarm.operator.cluster.resources.MemoryObjects;
 import io.claudeflow.swarm.operator.identity.Labels;
 import io.fabric8.kubernetes.client.KubernetesClient;
 

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.operator.adapter.kube.ApplyResult;
 import io.claudeflow.swarm.operator.certificate.AuthoritySource;
 import io.claudeflow.swarm.operator.certificate.Issuance;
 import io.claudeflow.swarm.operator.certificate.IssuedCertificate;
+import io.claudeflow.swarm.operator.cluster.resources.PodCertificate;
 import io.claudeflow.swarm.operator.identity.ClusterNames;
 import io.claudeflow.swarm.operator.identity.Labels;
 import io.claudeflow.swarm.operator.identity.Owner;

@@ -7,7 +7,7 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.MeshStatus;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
 import io.claudeflow.swarm.mesh.memory.MemoryReply.Encryption;
-import io.claudeflow.swarm.operator.cluster.ClusterStatus;
+import io.claudeflow.swarm.operator.cluster.status.ClusterStatus;
 import io.claudeflow.swarm.operator.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.condition.ConditionState;
 import io.claudeflow.swarm.operator.condition.Conditions;

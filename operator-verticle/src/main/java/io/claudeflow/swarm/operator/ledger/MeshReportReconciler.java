@@ -14,7 +14,7 @@ import io.claudeflow.swarm.operator.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.adapter.kube.ReadAfterWriteCache;
 import io.claudeflow.swarm.operator.adapter.kube.ReconcileTriggers;
 import io.claudeflow.swarm.operator.adapter.kube.StatusWriter;
-import io.claudeflow.swarm.operator.cluster.DrainProgress;
+import io.claudeflow.swarm.operator.cluster.status.DrainProgress;
 import io.claudeflow.swarm.operator.decision.DecisionEvents;
 import io.claudeflow.swarm.operator.identity.Labels;
 import io.javaoperatorsdk.operator.api.reconciler.Context;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.operator.cluster;
+package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -31,7 +31,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Objects of a swarm's hive-mind: the Raft group's ConfigMap, the Services, the StatefulSet with a volume per replica. */
-final class HivemindObjects {
+public final class HivemindObjects {
     static final String DATA = "/var/lib/hivemind";
     static final String GROUP = "/etc/hivemind/group";
     static final String PEER_SECRET = "/etc/hivemind/peer";
@@ -43,14 +43,14 @@ final class HivemindObjects {
     private final Images images;
     private final RaftBootstrap group;
 
-    HivemindObjects(SwarmCluster cluster, ClusterNames names, Images images, RaftBootstrap group) {
+    public HivemindObjects(SwarmCluster cluster, ClusterNames names, Images images, RaftBootstrap group) {
         this.cluster = cluster;
         this.names = names;
         this.images = images;
         this.group = group;
     }
 
-    List<HasMetadata> desired(ObservedResources observed) {
+    public List<HasMetadata> desired(ObservedResources observed) {
         return List.of(groupConfig(), mesh(), gateway(),
                 ClusterObjects.disruption(cluster, names.hivemind(), Labels.HIVEMIND),
                 statefulSet(observed));
@@ -244,12 +244,12 @@ final class HivemindObjects {
     }
 
     /** Name of the PersistentVolumeClaim of a replica. */
-    static String volume(ClusterNames names, int ordinal) {
+    public static String volume(ClusterNames names, int ordinal) {
         return VOLUME + "-" + names.hivemindPod(ordinal);
     }
 
     /** Volume size in the spec, or its default. */
-    static Quantity size(SwarmCluster cluster) {
+    public static Quantity size(SwarmCluster cluster) {
         var hiveMind = cluster.getSpec().hiveMind();
         var size = hiveMind == null ? null : hiveMind.databaseSize();
         var standard = ResourceRequests.hivemind(cluster.getSpec()).storage();
@@ -257,13 +257,13 @@ final class HivemindObjects {
     }
 
     /** Whether the spec keeps the volumes after the cluster's deletion. */
-    static boolean retained(SwarmCluster cluster) {
+    public static boolean retained(SwarmCluster cluster) {
         var hiveMind = cluster.getSpec().hiveMind();
         return hiveMind != null && Boolean.TRUE.equals(hiveMind.retainVolumes());
     }
 
     /** The value that the StatefulSet was created with, else {@code asked}: a claim template cannot change. */
-    static boolean retainedAsWritten(ObservedResources observed, boolean asked) {
+    public static boolean retainedAsWritten(ObservedResources observed, boolean asked) {
         var statefulSet = observed.hivemind();
         if (statefulSet == null || statefulSet.getSpec() == null
                 || statefulSet.getSpec().getVolumeClaimTemplates().isEmpty()) {
@@ -273,7 +273,7 @@ final class HivemindObjects {
     }
 
     /** The volume size that the StatefulSet was created with, else {@code asked}: a claim template cannot change. */
-    static Quantity written(ObservedResources observed, Quantity asked) {
+    public static Quantity written(ObservedResources observed, Quantity asked) {
         var statefulSet = observed.hivemind();
         if (statefulSet == null || statefulSet.getSpec() == null
                 || statefulSet.getSpec().getVolumeClaimTemplates().isEmpty()) {

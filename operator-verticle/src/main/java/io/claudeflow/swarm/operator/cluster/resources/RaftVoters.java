@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.operator.cluster;
+package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.operator.condition.ConditionCatalog;
@@ -13,11 +13,11 @@ import java.util.stream.IntStream;
  * Voters of the Raft group as the mesh operator reported them, and the number of pods that follows: new pods start at once and ask to join,
  * pods are removed only when they no longer vote. While there is no leader the voters are unknown, and no pod is removed.
  */
-final class RaftVoters {
+public final class RaftVoters {
     private RaftVoters() {}
 
     /** Sorted ordinals of the voters; empty: unknown. */
-    static Optional<List<Integer>> ordinals(SwarmCluster cluster) {
+    public static Optional<List<Integer>> ordinals(SwarmCluster cluster) {
         var mesh = cluster.getStatus() == null ? null : cluster.getStatus().mesh();
         if (mesh == null || mesh.leader() == null || mesh.voters().isEmpty()) {
             return Optional.empty();
@@ -34,7 +34,7 @@ final class RaftVoters {
     }
 
     /** Replicas of the StatefulSet. */
-    static int pods(SwarmCluster cluster, ObservedResources observed, RaftBootstrap group) {
+    public static int pods(SwarmCluster cluster, ObservedResources observed, RaftBootstrap group) {
         int wanted = RaftBootstrap.replicas(cluster);
         if (group.state() == RaftBootstrap.State.FOUNDING) {
             return Math.max(wanted, group.founders().size());
@@ -52,7 +52,7 @@ final class RaftVoters {
     }
 
     /** Whether no pod with that ordinal or a higher one is left. */
-    static boolean goneFrom(int ordinal, ObservedResources observed) {
+    public static boolean goneFrom(int ordinal, ObservedResources observed) {
         var statefulSet = observed.hivemind();
         var status = statefulSet == null ? null : statefulSet.getStatus();
         var replicas = status == null ? null : status.getReplicas();
@@ -60,7 +60,7 @@ final class RaftVoters {
     }
 
     /** Condition MembershipReady; empty while the group is being founded. */
-    static Optional<ConditionState> fact(SwarmCluster cluster, RaftBootstrap group) {
+    public static Optional<ConditionState> fact(SwarmCluster cluster, RaftBootstrap group) {
         if (group.state() == RaftBootstrap.State.FOUNDING) {
             return Optional.empty();
         }

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.operator.cluster;
+package io.claudeflow.swarm.operator.cluster.resources;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,10 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Golden tests for the desired objects of a SwarmCluster. */
-class ClusterObjectsTest {
+public class ClusterObjectsTest {
 
     @TestFactory
-    Stream<DynamicTest> desired() {
+    public Stream<DynamicTest> desired() {
         return Golden.cases("cluster", "research-swarm", ClusterObjectsTest::render);
     }
 
@@ -61,7 +61,7 @@ class ClusterObjectsTest {
         return out;
     }
 
-    static ObservedResources observed(List<HasMetadata> in) {
+    public static ObservedResources observed(List<HasMetadata> in) {
         return new ObservedResources(named(in, StatefulSet.class, "-hivemind"),
                 Golden.all(in, ConfigMap.class).stream().findFirst().orElse(null),
                 named(in, Deployment.class, "-operator"), named(in, StatefulSet.class, "-memory"),

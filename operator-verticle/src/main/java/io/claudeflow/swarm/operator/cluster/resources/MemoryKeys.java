@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.operator.cluster;
+package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.cluster.MemorySpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
  * Mounts the encryption keys into the memory gateway: the Secret that the spec names, and the one that the operator generates. The
  * generated one stays mounted when the spec names another one later, because entries may still need it.
  */
-final class MemoryKeys {
+public final class MemoryKeys {
     /** Name of the first key in its Secret unless the spec names one. */
-    static final String NAME = "key";
+    public static final String NAME = "key";
 
     private static final String FOLDER = "/etc/memory-keys/";
 
@@ -34,7 +34,7 @@ final class MemoryKeys {
         }
     }
 
-    MemoryKeys(MemorySpec spec, ClusterNames names) {
+    public MemoryKeys(MemorySpec spec, ClusterNames names) {
         if (spec.encryption() != null) {
             var given = spec.encryption().keySecretRef();
             sources.add(new Source(given.name(), "given-keys", Objects.requireNonNullElse(given.key(), NAME)));
@@ -43,7 +43,7 @@ final class MemoryKeys {
     }
 
     /** Whether the operator has to generate the key. */
-    static boolean made(SwarmClusterSpec spec) {
+    public static boolean made(SwarmClusterSpec spec) {
         return spec.memory() != null && spec.memory().encryption() == null;
     }
 

@@ -1,8 +1,10 @@
-package io.claudeflow.swarm.operator.cluster;
+package io.claudeflow.swarm.operator.cluster.status;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MemorySpec;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
+import io.claudeflow.swarm.operator.cluster.resources.MemoryObjects;
+import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
 import io.claudeflow.swarm.operator.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.condition.ConditionState;
 import io.claudeflow.swarm.operator.condition.Conditions;

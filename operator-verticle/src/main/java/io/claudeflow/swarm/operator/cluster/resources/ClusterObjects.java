@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.operator.cluster;
+package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
@@ -75,7 +75,7 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
     }
 
     /** The cluster's own agents that are not being deleted. */
-    static List<AgentPlan.Agent> made(SwarmCluster cluster, ObservedResources observed) {
+    public static List<AgentPlan.Agent> made(SwarmCluster cluster, ObservedResources observed) {
         return observed.agents()
                 .stream()
                 .filter(agent -> Owner.controls(cluster, agent) && !agent.isMarkedForDeletion())
@@ -89,7 +89,7 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
         return running == null ? 0 : running;
     }
 
-    static ObjectMeta meta(SwarmCluster cluster, String name, String component) {
+    public static ObjectMeta meta(SwarmCluster cluster, String name, String component) {
         return new ObjectMetaBuilder().withName(name)
                 .withNamespace(cluster.getMetadata().getNamespace())
                 .withLabels(Labels.of(cluster.getMetadata().getName(), component, Labels.CLUSTER_OPERATOR))

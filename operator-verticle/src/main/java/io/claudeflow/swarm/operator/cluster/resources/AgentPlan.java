@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.operator.cluster;
+package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.operator.identity.ClusterNames;
 import java.util.ArrayList;

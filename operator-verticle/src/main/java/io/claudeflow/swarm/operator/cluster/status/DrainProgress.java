@@ -1,8 +1,9 @@
-package io.claudeflow.swarm.operator.cluster;
+package io.claudeflow.swarm.operator.cluster.status;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MeshStatus;
 import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,17 +14,17 @@ public sealed interface DrainProgress {
     Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     /** Wait for an event, at most that long. */
-    record Wait(Duration longest) implements DrainProgress {}
+    public record Wait(Duration longest) implements DrainProgress {}
 
     /**
      * Remove the finalizer.
      *
      * @param why reason, for the log
      */
-    record Over(String why) implements DrainProgress {}
+    public record Over(String why) implements DrainProgress {}
 
     /** Computes the progress; {@code cluster} is being deleted. */
-    static DrainProgress of(SwarmCluster cluster, ObservedResources observed, Instant now) {
+    public static DrainProgress of(SwarmCluster cluster, ObservedResources observed, Instant now) {
         var mesh = cluster.getStatus() == null ? null : cluster.getStatus().mesh();
         if (mesh != null && mesh.drain() == MeshStatus.Drain.DRAINED) {
             return new Over("drained");

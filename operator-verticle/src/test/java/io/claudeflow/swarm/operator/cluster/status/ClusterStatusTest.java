@@ -1,7 +1,10 @@
-package io.claudeflow.swarm.operator.cluster;
+package io.claudeflow.swarm.operator.cluster.status;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.operator.Golden;
+import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
+import io.claudeflow.swarm.operator.cluster.resources.ClusterObjectsTest;
+import io.claudeflow.swarm.operator.cluster.resources.MeshOperators;
 import io.claudeflow.swarm.operator.pod.PodProblem;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.operator.cluster;
+package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmApi;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * SwarmCluster status name its own SwarmCluster. Its default token can read the API server's key set, which every ServiceAccount may do
  * anyway.
  */
-final class AccessObjects {
+public final class AccessObjects {
     /** Kind of a role that exists before any swarm. */
-    static final String CLUSTER_ROLE = "ClusterRole";
+    public static final String CLUSTER_ROLE = "ClusterRole";
 
     private static final String RBAC = "rbac.authorization.k8s.io";
 
@@ -30,7 +30,7 @@ final class AccessObjects {
     private final @Nullable String leaseRole;
 
     /** @param leaseRole the ClusterRole that lets a mesh operator hold its Lease; null: its own Role does */
-    AccessObjects(SwarmCluster cluster, ClusterNames names, @Nullable String leaseRole) {
+    public AccessObjects(SwarmCluster cluster, ClusterNames names, @Nullable String leaseRole) {
         this.cluster = cluster;
         this.names = names;
         this.leaseRole = leaseRole;

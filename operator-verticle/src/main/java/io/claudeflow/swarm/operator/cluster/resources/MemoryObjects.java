@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.operator.cluster;
+package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MemorySpec;
@@ -38,13 +38,13 @@ import org.jspecify.annotations.Nullable;
  * Objects of a swarm's shared memory: the backend that stores the entries, and the gateway in front of it. If the spec drops the memory,
  * its pods are scaled to 0, and its volumes stay as long as the SwarmCluster.
  */
-final class MemoryObjects {
+public final class MemoryObjects {
     static final String DATA = "/data";
     static final String CREDENTIALS = "/etc/memory";
     /** Key of the Secret: the Redis users, as an {@code aclfile}. */
-    static final String USERS = "users.acl";
+    public static final String USERS = "users.acl";
     /** Key of the Secret: the start configuration of a Redis with replicas. */
-    static final String REPLICA = "replica.conf";
+    public static final String REPLICA = "replica.conf";
 
     private static final MemorySpec NOTHING_SAID = new MemorySpec(null, null, null, null, null, null, null, null, null,
             null, null, null);
@@ -65,7 +65,7 @@ final class MemoryObjects {
     private final Images images;
     private final MemoryKeys keys;
 
-    MemoryObjects(SwarmCluster cluster, ClusterNames names, Images images) {
+    public MemoryObjects(SwarmCluster cluster, ClusterNames names, Images images) {
         this.cluster = cluster;
         this.spec = Objects.requireNonNullElse(cluster.getSpec().memory(), NOTHING_SAID);
         this.names = names;
@@ -74,7 +74,7 @@ final class MemoryObjects {
     }
 
     /** Whether the spec has a memory. */
-    static boolean wanted(SwarmClusterSpec spec) {
+    public static boolean wanted(SwarmClusterSpec spec) {
         return spec.memory() != null;
     }
 
@@ -195,12 +195,12 @@ spec.durability() == MemorySpec.Durability.ASYNC, copies);
                 new VolumeMountBuilder().withName("credentials").withMountPath(CREDENTIALS).withReadOnly(true).build());
     }
 
-    static MemoryBackend backend(SwarmClusterSpec cluster, ObservedResources observed) {
+    public static MemoryBackend backend(SwarmClusterSpec cluster, ObservedResources observed) {
         return backend(Objects.requireNonNullElse(cluster.memory(), NOTHING_SAID), observed);
     }
 
     /** Backend of the running memory, else the one in the spec. */
-    static MemoryBackend backend(MemorySpec spec, ObservedResources observed) {
+    public static MemoryBackend backend(MemorySpec spec, ObservedResources observed) {
         if (observed.memory() == null) {
             return spec.type() == null ? MemoryBackend.REDIS : MemoryBackend.valueOf(spec.type().name());
         }
@@ -247,7 +247,7 @@ spec.durability() == MemorySpec.Durability.ASYNC, copies);
     }
 
     /** Whether the volume is too small for the size in the spec. */
-    static boolean cramped(MemorySpec spec, ObservedResources observed) {
+    public static boolean cramped(MemorySpec spec, ObservedResources observed) {
         return room(spec, observed).compareTo(size(spec).getNumericalAmount().toBigInteger()) < 0;
     }
 
@@ -264,7 +264,7 @@ spec.durability() == MemorySpec.Durability.ASYNC, copies);
      * Whether backend, copies and volume are still those in the spec. They stay as they were created: a StatefulSet's claim templates
      * cannot change, and one backend cannot read another one's data.
      */
-    static boolean asMade(SwarmCluster cluster, ObservedResources observed) {
+    public static boolean asMade(SwarmCluster cluster, ObservedResources observed) {
         var spec = Objects.requireNonNullElse(cluster.getSpec().memory(), NOTHING_SAID);
         return backend(spec, ObservedResources.NOTHING) == backend(spec, observed)
                 && copies(spec, ObservedResources.NOTHING) == copies(spec, observed)

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.operator.cluster;
+package io.claudeflow.swarm.operator.cluster.status;
 
 import io.claudeflow.swarm.operator.condition.ConditionCatalog;
 
@@ -16,7 +16,7 @@ public sealed interface ApplyFailure {
     }
 
     /** An object of that name has another owner. */
-    record NameTaken(String kind, String name) implements ApplyFailure {
+    public record NameTaken(String kind, String name) implements ApplyFailure {
         @Override
         public String reason() {
             return ConditionCatalog.NAME_TAKEN;
@@ -29,7 +29,7 @@ public sealed interface ApplyFailure {
     }
 
     /** The object belongs to an earlier SwarmCluster of the same name and is still being deleted. */
-    record Former(String kind, String name) implements ApplyFailure {
+    public record Former(String kind, String name) implements ApplyFailure {
         @Override
         public String reason() {
             return ConditionCatalog.STARTING;
@@ -47,7 +47,7 @@ public sealed interface ApplyFailure {
     }
 
     /** Another party, such as cert-manager, is still to create it. */
-    record Awaited(String sentence) implements ApplyFailure {
+    public record Awaited(String sentence) implements ApplyFailure {
         @Override
         public String reason() {
             return ConditionCatalog.STARTING;
@@ -60,7 +60,7 @@ public sealed interface ApplyFailure {
     }
 
     /** The API server refused it. */
-    record Refused(String kind, String name, String words) implements ApplyFailure {
+    public record Refused(String kind, String name, String words) implements ApplyFailure {
         @Override
         public String reason() {
             return ConditionCatalog.REFUSED;
