@@ -103,7 +103,7 @@ class ScriptVerbsIT {
             Files.write(root.resolve("big"), new byte[65_537]);
             assertEquals(
                     """
-                            swarm-agent: percent: 140 is not in 0 to 100
+                            swarm-agent: percent: is 140, allowed are whole numbers from 0 to 100
                             1
                             swarm-agent: percent: 'soon' is not a whole number
                             1

@@ -7,7 +7,9 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.BearerToken;
 import io.claudeflow.swarm.kit.http.BodyReader;
+import io.claudeflow.swarm.kit.http.JsonFields;
 import io.claudeflow.swarm.kit.http.Router;
+import io.claudeflow.swarm.kit.http.UnreadableRequestException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -17,7 +19,6 @@ import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,7 +104,7 @@ public final class ScriptApiServer {
                         + "$SWARM_AGENT_TOKEN is of use while its own script runs");
             }
             return call.of(request, run.get());
-        } catch (SwarmException e) {
+        } catch (SwarmException | UnreadableRequestException e) {
             return Future.failedFuture(e);
         }
     }
@@ -161,14 +162,23 @@ public final class ScriptApiServer {
 
     private Future<ScriptApiReply> answer(HttpServerRequest request, ScriptCalls run) {
         return body(request, MESSAGE_BYTES, "answer")
-                .compose(body -> run.answer(JsonFields.of(body, Set.of("text")).text("text")))
+                .compose(body -> {
+var fields = JsonFields.lenient(body);
+var text = fields.textOrEmpty("text");
+fields.finish();
+return run.answer(text);
+})
                 .map(_ -> ScriptApiReply.nothing());
     }
 
     private Future<ScriptApiReply> vote(HttpServerRequest request, ScriptCalls run) {
         return body(request, MESSAGE_BYTES, "vote").compose(body -> {
-            var fields = JsonFields.of(body, Set.of("decision", "choice", "reason"));
-            return run.vote(fields.text("decision"), fields.text("choice"), fields.text("reason"));
+            var fields = JsonFields.lenient(body);
+var decision = fields.textOrEmpty("decision");
+var choice = fields.textOrEmpty("choice");
+var reason = fields.textOrEmpty("reason");
+fields.finish();
+return run.vote(decision, choice, reason);
         }).map(index -> ScriptApiReply.value("index", index));
     }
 

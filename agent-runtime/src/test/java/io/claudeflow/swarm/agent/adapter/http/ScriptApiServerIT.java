@@ -70,17 +70,17 @@ class ScriptApiServerIT {
 
     @Test
     void whatIsWrongIsSaidWithTheField() throws Exception {
-        problem(400, "Invalid", "percent: 101 is not in 0 to 100", post("/v1/progress", "{\"percent\":101}"));
-        problem(400, "Invalid", "percent: '4.5' is not a whole number", post("/v1/progress", "{\"percent\":4.5}"));
+        problem(400, "Invalid", "percent: is 101, allowed are whole numbers from 0 to 100", post("/v1/progress", "{\"percent\":101}"));
+        problem(400, "Invalid", "percent: is 4.5, allowed are whole numbers from 0 to 100", post("/v1/progress", "{\"percent\":4.5}"));
         problem(400, "Invalid", "percent: is missing; allowed are 0 to 100", post("/v1/progress", "{}"));
-        problem(400, "Invalid", "message: is not a text in quotation marks",
+        problem(400, "Invalid", "message: is 2, and has to be a text",
                 post("/v1/progress", "{\"percent\":1,\"message\":2}"));
         problem(400, "Invalid", "precent: is not a known field; known are message, percent",
                 post("/v1/progress", "{\"precent\":1}"));
-        problem(400, "Invalid", "priority: 101 is not in 0 to 100",
+        problem(400, "Invalid", "priority: is 101, allowed are whole numbers from 0 to 100",
                 post("/v1/tasks", "{\"script\":\"true\",\"priority\":101}"));
         problem(400, "Invalid", "script: is empty; it is what the task runs", post("/v1/tasks", "{\"name\":\"a\"}"));
-        problem(400, "Invalid", "parameters.a: is not a text in quotation marks",
+        problem(400, "Invalid", "parameters.a: is 1, and has to be a text",
                 post("/v1/tasks", "{\"script\":\"true\",\"parameters\":{\"a\":1}}"));
         assertTrue(post("/v1/progress", "not JSON").body().contains("body: is not a JSON object"));
         assertEquals(List.of(), run.heard);
