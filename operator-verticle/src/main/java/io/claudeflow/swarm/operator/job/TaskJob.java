@@ -2,7 +2,6 @@ package io.claudeflow.swarm.operator.job;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
-import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -24,7 +23,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The Job of one attempt. With the agent's image it runs an agent for this one step. A foreign image runs the script in its own
@@ -94,7 +92,7 @@ final class TaskJob {
         if (image.foreign()) {
             var limit = spec.timeouts().run();
             return pod.withActiveDeadlineSeconds(limit == null ? null : Math.max(1, limit.toSeconds() + 1))
-                    .withContainers(foreign(container, spec, spec.workflow().item(step.path())))
+                    .withContainers(foreign(container, spec, step.path()))
                     .build();
         }
         var own = pod.withServiceAccountName(swarm.names().jobAccount())
@@ -123,7 +121,10 @@ final class TaskJob {
                 .build();
     }
 
-    private static Container foreign(Container container, TaskSpec spec, @Nullable String item) {
+    private static Container foreign(Container container, TaskSpec spec, String path) {
+var item = spec.workflow().item(path);
+var subtask = spec.workflow().of(path);
+boolean follows = subtask == null ? !spec.workflow().none() : !subtask.dependsOn().isEmpty();
         var env = new ArrayList<EnvVar>();
         spec.environment().forEach((name, value) -> env.add(PodParts.env(name, value)));
         spec.parameters()
@@ -132,7 +133,8 @@ final class TaskJob {
         if (item != null) {
             env.add(PodParts.env(AgentVariables.ITEM, item));
         }
-        return new ContainerBuilder(container).withCommand("/bin/sh", "-c", TextDecoder.plain(spec.script()))
+        env.forEach(variable -> variable.setValue(ForeignCommand.literal(variable.getValue())));
+return new ContainerBuilder(container).withCommand(ForeignCommand.of(spec.script(), follows))
                 .withEnv(env)
                 .build();
     }
