@@ -910,7 +910,8 @@ spec:
                             type: string
                         type: object
                       types:
-                        description: 'Agent types that vote. Default: all.'
+                        description: 'Agent types that vote; empty: none. Default:
+                          all.'
                         items:
                           maxLength: 63
                           type: string
@@ -1398,8 +1399,8 @@ spec:
                     pattern: ^(open|closed)$
                     x-kubernetes-preserve-unknown-fields: true
                   ingress:
-                    description: 'Who may reach people''s doors: the gateway and the
-                      memory API.'
+                    description: 'Who may reach the APIs for users: the gateway and
+                      the memory API.'
                     properties:
                       from:
                         description: 'Peers as in a NetworkPolicy. Default: the same

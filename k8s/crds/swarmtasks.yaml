@@ -327,7 +327,8 @@ spec:
                             type: string
                         type: object
                       types:
-                        description: 'Agent types that vote. Default: all.'
+                        description: 'Agent types that vote; empty: none. Default:
+                          all.'
                         items:
                           maxLength: 63
                           type: string

@@ -39,7 +39,8 @@ public final class AgentApplication {
         var runTokens = new RunTokenRegistry();
         var scriptApi = new ScriptApiServer(vertx, runTokens);
         var shell = new ShellExecutor(vertx, config.shell());
-        var tools = new StepDependencies(Map.of(ExecutorType.SHELL, shell), runTokens, scriptApi::url, config.shell().volumes(),
+        var tools = new StepDependencies(Map.of(ExecutorType.SHELL, shell), runTokens, scriptApi::url,
+                config.shell().volumes(),
                 results(vertx, config), config.tracer());
         var session = new AgentSession(vertx, config.session(), gateway, tools);
         var health = new AtomicReference<Supplier<Health>>(() -> new Health(true, false, Map.of()));

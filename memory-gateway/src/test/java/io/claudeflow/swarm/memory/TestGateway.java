@@ -58,7 +58,8 @@ final class TestGateway implements AutoCloseable {
         Files.writeString(folder.resolve(MemoryVariables.PASSWORD), RedisProcess.PASSWORD);
         Files.writeString(Files.createDirectory(folder.resolve("keys")).resolve("key"), "0123456789".repeat(4));
         gateway = MemoryApplication.create(new Environment(Map.of(MeshVariables.CLUSTER, "demo",
-                MeshVariables.CLUSTER_UID, UID, MeshVariables.POD_IP, HOST, MemoryBackend.REDIS.variable(), redis.address(),
+                MeshVariables.CLUSTER_UID, UID, MeshVariables.POD_IP, HOST, MemoryBackend.REDIS.variable(),
+                redis.address(),
                 MemoryVariables.CREDENTIALS, "/", MemoryVariables.KEYS, "/keys/key",
                 MemoryVariables.AGENT_QUOTA, String.valueOf(QUOTA)), folder), vertx);
         await(bus.serve(HivemindChannels.replica(0), (request, _) -> Future.succeededFuture(answer(request))));

@@ -29,9 +29,9 @@ import org.junit.jupiter.api.DynamicTest;
  */
 public final class Golden {
     /** The images in the expected outputs. */
-    public static final Images IMAGES = new Images("operator:1", "hivemind:1", "agent:1", "gateway:1", 
-Map.of(MemoryBackend.HAZELCAST, "member:1", MemoryBackend.REDIS, "redis:1", MemoryBackend.ETCD, "etcd:1"),
- "IfNotPresent");
+    public static final Images IMAGES = new Images("operator:1", "hivemind:1", "agent:1", "gateway:1",
+            Map.of(MemoryBackend.HAZELCAST, "member:1", MemoryBackend.REDIS, "redis:1", MemoryBackend.ETCD, "etcd:1"),
+            "IfNotPresent");
     /** The swarm in the inputs. */
     public static final SwarmId SWARM = new SwarmId("lab", "research-swarm", "11111111-1111-1111-1111-111111111111",
             "");

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.agent.session;
 
 import io.claudeflow.swarm.agent.executor.EarlierResult;
-import io.claudeflow.swarm.agent.result.LongResults;
 import io.claudeflow.swarm.agent.result.InlineResult;
+import io.claudeflow.swarm.agent.result.LongResults;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.mesh.agent.v1.Input;
 import io.claudeflow.swarm.mesh.agent.v1.Said;

@@ -20,7 +20,8 @@ import java.util.function.Supplier;
  * @param results shortens long results to the ledger's limit
  * @param tracer  records a span per step
  */
-public record StepDependencies(Map<ExecutorType, StepExecutor> executors, RunTokenRegistry runTokens, Supplier<String> url,
+public record StepDependencies(Map<ExecutorType, StepExecutor> executors, RunTokenRegistry runTokens,
+        Supplier<String> url,
         Volumes volumes,
         LongResults results, Tracer tracer) {
     StepExecutor executor(ExecutorType kind) {

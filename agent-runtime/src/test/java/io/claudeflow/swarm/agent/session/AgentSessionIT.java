@@ -61,7 +61,8 @@ class AgentSessionIT {
                 Map.of(), Volumes.none());
         session = new AgentSession(vertx, new SessionConfig(token, "test", false),
                 new GrpcGateway(vertx, HostAndPort.create("127.0.0.1", gateway.port()), Certificates.NONE),
-                new StepDependencies(Map.of(ExecutorType.SHELL, new ShellExecutor(vertx, config)), new RunTokenRegistry(),
+                new StepDependencies(Map.of(ExecutorType.SHELL, new ShellExecutor(vertx, config)),
+                        new RunTokenRegistry(),
                         () -> "http://127.0.0.1:1",
                         Volumes.none(), new LongResults(Future::succeededFuture, null), Tracer.none()));
     }

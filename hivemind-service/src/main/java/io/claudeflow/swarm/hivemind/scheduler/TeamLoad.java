@@ -7,7 +7,8 @@ import java.util.Set;
 /** Agents whose load is counted together. Its load changes only while its free agents are removed from the sorted sets. */
 final class TeamLoad {
     /** Least load first; compares products to avoid a division. */
-    static final Comparator<TeamLoad> ORDER = (a, b) -> Long.compare((long) a.used * b.places, (long) b.used * a.places);
+    static final Comparator<TeamLoad> ORDER = (a, b) -> Long.compare((long) a.used * b.places,
+            (long) b.used * a.places);
 
     final String name;
     /** The team's free agents, by group, in the pool of steps that select no name. */

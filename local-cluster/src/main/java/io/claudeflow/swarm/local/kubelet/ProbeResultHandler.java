@@ -10,7 +10,8 @@ import java.util.function.Supplier;
  * @param pod  the pod's latest version
  * @param wake wakes the pod's worker
  */
-record ProbeResultHandler(EventRecorder events, Supplier<Pod> pod, String container, Runnable wake) implements Prober.Listener {
+record ProbeResultHandler(EventRecorder events, Supplier<Pod> pod, String container,
+        Runnable wake) implements Prober.Listener {
     @Override
     public void started() {
         wake.run();

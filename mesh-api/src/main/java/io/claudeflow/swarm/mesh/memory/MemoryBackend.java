@@ -28,7 +28,6 @@ public enum MemoryBackend {
     }
 
     private final int port;
-    @SuppressWarnings("ImmutableEnumChecker") // A record of strings.
     private final Server server;
     private final Volume volume;
     private final boolean async;
@@ -53,11 +52,11 @@ public enum MemoryBackend {
     /** The gateway's environment variable with {@code host:port} of each server, by ordinal and separated by commas. */
     public String variable() {
         return MemoryVariables.PREFIX + name();
-}
+    }
 
-public Server server() {
-return server;
-}
+    public Server server() {
+        return server;
+    }
 
     public Volume volume() {
         return volume;

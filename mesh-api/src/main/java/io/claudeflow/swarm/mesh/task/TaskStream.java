@@ -57,7 +57,8 @@ final class TaskStream {
         return GrpcCalls.client(vertx, WINDOW, certificates);
     }
 
-    TaskStream(Context context, GrpcClient client, SocketAddress endpoint, TasksClientConfig config, Listener listener) {
+    TaskStream(Context context, GrpcClient client, SocketAddress endpoint, TasksClientConfig config,
+            Listener listener) {
         this.context = context;
         this.listener = listener;
         this.welcomeTimer = context.owner().setTimer(WELCOME, _ -> end());

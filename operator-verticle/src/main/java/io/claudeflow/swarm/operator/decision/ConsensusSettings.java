@@ -103,7 +103,7 @@ public final class ConsensusSettings {
         return number == null ? null : number.toPlainString();
     }
 
-    private static @Nullable String join(List<String> words) {
-        return words.isEmpty() ? null : String.join(",", words);
+    private static @Nullable String join(@Nullable List<String> words) {
+        return words == null ? null : String.join(",", words);
     }
 }

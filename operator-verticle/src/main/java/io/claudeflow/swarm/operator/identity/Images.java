@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  *
  * @param pullPolicy of every container that the operators create
  */
-public record Images(String operator, String hivemind, String agent, String memoryGateway, Map<MemoryBackend, String> memoryServers, String pullPolicy) {
+public record Images(String operator, String hivemind, String agent, String memoryGateway,
+        Map<MemoryBackend, String> memoryServers, String pullPolicy) {
     public static final String OPERATOR = "claudeflow/swarm-operator";
     public static final String HIVEMIND = "claudeflow/swarm-hivemind";
     public static final String AGENT = "claudeflow/swarm-agent";

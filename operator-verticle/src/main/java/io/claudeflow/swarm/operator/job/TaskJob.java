@@ -122,9 +122,9 @@ final class TaskJob {
     }
 
     private static Container foreign(Container container, TaskSpec spec, String path) {
-var item = spec.workflow().item(path);
-var subtask = spec.workflow().of(path);
-boolean follows = subtask == null ? !spec.workflow().none() : !subtask.dependsOn().isEmpty();
+        var item = spec.workflow().item(path);
+        var subtask = spec.workflow().of(path);
+        boolean follows = subtask == null ? !spec.workflow().none() : !subtask.dependsOn().isEmpty();
         var env = new ArrayList<EnvVar>();
         spec.environment().forEach((name, value) -> env.add(PodParts.env(name, value)));
         spec.parameters()
@@ -134,7 +134,7 @@ boolean follows = subtask == null ? !spec.workflow().none() : !subtask.dependsOn
             env.add(PodParts.env(AgentVariables.ITEM, item));
         }
         env.forEach(variable -> variable.setValue(ForeignCommand.literal(variable.getValue())));
-return new ContainerBuilder(container).withCommand(ForeignCommand.of(spec.script(), follows))
+        return new ContainerBuilder(container).withCommand(ForeignCommand.of(spec.script(), follows))
                 .withEnv(env)
                 .build();
     }

@@ -166,6 +166,7 @@ public final class MeshReportReconciler implements Reconciler<SwarmCluster> {
             PrimaryResourceCache<SwarmAgent> agents,
             PrimaryResourceCache<SwarmTask> tasks, ReconcileTriggers<SwarmCluster> signals, HivemindClient hivemind,
             LedgerStateCache ledgerState,
-            Supplier<Optional<Encryption>> encryption, InitialSyncGate gate, DrainState drain, StatusWriteThrottle pacing,
+            Supplier<Optional<Encryption>> encryption, InitialSyncGate gate, DrainState drain,
+            StatusWriteThrottle pacing,
             EventRecorder eventRecorder, Clock clock) {}
 }

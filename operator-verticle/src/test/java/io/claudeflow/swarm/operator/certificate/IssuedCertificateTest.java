@@ -47,7 +47,8 @@ class IssuedCertificateTest {
         return after(issue, AuthoritySource.own("demo", now, life), now, life);
     }
 
-    private static IssuedCertificate after(IssuedCertificate issue, AuthoritySource source, Instant now, Duration life) {
+    private static IssuedCertificate after(IssuedCertificate issue, AuthoritySource source, Instant now,
+            Duration life) {
         return IssuedCertificate.next(source, issue.authorities(), file(issue, "ca.crt"), HOSTS, now, life);
     }
 
@@ -93,7 +94,8 @@ class IssuedCertificateTest {
         var seen = first(now, LIFE);
         var later = now.plus(LIFE.multipliedBy(39));
         var unseen = after(seen, later, LIFE);
-        var again = IssuedCertificate.next(AuthoritySource.own("demo", later, LIFE), unseen.authorities(), file(seen, "ca.crt"),
+        var again = IssuedCertificate.next(AuthoritySource.own("demo", later, LIFE), unseen.authorities(),
+                file(seen, "ca.crt"),
                 HOSTS, later, LIFE);
         assertEquals(unseen.authorities(), again.authorities());
         assertTrue(trusted(again, seen));

@@ -85,9 +85,13 @@ final class MemoryLoad implements AutoCloseable {
     }
 
     private void sample() {
-        samples.put(Instant.now().getEpochSecond(), bash.apply("""
-                field swarmclusters 'range .items[*]}{.metadata.name}={.status.conditions[?(@.type=="MemoryReady")].status}{"\\n"}{end'
-                """).out().lines().toList());
+        samples.put(Instant.now().getEpochSecond(), bash
+                .apply("""
+                        field swarmclusters 'range .items[*]}{.metadata.name}={.status.conditions[?(@.type=="MemoryReady")].status}{"\\n"}{end'
+                        """)
+                .out()
+                .lines()
+                .toList());
     }
 
     /**

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm train}, which the launcher runs to create its AOT caches. */
-@Command(name = "train", hidden = true, description = "Live through a swarm's life unseen, for the launcher's AOT caches.")
+@Command(name = "train", hidden = true, description = "Run a swarm without output, for the launcher's AOT caches.")
 public final class AotTrainingCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin

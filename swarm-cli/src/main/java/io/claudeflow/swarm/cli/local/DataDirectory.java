@@ -31,7 +31,9 @@ public record DataDirectory(Path path, String option) {
                     + "' is not allowed: use at most 40 lower-case letters, digits and hyphens, for example 'local'");
         }
         var state = context.variable("XDG_STATE_HOME");
-        var base = state != null && Path.of(state).isAbsolute() ? Path.of(state) : context.home().resolve(".local/state");
+        var base = state != null && Path.of(state).isAbsolute()
+                ? Path.of(state)
+                : context.home().resolve(".local/state");
         return new DataDirectory(base.resolve("swarm").resolve(chosen),
                 chosen.equals(DEFAULT_NAME) ? "" : " --swarm " + chosen);
     }

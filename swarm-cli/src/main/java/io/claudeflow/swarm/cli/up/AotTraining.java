@@ -44,13 +44,14 @@ public final class AotTraining {
             apiVersion: swarm.claudeflow.io/v1alpha1
             kind: SwarmCluster
             metadata: {name: training}
-            spec: {topology: mesh, replicas: 2, hiveMind: {replicas: 3}}
+            spec: {topology: hierarchical, replicas: 2, hiveMind: {replicas: 3}, memory: {replication: 3, persistence: true}}
             """;
     private static final List<List<String>> COMMANDS = List.of(
             List.of("task", "submit", "--name", "one", "--wait", "--", "echo", "x"),
             List.of("get", "swarmclusters,swarmagents,swarmtasks"), List.of("get", "pods", "-A", "-o", "yaml"),
             List.of("status"), List.of("describe", "swarmtask/one"), List.of("task", "logs", "one"),
             List.of("task", "list"), List.of("token"), List.of("endpoint", "hivemind"), List.of("topology"),
+            List.of("memory", "put", "team/one", "1"), List.of("memory", "list", "team"),
             List.of("scale", "swarmcluster/training", "--replicas=3"));
 
     private final CommandContext context;
@@ -73,6 +74,12 @@ public final class AotTraining {
      */
     public int live(IntSupplier user) throws InterruptedException {
         mesh();
+        // The second start reads what the first one has stored, as most starts do.
+        int exit = start(user);
+        return exit == ExitCode.OK ? start(() -> ExitCode.OK) : exit;
+    }
+
+    private int start(IntSupplier user) throws InterruptedException {
         var request = new UpRequest(List.of(), data, Isolation.THREAD, ApiServerKind.EMBEDDED, READY);
         try (var serving = LocalSwarmServer.start(context, request)) {
             int exit = new SwarmStartup(context, data, serving.api(), System.nanoTime()).run(

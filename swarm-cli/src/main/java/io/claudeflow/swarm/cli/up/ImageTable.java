@@ -96,8 +96,8 @@ final class ImageTable {
     private static Path installed(String program, MemoryBackend backend, SearchPath programs) {
         return programs.find(program)
                 .orElseThrow(() -> new SwarmException(ErrorCode.UNAVAILABLE, "there is no " + program
-+ " on the PATH or in KUBEBUILDER_ASSETS: install " + backend.word() + ", for example "
-+ backend.server().tag()));
+                        + " on the PATH or in KUBEBUILDER_ASSETS: install " + backend.word() + ", for example "
+                        + backend.server().tag()));
     }
 
     /** The launcher's JVM arguments, except those that are only for this process: heap size and log. */

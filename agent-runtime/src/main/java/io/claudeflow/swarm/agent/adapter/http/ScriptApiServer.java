@@ -163,22 +163,22 @@ public final class ScriptApiServer {
     private Future<ScriptApiReply> answer(HttpServerRequest request, ScriptCalls run) {
         return body(request, MESSAGE_BYTES, "answer")
                 .compose(body -> {
-var fields = JsonFields.lenient(body);
-var text = fields.textOrEmpty("text");
-fields.finish();
-return run.answer(text);
-})
+                    var fields = JsonFields.lenient(body);
+                    var text = fields.textOrEmpty("text");
+                    fields.finish();
+                    return run.answer(text);
+                })
                 .map(_ -> ScriptApiReply.nothing());
     }
 
     private Future<ScriptApiReply> vote(HttpServerRequest request, ScriptCalls run) {
         return body(request, MESSAGE_BYTES, "vote").compose(body -> {
             var fields = JsonFields.lenient(body);
-var decision = fields.textOrEmpty("decision");
-var choice = fields.textOrEmpty("choice");
-var reason = fields.textOrEmpty("reason");
-fields.finish();
-return run.vote(decision, choice, reason);
+            var decision = fields.textOrEmpty("decision");
+            var choice = fields.textOrEmpty("choice");
+            var reason = fields.textOrEmpty("reason");
+            fields.finish();
+            return run.vote(decision, choice, reason);
         }).map(index -> ScriptApiReply.value("index", index));
     }
 

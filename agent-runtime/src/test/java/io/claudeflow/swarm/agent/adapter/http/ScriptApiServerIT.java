@@ -70,8 +70,10 @@ class ScriptApiServerIT {
 
     @Test
     void whatIsWrongIsSaidWithTheField() throws Exception {
-        problem(400, "Invalid", "percent: is 101, allowed are whole numbers from 0 to 100", post("/v1/progress", "{\"percent\":101}"));
-        problem(400, "Invalid", "percent: is 4.5, allowed are whole numbers from 0 to 100", post("/v1/progress", "{\"percent\":4.5}"));
+        problem(400, "Invalid", "percent: is 101, allowed are whole numbers from 0 to 100",
+                post("/v1/progress", "{\"percent\":101}"));
+        problem(400, "Invalid", "percent: is 4.5, allowed are whole numbers from 0 to 100",
+                post("/v1/progress", "{\"percent\":4.5}"));
         problem(400, "Invalid", "percent: is missing; allowed are 0 to 100", post("/v1/progress", "{}"));
         problem(400, "Invalid", "message: is 2, and has to be a text",
                 post("/v1/progress", "{\"percent\":1,\"message\":2}"));
@@ -147,7 +149,8 @@ class ScriptApiServerIT {
         assertEquals(List.of("OutgoingMessage[to=, topic=t, text=hi]", "yes", "d for "), run.heard);
         problem(400, "Invalid", "to: is missing; it is the agent that is asked",
                 post("/v1/messages", "{\"text\":\"hi\",\"wait\":\"1s\"}"));
-        problem(400, "Invalid", "wait: 'soon' is not a duration up to 1d, for example 30s", get("/v1/messages?wait=soon"));
+        problem(400, "Invalid", "wait: 'soon' is not a duration up to 1d, for example 30s",
+                get("/v1/messages?wait=soon"));
     }
 
     @Test

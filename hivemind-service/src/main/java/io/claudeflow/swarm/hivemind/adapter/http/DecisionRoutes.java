@@ -60,7 +60,8 @@ final class DecisionRoutes {
                         .compose(seen -> counted(seen, DecisionResponse::tally));
             }
             case VETO -> act(leader, caller, match, said, Act.VETO, TaskChangeBody.reason(body), Duration.ZERO);
-            case CANCEL_DECISION -> act(leader, caller, match, said, Act.CANCEL, TaskChangeBody.reason(body), Duration.ZERO);
+            case CANCEL_DECISION ->
+                act(leader, caller, match, said, Act.CANCEL, TaskChangeBody.reason(body), Duration.ZERO);
             case EXTEND -> act(leader, caller, match, said, Act.EXTEND, "", DecisionBody.more(body));
             default -> throw new IllegalStateException(match.endpoint() + " is not about decisions");
         };

@@ -49,7 +49,8 @@ public final class DecisionService implements DecisionRequests {
     private final LedgerWaiters<Decision> waiters;
     private final DecisionJournal journal = new DecisionJournal();
 
-    public DecisionService(LedgerView view, TermProposer log, CallerAuthenticator callers, Supplier<Positions> positions,
+    public DecisionService(LedgerView view, TermProposer log, CallerAuthenticator callers,
+            Supplier<Positions> positions,
             ReleaseCompatibility releases,
             LeaderMetrics meters, long now) {
         this.view = view;

@@ -54,13 +54,23 @@ public final class SubtaskConditions {
             var decision = answer.failed() ? Decision.FAIL : holds ? Decision.RUN : Decision.SKIP;
             var message = answer.failed()
                     ? String.valueOf(answer.cause().getMessage())
-                    : holds ? "its condition holds" : without(subtask, when);
+                    : holds ? "its condition holds" : without(task, subtask, when);
             log.insist(new DecideSubtask(task.uid(), subtask.name(), decision, message));
         });
     }
 
-    private static String without(Subtask subtask, String when) {
-        return subtask.idle() ? "it has no items" : "its condition does not hold: " + when;
+    private static String without(Task task, Subtask subtask, String when) {
+        boolean shortened = task.spec()
+                .workflow()
+                .before(subtask)
+                .stream()
+                .flatMap(before -> before.paths().stream())
+                .map(task::step)
+                .anyMatch(step -> step != null && step.end() != null && step.end().truncated());
+        return subtask.idle()
+                ? "it has no items"
+                : "its condition does not hold: " + when
+                        + (shortened ? " (of a result over 64 KiB it saw only the beginning and the end)" : "");
     }
 
     private static Map<String, Conditions.Ended> ended(Task task) {

@@ -2,11 +2,11 @@ package io.claudeflow.swarm.hivemind.leader.tasks;
 
 import io.claudeflow.swarm.hivemind.ledger.Outcome;
 import io.claudeflow.swarm.hivemind.ledger.Task;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.Resume;
 import io.claudeflow.swarm.mesh.hivemind.Retries;
-import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.TaskPriority;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;

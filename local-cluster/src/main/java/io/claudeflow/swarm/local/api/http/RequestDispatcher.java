@@ -119,8 +119,8 @@ public final class RequestDispatcher {
 
     private Optional<User> authenticated(HttpServerRequest http) {
         var token = BearerToken.of(http);
-if (token != null) {
-return authenticator.byToken(token);
+        if (token != null) {
+            return authenticator.byToken(token);
         }
         var session = http.connection().sslSession();
         try {

@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,6 +114,23 @@ class JournalFileTest {
             assertEquals(0, first.length());
             var refused = assertThrows(SwarmException.class, () -> JournalFile.lock(directory));
             assertTrue(String.valueOf(refused.getMessage()).contains("is in use by another local cluster"));
+        }
+    }
+
+    @Test
+    void opensWithEveryWholeRecordAfterAPowerFailure() throws IOException {
+        write(IntStream.range(0, 200).mapToObj(n -> put(n + 1L, "pod-" + n)).toArray(Change[]::new));
+        var file = directory.resolve("journal");
+        var whole = Files.readAllBytes(file);
+        for (int seed = 0; seed < 500; seed++) {
+            var random = new Random(seed);
+            var kept = Arrays.copyOf(whole, whole.length - 1 - random.nextInt(3 * 4_096));
+            // The last pages are missing, or zeros.
+            Files.write(file, random.nextBoolean() ? kept : Arrays.copyOf(kept, whole.length));
+            long records = IntStream.range(0, kept.length).filter(at -> kept[at] == '\n').count() - 1;
+            var content = reopened();
+            assertEquals(records, content.revision(), "seed " + seed);
+            assertEquals(records, content.objects().size(), "seed " + seed);
         }
     }
 }

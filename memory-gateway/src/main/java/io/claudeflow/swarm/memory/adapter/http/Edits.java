@@ -48,7 +48,8 @@ final class Edits {
     }
 
     private static BigDecimal number(String what, JsonNode node) {
-        return JsonText.number(node).orElseThrow(() -> new SwarmException(ErrorCode.INVALID, what + " is not a number"));
+        return JsonText.number(node)
+                .orElseThrow(() -> new SwarmException(ErrorCode.INVALID, what + " is not a number"));
     }
 
     private static BigDecimal sum(BigDecimal one, BigDecimal other) {

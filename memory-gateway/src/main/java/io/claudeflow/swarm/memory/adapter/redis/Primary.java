@@ -91,7 +91,8 @@ final class Primary {
             return Future.succeededFuture();
         }
         long wanted = epoch;
-        return connection.batch(List.of(Request.cmd(Command.ROLE), Request.cmd(Command.GET).arg(RedisAdminClient.EPOCH)))
+        return connection
+                .batch(List.of(Request.cmd(Command.ROLE), Request.cmd(Command.GET).arg(RedisAdminClient.EPOCH)))
                 .compose(answers -> RedisAdminClient.leads(answers, wanted)
                         ? Future.succeededFuture()
                         : look().transform(_ -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,

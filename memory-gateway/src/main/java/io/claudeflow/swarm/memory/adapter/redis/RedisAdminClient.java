@@ -56,7 +56,8 @@ final class RedisAdminClient {
      * @param user    a Redis user that may change the replication
      * @param note    on the server's volume; null when that is not accessible
      */
-    RedisAdminClient(Vertx vertx, String pod, String address, String user, String password, @Nullable ReplacementMarker note) {
+    RedisAdminClient(Vertx vertx, String pod, String address, String user, String password,
+            @Nullable ReplacementMarker note) {
         this.vertx = vertx;
         this.pod = pod;
         this.address = address;

@@ -21,7 +21,8 @@ public final class RedisSupervision {
                 new RedisAdminClient(vertx, config.pod(), config.address(), RedisUsers.SUPERVISOR, config.password(),
                         new ReplacementMarker(vertx.fileSystem(), config.folder())),
                 ledger, config.copies().size(),
-                address -> new RedisAdminClient(vertx, address, address, RedisUsers.SUPERVISOR, config.password(), null),
+                address -> new RedisAdminClient(vertx, address, address, RedisUsers.SUPERVISOR, config.password(),
+                        null),
                 () -> repair(vertx, new AppendOnlyFiles(config.folder())), config.timeoutScale());
         former = new UnsupervisedCopies(vertx, config, ledger);
         others = new OtherReplicas(vertx, config, () -> supervisor.state() == State.WAITS);

@@ -72,7 +72,7 @@ class RedisFailoverIT {
 
     private void awaitReady() {
         for (var member : members) {
-            Awaitility.await("a copy that has everything").until(member::ready);
+            Awaitility.await("a copy that has everything").atMost(Duration.ofMinutes(5)).until(member::ready);
         }
     }
 
@@ -115,14 +115,15 @@ class RedisFailoverIT {
         load.stop().check("redis, primary frozen, and back");
     }
 
-    /** Like a rollout: each copy is restarted when the previous one is ready. */
+    /** Like a rollout: each copy is restarted when the previous one is ready. {@code -Dmemory.copy.micros} delays each key. */
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void everyCopyIsMadeAnewWithoutItsVolume(int copies) throws IOException {
         start(copies);
         for (int ordinal = copies - 1; ordinal >= 0; ordinal--) {
             members.get(ordinal).close();
-            members.set(ordinal, member("second", ordinal, copies, "--rdb-key-save-delay", "500"));
+            members.set(ordinal, member("second", ordinal, copies, "--rdb-key-save-delay",
+                    System.getProperty("memory.copy.micros", "500")));
             awaitReady();
         }
         load.goOn(1_000);

@@ -40,7 +40,9 @@ final class RedisMember implements AutoCloseable {
 
     /** {@code host:port} of each copy. */
     static List<String> addresses(int network, int copies) {
-        return IntStream.range(0, copies).mapToObj(ordinal -> host(network, ordinal) + ":" + MemoryBackend.REDIS.port()).toList();
+        return IntStream.range(0, copies)
+                .mapToObj(ordinal -> host(network, ordinal) + ":" + MemoryBackend.REDIS.port())
+                .toList();
     }
 
     /**

@@ -56,9 +56,11 @@ final class SentinelRelease implements AutoCloseable {
         var config = Files.writeString(folder.resolve("former.conf"),
                 "masteruser replica\nmasterauth %s\nreplica-announce-ip %s\n".formatted(ServerProcess.PASSWORD, host)
                         + (ordinal == 0 ? "" : "replicaof " + primary + " 6379\n"));
-        redis = new Program(host, MemoryBackend.REDIS.port(), List.of(RedisProcess.program(), config.toString(), "--bind", host,
-                "--protected-mode", "no", "--aclfile", users.toString(), "--dir", folder.toString(), "--save", "",
-                "--appendonly", "yes", "--min-replicas-to-write", "1", "--repl-diskless-sync-delay", "0"));
+        redis = new Program(host, MemoryBackend.REDIS.port(),
+                List.of(RedisProcess.program(), config.toString(), "--bind", host,
+                        "--protected-mode", "no", "--aclfile", users.toString(), "--dir", folder.toString(), "--save",
+                        "",
+                        "--appendonly", "yes", "--min-replicas-to-write", "1", "--repl-diskless-sync-delay", "0"));
         var watch = Files.writeString(folder.resolve("sentinel.conf"),
                 SENTINEL.formatted(host, ServerProcess.PASSWORD, primary, hosts.size() / 2 + 1));
         sentinel = new Program(host, MeshPorts.SENTINEL,

@@ -86,7 +86,7 @@ public final class MemoryObjects {
         int copies = copies(spec, observed);
         var volume = volume(spec, observed);
         var server = MemoryServer.of(backend(spec, observed), names, room(spec, observed), volume != null,
-spec.durability() == MemorySpec.Durability.ASYNC, copies);
+                spec.durability() == MemorySpec.Durability.ASYNC, copies);
         var desired = new ArrayList<>(
                 List.of(service(names.memory(), Labels.MEMORY, server.backend().word(), server.backend().port(),
                         copies > 1),

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * @param ready readiness probe
  * @param beside memory of a pod in addition to twice the size of its entries
  */
-record MemoryServer(MemoryBackend backend, String address, int replicas, 
+record MemoryServer(MemoryBackend backend, String address, int replicas,
         List<String> command, List<String> arguments, List<EnvVar> env, Probe ready, Quantity beside) {
     private static final Quantity NOTHING = new Quantity("0");
     /** Memory that a JVM needs besides its heap. */
@@ -57,7 +57,7 @@ record MemoryServer(MemoryBackend backend, String address, int replicas,
      * @param persistent whether it writes to its volume before it acknowledges
      * @param async whether it acknowledges writes that are neither on a replica nor on disk
      */
-    private static MemoryServer redis(ClusterNames names,  BigInteger room, boolean persistent, boolean async,
+    private static MemoryServer redis(ClusterNames names, BigInteger room, boolean persistent, boolean async,
             int copies) {
         boolean alone = copies == 1;
         var arguments = new ArrayList<String>();
@@ -76,8 +76,10 @@ record MemoryServer(MemoryBackend backend, String address, int replicas,
                     "--repl-ping-replica-period", "1"));
         }
         return new MemoryServer(MemoryBackend.REDIS,
-                alone ? names.memoryServer(MemoryBackend.REDIS.port()) : names.memoryServers(copies, MemoryBackend.REDIS.port()),
-                async ? 0 : copies / 2,  List.of(), arguments, List.of(), listening(MemoryBackend.REDIS.port()),
+                alone
+                        ? names.memoryServer(MemoryBackend.REDIS.port())
+                        : names.memoryServers(copies, MemoryBackend.REDIS.port()),
+                async ? 0 : copies / 2, List.of(), arguments, List.of(), listening(MemoryBackend.REDIS.port()),
                 NOTHING);
     }
 
@@ -85,10 +87,12 @@ record MemoryServer(MemoryBackend backend, String address, int replicas,
      * An etcd, whose members write to their volumes before they acknowledge. The gateway sets the password. The log, which etcd also keeps
      * in memory, is truncated early: by default it grows to 15,000 writes of any size.
      */
-    private static MemoryServer etcd(ClusterNames names,  BigInteger room, int copies) {
+    private static MemoryServer etcd(ClusterNames names, BigInteger room, int copies) {
         var arguments = new ArrayList<>(
-                List.of("--data-dir", MemoryObjects.DATA + "/etcd", "--listen-client-urls", ANY + MemoryBackend.ETCD.port(),
-                        "--advertise-client-urls", "http://" + POD + "." + names.memoryServer(MemoryBackend.ETCD.port()),
+                List.of("--data-dir", MemoryObjects.DATA + "/etcd", "--listen-client-urls",
+                        ANY + MemoryBackend.ETCD.port(),
+                        "--advertise-client-urls",
+                        "http://" + POD + "." + names.memoryServer(MemoryBackend.ETCD.port()),
                         "--listen-peer-urls", ANY + MeshPorts.ETCD_PEER, "--quota-backend-bytes", room.toString(),
                         "--snapshot-count", "100"));
         // A variable, because etcd before 3.6 does not know this setting and would reject it as an argument.
@@ -108,15 +112,18 @@ record MemoryServer(MemoryBackend backend, String address, int replicas,
                             .collect(Collectors.joining(","))));
         }
         return new MemoryServer(MemoryBackend.ETCD,
-                copies == 1 ? names.memoryServer(MemoryBackend.ETCD.port()) : names.memoryServers(copies, MemoryBackend.ETCD.port()), 0,
-                 List.of("etcd"), arguments, early, healthy(), NOTHING);
+                copies == 1
+                        ? names.memoryServer(MemoryBackend.ETCD.port())
+                        : names.memoryServers(copies, MemoryBackend.ETCD.port()),
+                0,
+                List.of("etcd"), arguments, early, healthy(), NOTHING);
     }
 
     /**
      * A Hazelcast cluster with one member per copy. The heap is twice the size of the entries, because a large value may take two regions
      * of it. A member is ready once it has made the backups that it owes, so that a rollout does not stop the next one earlier.
      */
-    private static MemoryServer hazelcast(ClusterNames names,  BigInteger room, int members) {
+    private static MemoryServer hazelcast(ClusterNames names, BigInteger room, int members) {
         var address = names.memoryServers(members, MemoryBackend.HAZELCAST.port());
         var env = List.of(PodParts.env(MeshVariables.MONITORING_PORT, String.valueOf(MeshPorts.MONITORING)),
                 PodParts.env(MemoryBackend.HAZELCAST.variable(), address),
@@ -124,7 +131,7 @@ record MemoryServer(MemoryBackend backend, String address, int replicas,
                 PodParts.env(MemoryVariables.CREDENTIALS, MemoryObjects.CREDENTIALS),
                 PodParts.env("JAVA_TOOL_OPTIONS", "-Xmx" + room.shiftRight(19).add(BigInteger.valueOf(128)) + "m"));
         return new MemoryServer(MemoryBackend.HAZELCAST, address, 0,
-                 List.of(), List.of(), env, PodParts.readiness(MeshPorts.MONITORING), JVM);
+                List.of(), List.of(), env, PodParts.readiness(MeshPorts.MONITORING), JVM);
     }
 
     /**

@@ -68,7 +68,7 @@ final class NetworkObjects {
         bus(Labels.MEMORY_GATEWAY);
         openToClients(Labels.MEMORY_GATEWAY, MeshPorts.MEMORY);
         int server = backend.port();
-switch (backend) {
+        switch (backend) {
             case REDIS -> {
                 // Redis itself allows these clients only PING, unless they log in.
                 open(Labels.MEMORY, server, Labels.MEMORY_GATEWAY, Labels.MEMORY, Labels.AGENT);

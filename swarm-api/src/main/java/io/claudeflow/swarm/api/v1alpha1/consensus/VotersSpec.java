@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.claudeflow.swarm.api.v1alpha1.pod.AgentSelector;
-import io.claudeflow.swarm.api.v1alpha1.schema.Absent;
 import io.claudeflow.swarm.api.v1alpha1.schema.EnumWords;
 import io.claudeflow.swarm.api.v1alpha1.schema.Patterns;
 import io.fabric8.generator.annotation.Max;
@@ -21,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record VotersSpec(
-        @JsonPropertyDescription("Agent types that vote. Default: all.") //
-        @Size(max = 64) List<@Size(max = Patterns.NAME_LENGTH) String> types,
+        @JsonPropertyDescription("Agent types that vote; empty: none. Default: all.") //
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Size(max = 64) @Nullable List<@Size(max = Patterns.NAME_LENGTH) String> types,
         @JsonPropertyDescription("Agents that vote. Default: all.") //
         @Nullable AgentSelector selector,
         @JsonPropertyDescription("Voters at most, 1 to 101, with pick: all up to 10000. Default 9.") //
@@ -30,7 +29,7 @@ public record VotersSpec(
         @JsonPropertyDescription("How voters are picked when there are more than max. Default diverse.") //
         @Nullable Pick pick) {
     public VotersSpec {
-        types = Absent.list(types);
+        types = types == null ? null : List.copyOf(types);
     }
 
     /** How voters are picked. */

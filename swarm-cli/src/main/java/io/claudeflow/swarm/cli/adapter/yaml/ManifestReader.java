@@ -131,7 +131,8 @@ public final class ManifestReader {
         }
         int line = tree.lines().getOrDefault("", 1);
         if (!(tree.json() instanceof ObjectNode object)) {
-            throw wrong(file + ":" + line + ": this is not an object; a manifest has apiVersion, kind and metadata.name",
+            throw wrong(
+                    file + ":" + line + ": this is not an object; a manifest has apiVersion, kind and metadata.name",
                     null);
         }
         for (var field : List.of("apiVersion", "kind")) {

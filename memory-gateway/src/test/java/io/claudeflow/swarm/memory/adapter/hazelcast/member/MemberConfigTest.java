@@ -30,8 +30,9 @@ class MemberConfigTest {
     }
 
     private MemberConfig config(String members) {
-        return MemberConfig.from(new Environment(Map.of(MeshVariables.POD_IP, "127.0.0.1", MemoryBackend.HAZELCAST.variable(),
-                members, MemoryVariables.ROOM, "1024", MemoryVariables.CREDENTIALS, "/"), mounts));
+        return MemberConfig
+                .from(new Environment(Map.of(MeshVariables.POD_IP, "127.0.0.1", MemoryBackend.HAZELCAST.variable(),
+                        members, MemoryVariables.ROOM, "1024", MemoryVariables.CREDENTIALS, "/"), mounts));
     }
 
     @ParameterizedTest
