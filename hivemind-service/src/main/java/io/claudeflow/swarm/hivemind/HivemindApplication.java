@@ -131,7 +131,7 @@ public final class HivemindApplication implements Application {
 
     private void warmUp() {
         vertx.executeBlocking(() -> {
-            LeaderWarmup.hold();
+            LeaderWarmup.run();
             return null;
         }).onFailure(cause -> LOG.atWarn().setCause(cause).log("the first lead of this replica will begin slowly"));
     }

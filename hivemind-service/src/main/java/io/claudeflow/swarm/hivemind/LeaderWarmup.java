@@ -31,14 +31,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class LeaderWarmup {
     /** More calls than HotSpot requires before it compiles a method (Tier3InvocationThreshold). */
     private static final int ROUNDS = 300;
-    private static final String NAME = "rehearsal";
-    private static final AtomicBoolean HELD = new AtomicBoolean();
+    private static final String NAME = "warmup";
+    private static final AtomicBoolean DONE = new AtomicBoolean();
 
     private LeaderWarmup() {}
 
     /** Runs once per JVM; later calls do nothing. Blocks for about a second of one core. */
-    static void hold() {
-        if (HELD.getAndSet(true)) {
+    static void run() {
+        if (DONE.getAndSet(true)) {
             return;
         }
         WarmUp.run();

@@ -8,6 +8,6 @@ class LeaderWarmupTest {
     /** Fails when a contract or the form of a token has changed but the warm-up has not. */
     @Test
     void everythingInItStillGoes() {
-        assertDoesNotThrow(LeaderWarmup::hold);
+        assertDoesNotThrow(LeaderWarmup::run);
     }
 }

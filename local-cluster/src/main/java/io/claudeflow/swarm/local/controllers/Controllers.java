@@ -37,7 +37,7 @@ public final class Controllers implements AutoCloseable {
         var informers = new Informers(client);
         var events = new EventRecorder(client, "local-controllers", "");
         var discovery = new ServedKinds(client);
-        var collector = new GarbageCollector(client, informers, discovery);
+        var collector = new GarbageCollector(client, discovery);
         var controllers = new ArrayList<Controller>();
         controllers.add(new ServiceAccountController(client, informers, authority(config)));
         controllers.add(new PodBinder(client, informers, new EventRecorder(client, "default-scheduler", "")));

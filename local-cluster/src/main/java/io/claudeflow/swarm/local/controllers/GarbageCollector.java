@@ -2,7 +2,6 @@ package io.claudeflow.swarm.local.controllers;
 
 import io.claudeflow.swarm.local.controllers.OwnerGraph.Item;
 import io.claudeflow.swarm.local.controllers.OwnerGraph.Owner;
-import io.claudeflow.swarm.local.watch.Informers;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -23,11 +22,11 @@ final class GarbageCollector implements Controller {
     private final OwnedObjects objects;
     private final WorkQueue<String> queue;
 
-    GarbageCollector(KubernetesClient client, Informers informers, ServedKinds discovery) {
+    GarbageCollector(KubernetesClient client, ServedKinds discovery) {
         this.discovery = discovery;
         this.objects = new OwnedObjects(client);
         this.queue = new WorkQueue<>("garbage-collector", 8, this::reconcile);
-        this.watcher = new KindWatcher(client, informers, discovery, Handler::new);
+        this.watcher = new KindWatcher(client, discovery, Handler::new);
     }
 
     void start() {

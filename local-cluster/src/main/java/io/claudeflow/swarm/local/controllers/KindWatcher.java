@@ -1,11 +1,12 @@
 package io.claudeflow.swarm.local.controllers;
 
+import io.claudeflow.swarm.local.watch.Changes;
 import io.claudeflow.swarm.local.watch.Informers;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -19,6 +20,8 @@ import java.util.function.Function;
 final class KindWatcher implements Controller {
     /** Events are numerous and short-lived, and own nothing; Kubernetes' own garbage collector ignores them too. */
     private static final Set<String> IGNORED = Set.of("events.", "events.events.k8s.io");
+    /** Listing everything would slow down the pods that start. Objects whose owners are deleted meanwhile are found by the first list. */
+    private static final Duration START_DELAY = Duration.ofSeconds(4);
 
     private final KubernetesClient client;
     private final ServedKinds discovery;
@@ -26,17 +29,17 @@ final class KindWatcher implements Controller {
     private final Map<ResourceKind, SharedIndexInformer<GenericKubernetesResource>> running = new HashMap<>();
     private final WorkQueue<String> queue;
 
-    KindWatcher(KubernetesClient client, Informers informers, ServedKinds discovery,
+    KindWatcher(KubernetesClient client, ServedKinds discovery,
             Function<ResourceKind, ResourceEventHandler<GenericKubernetesResource>> handler) {
         this.client = client;
         this.discovery = discovery;
         this.handler = handler;
         this.queue = new WorkQueue<>("kinds", 1, _ -> reconcile());
-        informers.onChange(CustomResourceDefinition.class, _ -> queue.add("kinds"));
+
     }
 
     void start() {
-        queue.add("kinds");
+        queue.addAfter("kinds", START_DELAY);
     }
 
     /** The queue runs this only once at a time. */
@@ -62,6 +65,9 @@ final class KindWatcher implements Controller {
                 .persistent(client.genericKubernetesResources(kind.context()).inAnyNamespace().runnableInformer(0))
                 .itemStore(new MetadataStore())
                 .addEventHandler(handler.apply(kind));
+        if (kind.kind().equals("CustomResourceDefinition")) {
+            informer.addEventHandler(new Changes<>(_ -> queue.add("kinds")));
+        }
         var _ = informer.start();
         return informer;
     }

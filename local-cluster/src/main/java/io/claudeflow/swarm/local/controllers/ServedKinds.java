@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.APIResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,7 @@ final class ServedKinds {
         }
         for (var group : client.getApiGroups().getGroups()) {
             var preferred = group.getPreferredVersion().getGroupVersion();
-            var versions = new ArrayList<String>();
+            var versions = new LinkedHashSet<String>();
             versions.add(preferred);
             group.getVersions().forEach(version -> versions.add(version.getGroupVersion()));
             for (var version : versions) {

@@ -26,11 +26,11 @@ public sealed interface Image {
      *
      * @param name    searched on the PATH
      * @param bundled supplies the program when it is not on the PATH; may take some time
-     * @param patient additional arguments for {@link Isolation#THREAD}
+     * @param threadArguments additional arguments for {@link Isolation#THREAD}
      */
-    record Program(String name, Supplier<Path> bundled, List<String> patient) implements Image {
+    record Program(String name, Supplier<Path> bundled, List<String> threadArguments) implements Image {
         public Program {
-            patient = List.copyOf(patient);
+            threadArguments = List.copyOf(threadArguments);
         }
     }
 

@@ -32,7 +32,7 @@ final class ThreadRuntime implements ContainerRuntime {
     private static final Logger LOG = LoggerFactory.getLogger(ThreadRuntime.class);
     private static final Duration LETTING_GO = Duration.ofSeconds(1);
     /** Pods of one process cannot lose each other. */
-    private static final String PATIENCE = "5";
+    private static final String TIMEOUT_SCALE = "5";
 
     private final LocalVertx instances = new LocalVertx();
     private final ContainerRuntime programs;
@@ -45,7 +45,7 @@ final class ThreadRuntime implements ContainerRuntime {
     @Override
     public RunningContainer start(Start start, Consumer<Exit> onExit) {
         return switch (start.image()) {
-            case Image.Program program -> programs.start(start.with(program.patient()), onExit);
+            case Image.Program program -> programs.start(start.with(program.threadArguments()), onExit);
             case Image.Service service -> start(start, service.factory(), onExit);
         };
     }
@@ -107,7 +107,7 @@ final class ThreadRuntime implements ContainerRuntime {
             if (ending != null) {
                 return Future.failedFuture(new IllegalStateException("ended before it started"));
             }
-            var made = factory.create(new Environment(patient(start.environment()), start.mountRoot()), owner);
+            var made = factory.create(new Environment(withTimeoutScale(start.environment()), start.mountRoot()), owner);
             application = made;
             made.ended().onFailure(cause -> end(Exit.of(ServiceRunner.FAILED, String.valueOf(cause.getMessage()))));
             // A failed start also completes the application's end, but is not a successful exit.
@@ -118,9 +118,9 @@ final class ThreadRuntime implements ContainerRuntime {
             }));
         }
 
-        private static Map<String, String> patient(Map<String, String> environment) {
+        private static Map<String, String> withTimeoutScale(Map<String, String> environment) {
             var variables = new HashMap<>(environment);
-            variables.putIfAbsent(TimeoutScale.VARIABLE, PATIENCE);
+            variables.putIfAbsent(TimeoutScale.VARIABLE, TIMEOUT_SCALE);
             return variables;
         }
 

@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.util.function.Consumer;
 
 /** An event handler that makes no difference between added, changed and deleted objects. */
-final class Changes<T> implements ResourceEventHandler<T> {
+public final class Changes<T> implements ResourceEventHandler<T> {
     private final Consumer<T> listener;
 
-    Changes(Consumer<T> listener) {
+    public Changes(Consumer<T> listener) {
         this.listener = listener;
     }
 

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.live;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -83,7 +84,22 @@ public final class Board {
         if (wanted.isEmpty()) {
             return pods.values().stream().anyMatch(pod -> pod.namespace().equals("swarm-system") && pod.holds("Ready"));
         }
-        return wanted.stream().allMatch(name -> clusters.containsKey(name) && readiness.ready(clusters.get(name)));
+        return wanted.stream().allMatch(name -> clusters.containsKey(name) && ready(clusters.get(name)));
+    }
+
+    /** MemoryReady may still be that of the previous run; a gateway that has become ready in this one has just written to the memory. */
+    private boolean ready(KubeObject cluster) {
+        var gateway = Map.of("swarm.claudeflow.io/cluster", cluster.name(), "component", "memory-gateway");
+        return readiness.ready(cluster) && (!cluster.holds("MemoryReady") || pods.values()
+                .stream()
+                .filter(pod -> pod.namespace().equals(cluster.namespace()))
+                .filter(pod -> pod.map("metadata.labels").entrySet().containsAll(gateway.entrySet()))
+                .anyMatch(pod -> pod.holds("Ready") && startedInThisRun(pod)));
+    }
+
+    private boolean startedInThisRun(KubeObject pod) {
+        var started = pod.json().at("/status/containerStatuses/0/state/running/startedAt");
+        return started.isTextual() && !Instant.parse(started.asText()).isBefore(begin.truncatedTo(ChronoUnit.SECONDS));
     }
 
     /** All clusters, as {@code namespace/name}. */
@@ -94,7 +110,7 @@ public final class Board {
     /** The clusters that are not ready, each with its state and reason. */
     public synchronized List<String> unready(Collection<String> wanted) {
         return wanted.stream()
-                .filter(name -> !clusters.containsKey(name) || !readiness.ready(clusters.get(name)))
+                .filter(name -> !clusters.containsKey(name) || !ready(clusters.get(name)))
                 .map(name -> clusters.containsKey(name)
                         ? name + ": " + BoardRow.cluster(clusters.get(name), readiness).state() + ", "
                                 + BoardRow.cluster(clusters.get(name), readiness).detail()

@@ -80,9 +80,10 @@ public final class AotTraining {
     }
 
     private int start(IntSupplier user) throws InterruptedException {
+        long begin = System.nanoTime();
         var request = new UpRequest(List.of(), data, Isolation.THREAD, ApiServerKind.EMBEDDED, READY);
         try (var serving = LocalSwarmServer.start(context, request)) {
-            int exit = new SwarmStartup(context, data, serving.api(), System.nanoTime()).run(
+            int exit = new SwarmStartup(context, data, serving.api(), begin).run(
                     ManifestReader.parse("training", SWARM),
                     serving.terms(), READY, "");
             return Math.max(exit, user.getAsInt());

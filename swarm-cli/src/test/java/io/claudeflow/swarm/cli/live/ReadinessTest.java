@@ -65,4 +65,24 @@ class ReadinessTest {
                 "… and 2 more"),
                 lines);
     }
+
+    @ParameterizedTest
+    @CsvSource({"2026-12-22T10:00:00Z,True,false", "2026-12-22T10:00:07Z,False,false",
+        "2026-12-22T10:00:07Z,True,true"})
+    void aMemoryIsReadyWhenAGatewayOfThisRunIs(String started, String status, boolean ready) {
+        var board = new Board(new Readiness(Map.of()), Instant.parse("2026-12-22T10:00:07.9Z"));
+        board.put(Board.Part.CLUSTER, new KubeObject(ManifestReader.document("cluster", """
+                metadata: {namespace: lab, name: a}
+                status: {conditions: [{type: Ready, status: 'True'}, {type: HiveMindReady, status: 'True'},
+                  {type: AgentsReady, status: 'True'}, {type: MemoryReady, status: 'True'}]}
+                """)));
+        board.put(Board.Part.POD,
+                new KubeObject(ManifestReader.document("pod",
+                        """
+                                metadata: {namespace: lab, name: p, labels: {swarm.claudeflow.io/cluster: a, component: memory-gateway}}
+                                status: {conditions: [{type: Ready, status: '%s'}], containerStatuses: [{state: {running: {startedAt: '%s'}}}]}
+                                """
+                                .formatted(status, started))));
+        assertEquals(ready, board.ready(List.of("lab/a")));
+    }
 }

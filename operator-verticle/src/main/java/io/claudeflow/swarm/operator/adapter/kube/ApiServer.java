@@ -65,6 +65,8 @@ public record ApiServer(KubernetesClient client, LongAdder writes) implements Au
                 .withRequestTimeout(TIMEOUT_MS)
                 .withConnectionTimeout(TIMEOUT_MS)
                 .withWatchReconnectInterval(200)
+                // A WebSocket notices a dead network by its pings, but costs a TLS handshake. Over loopback all watches share a connection.
+                .withOnlyHttpWatches(host.equals("127.0.0.1"))
                 .build();
         return open(config);
     }
