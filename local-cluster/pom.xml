@@ -18,7 +18,7 @@
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-core</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-apps</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-batch</artifactId></dependency>
-    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-apiextensions</artifactId></dependency>
+    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-apiextensions</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-admissionregistration</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-coordination</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-discovery</artifactId></dependency>
