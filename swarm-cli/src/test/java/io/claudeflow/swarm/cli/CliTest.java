@@ -79,7 +79,7 @@ class CliTest {
         var help = shell.out();
         assertEquals(0, shell.run("completion", "zsh"));
         var completion = shell.out();
-        Cli.commandLine(shell.shell()).getSubcommands().forEach((name, command) -> {
+        Cli.commandLine(shell.context()).getSubcommands().forEach((name, command) -> {
             boolean shown = !command.getCommandSpec().usageMessage().hidden();
             assertEquals(shown, help.contains("\n  " + name + " "), name);
             assertTrue(!shown || completion.contains(name), name);
@@ -88,7 +88,7 @@ class CliTest {
 
     @Test
     void everyCommandHasHelpWithExitCodes() {
-        Cli.commandLine(shell.shell()).getSubcommands().forEach((name, command) -> {
+        Cli.commandLine(shell.context()).getSubcommands().forEach((name, command) -> {
             assertEquals(name, command.getCommandSpec().name());
             assertEquals(0, shell.run(name, "--help"), name);
             assertTrue(shell.out().contains("Exit codes:"), name);

@@ -282,11 +282,11 @@ class CommandsIT {
     void aWatchShowsSeveralKindsAndTheirChanges() {
         var watching = Thread.ofVirtual().start(() -> shell.run("get", "swarmclusters,swarmtasks", "-w"));
         Awaitility.await().until(() -> {
-            var other = new CapturedShell(folder, shell.shell().variables());
+            var other = new CapturedShell(folder, shell.context().variables());
             return other.run("apply", "-f", "one.yaml") == 0
                     && shell.out().contains("swarmcluster.swarm.claudeflow.io/one   mesh");
         });
-        var other = new CapturedShell(folder, shell.shell().variables());
+        var other = new CapturedShell(folder, shell.context().variables());
         assertEquals(0, other.run("task", "submit", "--name", "t", "--", "true"));
         Awaitility.await()
                 .untilAsserted(

@@ -33,7 +33,7 @@ class ReferencePageTest {
     }
 
     private static String page() throws IOException {
-        var root = Cli.commandLine(new CapturedShell(Path.of(""), Map.of()).shell());
+        var root = Cli.commandLine(new CapturedShell(Path.of(""), Map.of()).context());
         var commands = new StringBuilder();
         try (var template = Objects.requireNonNull(ReferencePageTest.class.getResourceAsStream("reference.md"))) {
             var page = new String(template.readAllBytes(), StandardCharsets.UTF_8)

@@ -11,7 +11,7 @@ class DataDirectoryTest {
     private static final Path HERE = Path.of("/somewhere");
 
     private static DataDirectory of(Map<String, String> variables, String name) {
-        return DataDirectory.of(new CapturedShell(HERE, variables).shell(), name, null);
+        return DataDirectory.of(new CapturedShell(HERE, variables).context(), name, null);
     }
 
     @Test
@@ -24,7 +24,7 @@ class DataDirectoryTest {
 
     @Test
     void aDirectoryThatIsNamedWins() {
-        var data = DataDirectory.of(new CapturedShell(HERE, Map.of()).shell(), "two", Path.of("d"));
+        var data = DataDirectory.of(new CapturedShell(HERE, Map.of()).context(), "two", Path.of("d"));
         assertEquals(Path.of("/somewhere/d"), data.path());
         assertEquals(" --data-dir d", data.option());
     }

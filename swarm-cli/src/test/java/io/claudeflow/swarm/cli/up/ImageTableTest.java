@@ -11,6 +11,7 @@ import io.claudeflow.swarm.cli.agent.LocalAgent;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.kubelet.Image;
 import io.claudeflow.swarm.local.process.SearchPath;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.operator.identity.Images;
 import java.util.List;
 import java.util.Set;
@@ -25,8 +26,9 @@ class ImageTableTest {
         var release = Images.ofRelease();
         var rendered = Set.of(Image.repository(release.operator()), Image.repository(release.hivemind()),
                 Image.repository(release.agent()), Image.repository(release.memoryGateway()),
-                Image.repository(release.memoryMember()), Image.repository(release.redis()),
-                Image.repository(release.etcd()));
+                Image.repository(release.memoryServer(MemoryBackend.HAZELCAST)),
+                Image.repository(release.memoryServer(MemoryBackend.REDIS)),
+                Image.repository(release.memoryServer(MemoryBackend.ETCD)));
         assertEquals(rendered, ImageTable.of(AGENT, NOWHERE, List.of()).keySet());
     }
 

@@ -20,7 +20,7 @@ class KubeconfigTest {
     private Path folder = Path.of("");
 
     private Kubeconfig read(String variable) {
-        var shell = new CapturedShell(folder, Map.of("KUBECONFIG", variable)).shell();
+        var shell = new CapturedShell(folder, Map.of("KUBECONFIG", variable)).context();
         return Kubeconfig.read(KubeTarget.choose(shell, null, null, null).kubeconfigs());
     }
 
