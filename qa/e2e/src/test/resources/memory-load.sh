@@ -5,16 +5,16 @@
 cd /notes
 touch written doomed deleted times acknowledged
 url=$SWARM_MEMORY_URL/v1/memory/load
-ask() { curl -s --connect-timeout 2 --max-time 20 -H "Authorization: Bearer $(<"$SWARM_TOKEN_FILE")" "$@"; }
-change() { # METHOD BATCH COUNT: prints the keys whose change was acknowledged; the value of BATCH/N is BATCH
+ask() { curl -s --no-progress-meter --parallel-max 32 --connect-timeout 2 --max-time 20 -H "Authorization: Bearer $(<"$SWARM_TOKEN_FILE")" "$@"; }
+change() { # METHOD BATCH COUNT [CURL OPTION]: prints the keys whose change was acknowledged; the value of BATCH/N is BATCH
   local body=()
   [ "$1" = DELETE ] || body=(-d "$2")
-  ask -X "$1" "${body[@]}" --fail --fail-early -o /dev/null -w '%{http_code} %{time_pretransfer} %{time_total} %{url}\n' "$url/$2/[1-$3]" \
+  ask -X "$1" "${body[@]}" "${@:4}" --fail --fail-early -o /dev/null -w '%{http_code} %{time_pretransfer} %{time_total} %{url}\n' "$url/$2/[1-$3]" \
     | awk '$2 > 0 { print $3 - $2 >> "times"; fflush("times") } $1 ~ /^20/ { sub(".*/load/", ""); print }'
 }
-round() { # WRITER COUNT: writes so many entries, and deletes the first two again
+round() { # WRITER COUNT [CURL OPTION]: writes so many entries, and deletes the first two again
   local batch=w$1-$SWARM_ATTEMPT-$((++number)) keys
-  keys=$(change PUT "$batch" "$2")
+  keys=$(change PUT "$batch" "${@:2}")
   [ -n "$keys" ] || { sleep 0.3; return; }
   date +%s >>acknowledged
   printf '%s\n' "$batch"/{1,2} >>doomed
@@ -33,13 +33,10 @@ answers() { # keys on standard input: prints "KEY STATUS VALUE", over one connec
   done
 }
 
-for writer in 1 2 3 4; do
-  while [ "$(kept | wc -l)" -lt 10000 ]; do round $writer 200; done &
-done
-wait
+while [ "$(kept | wc -l)" -lt 10000 ]; do round 0 1002 --parallel; done
 swarm-agent progress 50
-for writer in 5 6; do
-  until [ -e enough ]; do round $writer 10; sleep 0.5; done &
+for writer in 1 2; do
+  until [ -e enough ]; do round $writer 5; sleep 1; done &
 done
 until ask --fail -o /dev/null "$url/enough"; do sleep 2; done
 touch enough
