@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -20,8 +19,6 @@ import java.util.function.Function;
 final class KindWatcher implements Controller {
     /** Events are numerous and short-lived, and own nothing; Kubernetes' own garbage collector ignores them too. */
     private static final Set<String> IGNORED = Set.of("events.", "events.events.k8s.io");
-    /** Listing everything would slow down the pods that start. Objects whose owners are deleted meanwhile are found by the first list. */
-    private static final Duration START_DELAY = Duration.ofSeconds(4);
 
     private final KubernetesClient client;
     private final ServedKinds discovery;
@@ -39,7 +36,7 @@ final class KindWatcher implements Controller {
     }
 
     void start() {
-        queue.addAfter("kinds", START_DELAY);
+        queue.add("kinds");
     }
 
     /** The queue runs this only once at a time. */
