@@ -51,7 +51,7 @@ public final class AgentApplication {
                 .step("monitoring", monitoring::start, _ -> monitoring.stop())
                 .step("authorities", () -> writeAuthorities(vertx, config), _ -> Future.succeededFuture())
                 .step("workspace", shell::prepare, _ -> Future.succeededFuture())
-                .step("door", scriptApi::start, _ -> scriptApi.stop())
+                .step("script-api", scriptApi::start, _ -> scriptApi.stop())
                 .step("session", session::start, session::stop, session::connected)
                 .build();
         health.set(steps::health);

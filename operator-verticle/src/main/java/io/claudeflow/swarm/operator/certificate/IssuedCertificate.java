@@ -52,9 +52,9 @@ public record IssuedCertificate(Map<String, String> authorities, Map<String, Str
      *
      * @param serial different for every certificate
      */
-    public record Facts(String serial, Instant begins, Instant ends) {
+    public record Validity(String serial, Instant begins, Instant ends) {
         /** Reads a certificate; empty: the text is not one. */
-        public static Optional<Facts> of(@Nullable String pem) {
+        public static Optional<Validity> of(@Nullable String pem) {
             try {
                 return pem == null ? Optional.empty() : Optional.of(of(Pem.certificate(pem)));
             } catch (IllegalArgumentException e) {
@@ -62,9 +62,9 @@ public record IssuedCertificate(Map<String, String> authorities, Map<String, Str
             }
         }
 
-        private static Facts of(X509Certificate certificate) {
+        private static Validity of(X509Certificate certificate) {
             BigInteger serial = certificate.getSerialNumber();
-            return new Facts(serial.toString(16),
+            return new Validity(serial.toString(16),
                     certificate.getNotBefore().toInstant().plus(CertificateSigner.BACKDATED),
                     certificate.getNotAfter().toInstant());
         }

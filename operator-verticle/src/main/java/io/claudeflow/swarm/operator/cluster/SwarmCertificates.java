@@ -132,9 +132,9 @@ final class SwarmCertificates {
         return client.secrets().inNamespace(names.namespace()).withName(name).get();
     }
 
-    private static IssuedCertificate.Facts facts(Secret certificate) {
-        return IssuedCertificate.Facts.of(SecretFiles.read(certificate).get(SecretFiles.CERTIFICATE))
-                .orElse(new IssuedCertificate.Facts("", Instant.EPOCH, Instant.EPOCH));
+    private static IssuedCertificate.Validity facts(Secret certificate) {
+        return IssuedCertificate.Validity.of(SecretFiles.read(certificate).get(SecretFiles.CERTIFICATE))
+                .orElse(new IssuedCertificate.Validity("", Instant.EPOCH, Instant.EPOCH));
     }
 
     /** When the certificate in that Secret has to be renewed. */

@@ -7,26 +7,31 @@ import java.util.regex.Pattern;
 /** The command that runs a script in an image without the agent. */
 final class ForeignCommand {
     private static final String SHELL = "/bin/sh";
-    private static final Pattern BASH = Pattern.compile("#!.*[/ ]bash\\b");
-    private static final Pattern OTHER_PROGRAM = Pattern.compile("#!(?!.*[/ ]sh\\b) */");
-    private static final Pattern RESULTS = Pattern.compile("\\$\\{?SWARM_RESULT(_|S\\b)");
+    /** A first line that names sh or bash; the groups are that name and its options. */
+    private static final Pattern SHELLS = Pattern.compile("#!.*[/ ](sh|bash)\\b([-+\\w ]*)");
+    /** A use of an earlier result without a default, outside of comment lines. */
+    private static final Pattern RESULTS = Pattern
+            .compile("(?m)^(?![ \\t]*#).*\\$\\{?SWARM_RESULT(S\\b|_(?!FILE\\b)\\w++)(?!:?[-=+][^}\\n]*})");
 
     private ForeignCommand() {}
 
-    /** @param follows whether the step depends on subtasks, whose results only an agent can fetch */
-    static List<String> of(String saved, boolean follows) {
-        return words(TextDecoder.plain(saved), follows).stream().map(ForeignCommand::literal).toList();
+    /** @param subtasks whether the task has subtasks, whose results only an agent can fetch */
+    static List<String> of(String saved, boolean subtasks) {
+        return words(TextDecoder.plain(saved), subtasks).stream().map(ForeignCommand::literal).toList();
     }
 
-    private static List<String> words(String script, boolean follows) {
-        if (follows && RESULTS.matcher(script).find()) {
+    private static List<String> words(String script, boolean subtasks) {
+        if (subtasks && RESULTS.matcher(script).find()) {
             return List.of(SHELL, "-c", "echo 'the script reads SWARM_RESULT variables, which an image without the"
                     + " agent does not get: pass the data on a volume, or use an image with the agent' >&2; exit 2");
         }
-        if (BASH.matcher(script).lookingAt()) {
-            return List.of(SHELL, "-c", "exec \"$(command -v bash || echo " + SHELL + ")\" -c \"$0\"", script);
+        var shell = SHELLS.matcher(script);
+        if (shell.lookingAt()) {
+            // Many small images have no bash.
+            return List.of(SHELL, "-c", "exec \"$(command -v %s || echo %s)\" %s -c \"$0\"".formatted(shell.group(1), SHELL,
+                    shell.group(2)), script);
         }
-        if (OTHER_PROGRAM.matcher(script).lookingAt()) {
+        if (script.startsWith("#!")) {
             return List.of(SHELL, "-c", "f=$(mktemp) && printf %s \"$0\" >\"$f\" && chmod +x \"$f\" && exec \"$f\"",
                     script);
         }

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The Job of one attempt. With the agent's image it runs an agent for this one step. A foreign image runs the script in its own
- * {@code /bin/sh}, gets no token, and returns its result in the termination message.
+ * The Job of one attempt. With the agent's image it runs an agent for this one step. A foreign image runs the script by a
+ * {@link ForeignCommand}, gets no token, and returns its result in the termination message.
  */
 final class TaskJob {
     private static final long GRACE_SECONDS = 30;
@@ -123,9 +123,7 @@ final class TaskJob {
 
     private static Container foreign(Container container, TaskSpec spec, String path) {
         var item = spec.workflow().item(path);
-        var subtask = spec.workflow().of(path);
-        boolean follows = subtask == null ? !spec.workflow().none() : !subtask.dependsOn().isEmpty();
-        var env = new ArrayList<EnvVar>();
+                var env = new ArrayList<EnvVar>();
         spec.environment().forEach((name, value) -> env.add(PodParts.env(name, value)));
         spec.parameters()
                 .forEach((name, value) -> env.add(PodParts.env(AgentVariables.parameter(name), value)));
@@ -134,7 +132,7 @@ final class TaskJob {
             env.add(PodParts.env(AgentVariables.ITEM, item));
         }
         env.forEach(variable -> variable.setValue(ForeignCommand.literal(variable.getValue())));
-        return new ContainerBuilder(container).withCommand(ForeignCommand.of(spec.script(), follows))
+        return new ContainerBuilder(container).withCommand(ForeignCommand.of(spec.script(), !spec.workflow().none()))
                 .withEnv(env)
                 .build();
     }

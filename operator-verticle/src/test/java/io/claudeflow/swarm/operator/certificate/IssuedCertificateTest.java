@@ -20,8 +20,8 @@ class IssuedCertificateTest {
         return issue.certificate().getOrDefault(name, "");
     }
 
-    private static IssuedCertificate.Facts facts(IssuedCertificate issue) {
-        return IssuedCertificate.Facts.of(file(issue, "tls.crt")).orElseThrow();
+    private static IssuedCertificate.Validity facts(IssuedCertificate issue) {
+        return IssuedCertificate.Validity.of(file(issue, "tls.crt")).orElseThrow();
     }
 
     /** Whether a pod with the certificates of one issue trusts a pod with those of another one. */
@@ -74,8 +74,8 @@ class IssuedCertificateTest {
         var issue = first(Instant.now(), LIFE);
         var leaf = Pem.certificate(file(issue, "tls.crt"));
         assertEquals(HOSTS, leaf.getSubjectAlternativeNames().stream().map(name -> name.get(1)).toList());
-        assertTrue(IssuedCertificate.Facts.of("nothing of that kind").isEmpty());
-        assertTrue(IssuedCertificate.Facts.of(null).isEmpty());
+        assertTrue(IssuedCertificate.Validity.of("nothing of that kind").isEmpty());
+        assertTrue(IssuedCertificate.Validity.of(null).isEmpty());
     }
 
     @Test

@@ -5,7 +5,6 @@ import io.claudeflow.swarm.agent.script.ScriptApiCodes;
 import io.claudeflow.swarm.agent.script.StepInfo;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.ErrorCode.Blame;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.ProblemDetails;
 import io.claudeflow.swarm.kit.http.ProblemMapper;
@@ -70,11 +69,8 @@ record ScriptApiReply(int status, String type, Buffer body, Buffer text) {
         return new ScriptApiReply(200, JSON, object.toBuffer(), Buffer.buffer(lines));
     }
 
-    /** Exceptions other than SwarmException are internal errors. */
     static ScriptApiReply problem(Throwable cause) {
-        var problem = PROBLEMS.of(cause instanceof SwarmException
-                ? cause
-                : new SwarmException(ErrorCode.INTERNAL, "a defect of the agent: " + cause, cause)).untyped();
+        var problem = PROBLEMS.of(cause).untyped();
         var reply = HttpReply.problem(problem);
         return new ScriptApiReply(reply.status(), ProblemDetails.MEDIA_TYPE, reply.body(),
                 Buffer.buffer(problem.detail() + "\n"));

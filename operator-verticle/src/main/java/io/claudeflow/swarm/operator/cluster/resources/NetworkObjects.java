@@ -63,7 +63,6 @@ final class NetworkObjects {
         openToClients(Labels.HIVEMIND, MeshPorts.GATEWAY);
     }
 
-    /** @param server port of the memory backend */
     private void memory(MemoryBackend backend) {
         bus(Labels.MEMORY_GATEWAY);
         openToClients(Labels.MEMORY_GATEWAY, MeshPorts.MEMORY);
