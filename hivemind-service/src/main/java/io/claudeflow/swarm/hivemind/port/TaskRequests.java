@@ -40,7 +40,7 @@ public interface TaskRequests {
     /** A task once it has ended, or its present state after {@code wait}. */
     Future<Seen> read(Caller caller, String uid, Duration wait);
 
-    /** Which agents do a task now, and why the rest of it waits. */
+    /** Which agents do a task now, and why the rest of it waits. People may ask about SwarmTasks too. */
     Future<TaskPlacement> placement(Caller caller, String uid);
 
     /** The caller's tasks that are still in the ledger, newest first. */
@@ -52,8 +52,13 @@ public interface TaskRequests {
     /** Changes a task that has not ended. Idempotent. */
     Future<Seen> change(Caller caller, String uid, Change change);
 
-    /** The account that submitted tasks count for. */
-    record Caller(String submitter) {}
+    /**
+     * Who sends a request.
+     *
+     * @param submitter the account that submitted tasks count for
+     * @param person false: an agent
+     */
+    record Caller(String submitter, boolean person) {}
 
     /**
      * A task to submit.

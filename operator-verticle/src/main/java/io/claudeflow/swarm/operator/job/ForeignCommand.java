@@ -28,8 +28,10 @@ final class ForeignCommand {
         var shell = SHELLS.matcher(script);
         if (shell.lookingAt()) {
             // Many small images have no bash.
-            return List.of(SHELL, "-c", "exec \"$(command -v %s || echo %s)\" %s -c \"$0\"".formatted(shell.group(1), SHELL,
-                    shell.group(2)), script);
+            return List.of(SHELL, "-c",
+                    "exec \"$(command -v %s || echo %s)\" %s -c \"$0\"".formatted(shell.group(1), SHELL,
+                            shell.group(2)),
+                    script);
         }
         if (script.startsWith("#!")) {
             return List.of(SHELL, "-c", "f=$(mktemp) && printf %s \"$0\" >\"$f\" && chmod +x \"$f\" && exec \"$f\"",

@@ -123,7 +123,7 @@ final class TaskJob {
 
     private static Container foreign(Container container, TaskSpec spec, String path) {
         var item = spec.workflow().item(path);
-                var env = new ArrayList<EnvVar>();
+        var env = new ArrayList<EnvVar>();
         spec.environment().forEach((name, value) -> env.add(PodParts.env(name, value)));
         spec.parameters()
                 .forEach((name, value) -> env.add(PodParts.env(AgentVariables.parameter(name), value)));

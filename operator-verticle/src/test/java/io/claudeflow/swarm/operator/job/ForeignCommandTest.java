@@ -17,7 +17,7 @@ class ForeignCommandTest {
     void theFirstLineNamesTheProgram() throws Exception {
         assertEquals("0: #!/usr/bin/env cat\nhello\n", run("#!/usr/bin/env cat\r\nhello\r\n", false));
         assertEquals("0: b\n", run("#!/bin/bash\nwords=(a b); echo ${words[1]}", false));
-assertEquals("1: ", run("#!/bin/sh -e\nfalse\necho on", false));
+        assertEquals("1: ", run("#!/bin/sh -e\nfalse\necho on", false));
     }
 
     @Test

@@ -59,7 +59,8 @@ public final class TaskService implements TaskRequests {
 
     @Override
     public Caller caller(String token) {
-        return new Caller(callers.of(token).submitter());
+        var who = callers.of(token);
+        return new Caller(who.submitter(), who.agentUid() == null);
     }
 
     @Override
@@ -136,6 +137,10 @@ public final class TaskService implements TaskRequests {
 
     @Override
     public Future<TaskPlacement> placement(Caller caller, String uid) {
+        var task = view.task(uid);
+        if (caller.person() && task != null && task.about().origin() == TaskOrigin.KUBERNETES) {
+            return Future.succeededFuture(placements.of(task));
+        }
         return find(caller, uid).map(placements::of);
     }
 

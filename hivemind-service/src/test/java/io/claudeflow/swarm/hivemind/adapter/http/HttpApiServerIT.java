@@ -78,7 +78,7 @@ class HttpApiServerIT {
             if (token.equals("defect")) {
                 throw new IllegalStateException("a defect");
             }
-            return new Caller(token);
+            return new Caller(token, true);
         }
 
         @Override

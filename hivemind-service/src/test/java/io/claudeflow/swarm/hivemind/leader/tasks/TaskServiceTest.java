@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 class TaskServiceTest {
     private static final String ID = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
     private static final String UID = ID + ".1";
-    private static final Caller USER = new Caller("demo-user");
-    private static final Caller OTHER = new Caller("agent/c-coder-a0");
+    private static final Caller USER = new Caller("demo-user", true);
+    private static final Caller OTHER = new Caller("agent/c-coder-a0", false);
     private static final Duration MINUTE = Duration.ofSeconds(60);
     private static final TaskSpec SPEC = TaskSpec.shell("true");
 
@@ -260,5 +260,15 @@ class TaskServiceTest {
                     .toList();
             assertEquals(List.of(name.equals("coder-a9") ? name : "c-coder-a0"), selected);
         }
+    }
+
+    @Test
+    void aPersonMayAskWhyASwarmTaskWaits() {
+        get(swarm.leader()
+                .handle(new HivemindCommand.SubmitTask("swt", TaskOrigin.KUBERNETES, "ns", "t", "", 1,
+                        SPEC.with(new Matching("codr", List.of(), List.of(), Map.of())), "")));
+        assertEquals("no agent of type codr",
+                String.valueOf(get(service().placement(USER, "swt")).message()).split(";", 2)[0]);
+        fails(ErrorCode.NOT_FOUND, service().placement(OTHER, "swt"));
     }
 }

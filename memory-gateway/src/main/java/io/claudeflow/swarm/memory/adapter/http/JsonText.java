@@ -19,7 +19,6 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.JsonTree;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +44,13 @@ final class JsonText extends JsonDeserializer<JsonNode> {
 
     /** Checks JSON without keeping it. Throws as {@link #read} does. */
     static void require(String what, byte[] bytes) {
+        // Jackson would guess another encoding from zero bytes at the beginning; readers of application/json do not.
+        for (int i = 0; i < Math.min(4, bytes.length); i++) {
+            if (bytes[i] == 0) {
+                throw new SwarmException(ErrorCode.INVALID,
+                        what + " is not JSON: it has zero bytes, as UTF-16 does; save it as UTF-8");
+            }
+        }
         read(what, bytes, JsonParser::skipChildren);
     }
 
@@ -61,7 +67,7 @@ final class JsonText extends JsonDeserializer<JsonNode> {
         } catch (JsonProcessingException e) {
             throw wrong(what, e.getOriginalMessage(), e.getLocation(), e);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new SwarmException(ErrorCode.INVALID, what + " is not JSON: " + e.getMessage(), e);
         }
     }
 

@@ -39,4 +39,14 @@ class ContentTypeTest {
         assertTrue(refused.getMessage().contains(where), refused::getMessage);
         assertEquals("application/jsonl", ContentType.of("application/jsonl", value.getBytes(StandardCharsets.UTF_8)));
     }
+
+    @Test
+    void jsonIsUtf8() {
+        var saved = "{}".getBytes(StandardCharsets.UTF_16);
+        assertEquals(ContentType.BYTES, ContentType.of(null, saved));
+        assertTrue(assertThrows(SwarmException.class, () -> ContentType.of(ContentType.JSON, saved)).getMessage()
+                .contains("UTF-16"));
+        assertEquals(ContentType.BYTES, ContentType.of(null, new byte[]{0, 0, 0, 0x20, 'f', 't', 'y', 'p', -1}),
+                "a video");
+    }
 }

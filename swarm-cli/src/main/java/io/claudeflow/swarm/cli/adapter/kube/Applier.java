@@ -98,7 +98,7 @@ public final class Applier {
                                 + sentence(type, cause))
                         .distinct()
                         .collect(Collectors.joining("\n"));
-        return new SwarmException(failure.code(), text, failure.getCause());
+        return new SwarmException(failure.code(), text + manifest.hint(), failure.getCause());
     }
 
     private String sentence(ResourceType type, KubeRefusal.FieldCause cause) {

@@ -9,8 +9,9 @@ import java.util.Map;
  * @param file name as given on the command line
  * @param lines line of each field by its path ({@code spec.models[0].type}), from 1
  * @param json the object itself
+ * @param hint a possible cause that nobody sees in the file, to be appended to refusals; mostly empty
  */
-public record Manifest(String file, Map<String, Integer> lines, ObjectNode json) {
+public record Manifest(String file, Map<String, Integer> lines, ObjectNode json, String hint) {
     public Manifest {
         lines = Map.copyOf(lines);
     }

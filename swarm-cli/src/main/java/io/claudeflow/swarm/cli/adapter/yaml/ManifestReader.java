@@ -5,13 +5,15 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.TextDecoder;
 import java.io.IOException;
-import java.nio.charset.MalformedInputException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -25,6 +27,7 @@ public final class ManifestReader {
     public static final String STANDARD_INPUT = "-";
 
     private static final int MAX_BYTES = 16 << 20;
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Zs}\\u200B&&[^ ]]");
 
     private final UnaryOperator<Path> resolve;
 
@@ -55,7 +58,7 @@ public final class ManifestReader {
 
     private static String standardInput() {
         try {
-            return new String(System.in.readNBytes(MAX_BYTES), java.nio.charset.StandardCharsets.UTF_8);
+            return decoded("standard input", System.in);
         } catch (IOException e) {
             throw wrong("standard input cannot be read: " + e.getMessage(), e);
         }
@@ -74,25 +77,42 @@ public final class ManifestReader {
     }
 
     private static String text(String name, Path path) {
-        try {
-            if (!Files.exists(path)) {
-                throw wrong(name + " does not exist (looked for " + path + "); check the path", null);
-            }
-            if (Files.size(path) > MAX_BYTES) {
-                throw wrong(name + " is larger than " + (MAX_BYTES >> 20) + " MiB, which is not a manifest", null);
-            }
-            return Files.readString(path);
-        } catch (MalformedInputException e) {
-            throw wrong(name + " is not UTF-8 text", e);
+        if (!Files.exists(path)) {
+            throw wrong(name + " does not exist (looked for " + path + "); check the path", null);
+        }
+        try (var in = Files.newInputStream(path)) {
+            return decoded(name, in);
         } catch (IOException e) {
             throw wrong(name + " cannot be read: " + e.getMessage(), e);
         }
     }
 
+    private static String decoded(String name, InputStream in) throws IOException {
+        var bytes = in.readNBytes(MAX_BYTES + 1);
+        if (bytes.length > MAX_BYTES) {
+            throw wrong(name + " is larger than " + (MAX_BYTES >> 20) + " MiB, which is not a manifest", null);
+        }
+        try {
+            return TextDecoder.read(bytes);
+        } catch (SwarmException e) {
+            throw wrong(name + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** A remark for error messages about the first character that looks like a space but is not one to YAML; empty: there is none. */
+    private static String invisible(String text) {
+        var found = INVISIBLE.matcher(text);
+        return found.find()
+                ? " (line %d has the character %s, which YAML does not read as a space)".formatted(
+                        text.substring(0, found.end()).lines().count(), Character.getName(text.charAt(found.start())))
+                : "";
+    }
+
     /** Reads the objects of a text; {@code file} is its name in messages. */
     public static List<Manifest> parse(String file, String text) {
         var manifests = new ArrayList<Manifest>();
-        documents(file, text).forEach(tree -> add(file, tree, manifests));
+        var hint = invisible(text);
+        documents(file, text).forEach(tree -> add(file, tree, hint, manifests));
         if (manifests.isEmpty()) {
             throw wrong(file + " holds no object; a manifest has apiVersion, kind and metadata.name", null);
         }
@@ -118,14 +138,14 @@ public final class ManifestReader {
         } catch (MarkedYAMLException e) {
             var mark = e.getProblemMark();
             var place = mark == null ? file : file + ":" + (mark.getLine() + 1);
-            throw wrong(place + ": this is not YAML: " + e.getProblem(), e);
+            throw wrong(place + ": this is not YAML: " + e.getProblem() + invisible(text), e);
         } catch (YAMLException e) {
             throw wrong(file + ": this is not YAML: " + e.getMessage(), e);
         }
         return documents;
     }
 
-    private static void add(String file, NodeTree tree, List<Manifest> manifests) {
+    private static void add(String file, NodeTree tree, String hint, List<Manifest> manifests) {
         if (tree.json().isNull()) {
             return;
         }
@@ -138,23 +158,23 @@ public final class ManifestReader {
         for (var field : List.of("apiVersion", "kind")) {
             if (!object.path(field).isTextual() || object.path(field).asText().isBlank()) {
                 throw wrong(file + ":" + line + ": " + field + " is missing; for example apiVersion: "
-                        + "swarm.claudeflow.io/v1alpha1, kind: SwarmCluster", null);
+                        + "swarm.claudeflow.io/v1alpha1, kind: SwarmCluster" + hint, null);
             }
         }
         if (object.path("kind").asText().equals("List") && object.path("items").isArray()) {
             int index = 0;
             for (var item : object.path("items")) {
                 if (item instanceof ObjectNode inside) {
-                    manifests.add(new Manifest(file, tree.below("items[" + index + "]"), inside));
+                    manifests.add(new Manifest(file, tree.below("items[" + index + "]"), inside, hint));
                 }
                 index++;
             }
             return;
         }
         if (!object.path("metadata").path("name").isTextual()) {
-            throw wrong(file + ":" + line + ": metadata.name is missing, or is no text", null);
+            throw wrong(file + ":" + line + ": metadata.name is missing, or is not a text" + hint, null);
         }
-        manifests.add(new Manifest(file, tree.lines(), object));
+        manifests.add(new Manifest(file, tree.lines(), object, hint));
     }
 
     static SwarmException wrong(String sentence, @org.jspecify.annotations.Nullable Throwable cause) {

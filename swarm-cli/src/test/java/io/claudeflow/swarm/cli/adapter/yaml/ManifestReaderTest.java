@@ -2,10 +2,12 @@ package io.claudeflow.swarm.cli.adapter.yaml;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -97,7 +99,8 @@ class ManifestReaderTest {
                 "kind: A\n");
         refused("f.yaml:3: kind is missing; for example apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster",
                 "---\n# x\napiVersion: v1\nmetadata: {name: a}\n");
-        refused("f.yaml:1: metadata.name is missing, or is no text", "apiVersion: v1\nkind: A\nmetadata: {name: 5}\n");
+        refused("f.yaml:1: metadata.name is missing, or is not a text",
+                "apiVersion: v1\nkind: A\nmetadata: {name: 5}\n");
         refused("f.yaml:5: data is there twice; keep one", HEAD + "data: {}\ndata: {}\n");
         refused("f.yaml:1: this is not an object; a manifest has apiVersion, kind and metadata.name", "- a\n");
         refused("f.yaml holds no object; a manifest has apiVersion, kind and metadata.name", "# nothing\n");
@@ -111,5 +114,18 @@ class ManifestReaderTest {
         Files.writeString(folder.resolve("README.md"), "no");
         var manifests = new ManifestReader(folder::resolve).read(List.of("."));
         assertEquals(List.of("a", "b"), manifests.stream().map(Manifest::name).toList());
+    }
+
+    @Test
+    void aFileIsReadAsItWasSavedOrTheCauseIsNamed(@TempDir Path folder) throws IOException {
+        var reader = new ManifestReader(folder::resolve);
+        var text = HEAD + "data: {city: Köln}\r\n";
+        Files.writeString(folder.resolve("wide"), text, StandardCharsets.UTF_16);
+        assertEquals("Köln", reader.read(List.of("wide")).getFirst().json().at("/data/city").asText());
+        Files.writeString(folder.resolve("latin"), text, StandardCharsets.ISO_8859_1);
+        assertTrue(assertThrows(SwarmException.class, () -> reader.read(List.of("latin"))).getMessage()
+                .startsWith("latin: line 4 is not UTF-8"));
+        refused("f.yaml:1: metadata.name is missing, or is not a text (line 4 has the character NO-BREAK SPACE, which YAML"
+                + " does not read as a space)", "apiVersion: v1\nkind: A\nmetadata:\n\u00A0\u00A0name: a\n");
     }
 }
