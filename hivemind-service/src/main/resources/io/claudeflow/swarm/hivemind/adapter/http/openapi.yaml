@@ -942,7 +942,7 @@ components:
           description: "A UUID of the client's choice, new for each task. The task's uid is this with .1 behind it. Default: the server makes one."
         name: {type: string, minLength: 1, maxLength: 253, description: "For people and metrics. Default: task."}
         task: {$ref: '#/components/schemas/Script', description: "A bash script. With subtasks it runs last."}
-        executor: {type: string, default: shell, description: "An executor that this release lacks is refused; the error lists the others."}
+        executor: {const: shell}
         priority: {$ref: '#/components/schemas/Priority', default: 50}
         timeout: {$ref: '#/components/schemas/Duration', description: "How long an attempt may run. Default: no limit."}
         queueTimeout: {$ref: '#/components/schemas/Duration', description: "How long it may wait for an agent. Default: no limit."}
