@@ -105,7 +105,7 @@ class ScriptVerbsIT {
                     """
                             swarm-agent: percent: is 140, allowed are whole numbers from 0 to 100
                             1
-                            swarm-agent: percent: 'soon' is not a whole number
+                            swarm-agent: percent: is "soon", allowed are whole numbers from 0 to 100
                             1
                             swarm-agent: progress needs a percent, 0 to 100: swarm-agent progress 40 half way
                             2
