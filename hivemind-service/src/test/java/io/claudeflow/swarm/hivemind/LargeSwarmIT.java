@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.ledger.Samples;
+import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
@@ -32,7 +33,8 @@ class LargeSwarmIT {
     @Test
     void theLedgerKeepsItsLeaderWhenTheMeshOperatorStartsAnew(@TempDir Path folder) throws Exception {
         try (var swarm = new TestSwarm(folder, "127.0.9", 3)) {
-            swarm.start();
+            // Three such ledgers share one heap here, and a collection of it takes longer than the usual election timeout.
+            swarm.start(new TimeoutScale(10));
             swarm.trust();
             converge(swarm);
             for (int from = 0; from < TASKS; from += TOGETHER) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.kit.names.DnsCaching;
 import io.claudeflow.swarm.kit.names.HostsFileResolverProvider;
 import io.claudeflow.swarm.kit.tls.Certificates;
@@ -64,6 +65,7 @@ final class TestSwarm implements AutoCloseable {
     private final List<ScriptedAgent> agents = new ArrayList<>();
     private final List<TasksClient> clients = new ArrayList<>();
     private volatile @Nullable SwarmState state;
+    private TimeoutScale timeoutScale = TimeoutScale.UNCHANGED;
 
     /** @param network the first three numbers of the replicas' addresses, used by this test only */
     TestSwarm(Path folder, String network, int replicas) throws IOException {
@@ -102,6 +104,11 @@ final class TestSwarm implements AutoCloseable {
 
     String address(int ordinal) {
         return network + "." + (ordinal + 1);
+    }
+
+    void start(TimeoutScale scale) throws Exception {
+        timeoutScale = scale;
+        start();
     }
 
     void start() throws Exception {
@@ -148,6 +155,7 @@ final class TestSwarm implements AutoCloseable {
                 Map.entry(MeshVariables.CLUSTER_UID, UID), Map.entry(MeshVariables.MESH_SERVICE, "demo-mesh.ns.svc"),
                 Map.entry(HivemindVariables.DATA, "/data-" + ordinal), Map.entry(HivemindVariables.GROUP, "/group"),
                 Map.entry(HivemindVariables.PEER_SECRET, "/secret"), Map.entry(HivemindVariables.LEASE, "1s"),
+                Map.entry(TimeoutScale.VARIABLE, String.valueOf(timeoutScale.times())),
                 Map.entry(HivemindVariables.HEARTBEAT, "100ms")), folder);
     }
 
@@ -217,11 +225,12 @@ final class TestSwarm implements AutoCloseable {
     }
 
     TasksClient client(String token, String session) {
-        var doors = IntStream.range(0, replicas)
+        var endpoints = IntStream.range(0, replicas)
                 .mapToObj(n -> SocketAddress.inetSocketAddress(MeshPorts.GATEWAY, address(n)))
                 .toList();
         var client = new TasksClient(vertx,
-                new TasksClientConfig(doors, () -> token, session, Duration.ofSeconds(20), Certificates.NONE, 10_000));
+                new TasksClientConfig(endpoints, () -> token, session, Duration.ofSeconds(20), Certificates.NONE,
+                        10_000));
         clients.add(client);
         return client;
     }
