@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.memory.access;
 
 import io.claudeflow.swarm.memory.entry.Entry;
+import io.claudeflow.swarm.mesh.token.Caller;
 import java.util.Collections;
 
 /** Access rights to entries. */

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.memory.access;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.entry.MemoryCodes;
+import io.claudeflow.swarm.mesh.token.Caller;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An entry of the shared memory, independent of the backend.
  *
- * @param owner   the account that created it, see {@link io.claudeflow.swarm.memory.access.Caller#account}
+ * @param owner   the account that created it, see {@link io.claudeflow.swarm.mesh.token.Caller#account}
  * @param created the time of the first write, in whole milliseconds, as all times here
  * @param updated the time of the last write
  * @param expires from this time on the entry does not exist any more; null: it does not expire

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.memory.port;
 
-import io.claudeflow.swarm.memory.access.Caller;
 import io.claudeflow.swarm.memory.entry.EntryId;
+import io.claudeflow.swarm.mesh.token.Caller;
 
 /** Port: records every attempt to read an encrypted entry. */
 @FunctionalInterface

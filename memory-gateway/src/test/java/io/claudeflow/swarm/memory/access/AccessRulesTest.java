@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.claudeflow.swarm.memory.entry.Entry;
 import io.claudeflow.swarm.memory.entry.Labels;
 import io.claudeflow.swarm.memory.entry.Value;
+import io.claudeflow.swarm.mesh.token.Caller;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.entry.MemoryCodes;
+import io.claudeflow.swarm.mesh.token.Caller;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

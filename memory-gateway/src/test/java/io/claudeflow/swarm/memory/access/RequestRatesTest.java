@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.entry.MemoryCodes;
+import io.claudeflow.swarm.mesh.token.Caller;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.memory.adapter.http;
 
-import io.claudeflow.swarm.memory.access.Caller;
 import io.claudeflow.swarm.memory.entry.Change.Edit;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.store.Memory.Written;
+import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.memory.adapter.log;
 
-import io.claudeflow.swarm.memory.access.Caller;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.port.ReadAudit;
+import io.claudeflow.swarm.mesh.token.Caller;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.memory.access;
+package io.claudeflow.swarm.mesh.token;
 
 import java.util.Set;
 

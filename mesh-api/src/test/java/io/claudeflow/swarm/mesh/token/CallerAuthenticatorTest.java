@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.memory.access;
+package io.claudeflow.swarm.mesh.token;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply.Credentials;
-import io.claudeflow.swarm.mesh.token.JwtVerifier;
-import io.claudeflow.swarm.mesh.token.Tokens;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

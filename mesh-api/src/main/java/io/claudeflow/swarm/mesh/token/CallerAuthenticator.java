@@ -1,11 +1,9 @@
-package io.claudeflow.swarm.memory.access;
+package io.claudeflow.swarm.mesh.token;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply.Credentials;
-import io.claudeflow.swarm.mesh.token.TokenVerifier;
 import io.claudeflow.swarm.mesh.token.TokenVerifier.Verification;
-import io.claudeflow.swarm.mesh.token.Trust;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

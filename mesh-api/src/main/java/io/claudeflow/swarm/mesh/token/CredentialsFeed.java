@@ -1,8 +1,7 @@
-package io.claudeflow.swarm.memory.adapter.bus;
+package io.claudeflow.swarm.mesh.token;
 
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.trace.TraceContext;
-import io.claudeflow.swarm.memory.access.CallerAuthenticator;
 import io.claudeflow.swarm.mesh.hivemind.HivemindChannels;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
