@@ -43,7 +43,10 @@ public final class MeshVertx {
                 .withClusterManager(manager)
                 .buildClustered()
                 .compose(vertx -> BusKeys.follow(vertx, config.certificates()).map(vertx))
-                .map(vertx -> new MeshVertx(vertx, watch(manager, config)))
+                .map(vertx -> {
+                    PromotionTimeout.extend(manager.getHazelcastInstance());
+                    return new MeshVertx(vertx, watch(manager, config));
+                })
                 .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
                         "cannot become a member of mesh " + config.mesh() + " on " + config.address() + " (ports "
                                 + config.busPort() + " and " + config.memberPort() + "): " + cause.getMessage(),

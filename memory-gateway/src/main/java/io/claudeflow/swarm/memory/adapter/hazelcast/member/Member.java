@@ -4,6 +4,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
+import io.claudeflow.swarm.kit.cluster.PromotionTimeout;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.adapter.hazelcast.grid.Grid;
@@ -78,6 +79,7 @@ final class Member implements MemberStatus {
         entries = null;
         var member = Hazelcast.newHazelcastInstance(GridConfig.of(config, this));
         instance = member;
+        PromotionTimeout.extend(member);
         joined.tryComplete();
         return member;
     }
