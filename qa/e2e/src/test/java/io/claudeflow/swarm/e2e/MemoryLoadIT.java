@@ -8,7 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@link MemoryLoad} in a local swarm. */
+/** {@link MemoryLoad} in a local swarm. By default three copies are left to {@link RealMemoryIT}. */
 @Tag("thorough")
 class MemoryLoadIT {
     private static final String DNS_OUTAGE = """
@@ -16,7 +16,7 @@ class MemoryLoadIT {
             """;
 
     static Stream<List<MemoryUnderTest>> memories() {
-        return MemoryUnderTest.chosen("redis-3-disk,redis-2,hazelcast-2,redis-1-disk");
+        return MemoryUnderTest.chosen("redis-2,hazelcast-2,redis-1-disk");
     }
 
     @ParameterizedTest

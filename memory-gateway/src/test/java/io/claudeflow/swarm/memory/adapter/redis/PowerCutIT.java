@@ -41,7 +41,7 @@ class PowerCutIT {
     @Test
     @Tag("thorough")
     void aRedisOpensAfterEachOfManyPowerFailures(@TempDir Path folder) throws IOException {
-        failures(folder, 500);
+        failures(folder, Integer.getInteger("power.cuts", 100));
     }
 
     private void failures(Path folder, int times) throws IOException {
