@@ -2,6 +2,7 @@ package io.claudeflow.swarm.kit.http;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,11 @@ public final class BearerToken {
 
     /** Null: the header is missing or has another scheme. The token is not verified, and may be empty. */
     public static @Nullable String of(HttpServerRequest request) {
-        var header = request.getHeader("Authorization");
+        return of(request.headers());
+    }
+
+    private static @Nullable String of(MultiMap headers) {
+        var header = headers.get("Authorization");
         return header != null && header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
                 ? header.substring(SCHEME.length()).strip()
                 : null;
@@ -21,7 +26,12 @@ public final class BearerToken {
 
     /** Like {@link #of}, but throws Unauthenticated instead of returning null. */
     public static String require(HttpServerRequest request) {
-        var token = of(request);
+        return require(request.headers());
+    }
+
+    /** The same for the metadata of a gRPC call. */
+    public static String require(MultiMap headers) {
+        var token = of(headers);
         if (token == null) {
             throw new SwarmException(ErrorCode.UNAUTHENTICATED,
                     "Authorization: is missing; it has to be 'Bearer TOKEN', with what 'swarm token' prints");

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * throws them all; until then a wrong field counts as absent. Null counts as absent.
  */
 public final class JsonFields {
+    private static final int MAX_ERRORS = 100;
     private static final int MAX_FLAT = 128;
     private static final int MAX_PATH = 320;
     private static final ObjectReader READER = Json.MAPPER.reader()
@@ -276,7 +277,8 @@ public final class JsonFields {
         return value;
     }
 
-    private @Nullable JsonNode value(String name) {
+    /** The field as it was sent, for types that have no method here. */
+    public @Nullable JsonNode value(String name) {
         known.add(name);
         var value = object.get(name);
         return value == null || value.isNull() ? null : value;
@@ -284,7 +286,9 @@ public final class JsonFields {
 
     /** Reports an error in a field. Returns null, as if the field were absent. */
     public <T> @Nullable T wrong(String name, String detail) {
-        errors.add(new FieldError(path + name, detail));
+        if (errors.size() < MAX_ERRORS) {
+            errors.add(new FieldError(path + name, detail));
+        }
         return null;
     }
 
@@ -313,14 +317,16 @@ public final class JsonFields {
 
     private void unknown() {
         object.fieldNames().forEachRemaining(name -> {
-            if (!known.contains(name) && errors.stream().noneMatch(error -> error.field().equals(path + name))) {
+            if (errors.size() < MAX_ERRORS && !known.contains(name)
+                    && errors.stream().noneMatch(error -> error.field().equals(path + name))) {
                 wrong(name, "is not a known field; known are " + String.join(", ", known));
             }
         });
         nested.forEach(JsonFields::unknown);
     }
 
-    private static String shown(JsonNode value) {
+    /** A value in few words, for error messages. */
+    public static String shown(JsonNode value) {
         if (value.isArray()) {
             return "a list of " + value.size();
         }

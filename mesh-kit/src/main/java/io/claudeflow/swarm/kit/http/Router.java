@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Finds the endpoint of a request by its method and path. Immutable, any thread.
@@ -19,8 +20,13 @@ public final class Router<E> {
     private final List<Route<E>> routes;
     private final String known;
 
-    /** @param id the decoded path parameter; empty: none */
-    public record Match<E>(E endpoint, String id) {}
+    /** @param parameters the decoded path parameters */
+    public record Match<E>(E endpoint, List<String> parameters) {
+        /** The first path parameter; empty: none. */
+        public String id() {
+            return parameters.isEmpty() ? "" : parameters.getFirst();
+        }
+    }
 
     private record Route<E>(String method, Pattern path, E endpoint) {
         /** @param text {@code GET /v1/tasks/{uid}} */
@@ -34,9 +40,10 @@ public final class Router<E> {
             var named = path.matcher(asked);
             try {
                 // URLDecoder would decode a plus sign as a space.
-                return new Match<>(endpoint, named.matches() && named.groupCount() > 0
-                        ? URLDecoder.decode(named.group(1).replace("+", "%2B"), StandardCharsets.UTF_8)
-                        : "");
+                return new Match<>(endpoint, IntStream.rangeClosed(1, named.matches() ? named.groupCount() : 0)
+                        .mapToObj(group -> URLDecoder.decode(named.group(group).replace("+", "%2B"),
+                                StandardCharsets.UTF_8))
+                        .toList());
             } catch (IllegalArgumentException e) {
                 throw new UnreadableRequestException("path", "is not percent-encoded: " + e.getMessage());
             }
