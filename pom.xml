@@ -19,6 +19,7 @@
     <module>mesh-api</module>
     <module>hivemind-service</module>
     <module>memory-gateway</module>
+    <module>neural-service</module>
     <module>agent-runtime</module>
     <module>operator-verticle</module>
     <module>local-cluster</module>
@@ -55,6 +56,9 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <zstd.version>1.5.7-6</zstd.version>
+    <onnxruntime.version>1.28.0</onnxruntime.version>
+    <ejml.version>0.44.0</ejml.version>
+    <awssdk.version>2.59.7</awssdk.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.0</archunit.version>
@@ -90,6 +94,7 @@
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-kit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>hivemind-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>memory-gateway</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>neural-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>agent-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>operator-verticle</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>local-cluster</artifactId><version>${project.version}</version></dependency>
@@ -153,6 +158,15 @@
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>1.3.10</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>com.microsoft.onnxruntime</groupId><artifactId>onnxruntime</artifactId><version>${onnxruntime.version}</version></dependency>
+      <dependency><groupId>org.ejml</groupId><artifactId>ejml-core</artifactId><version>${ejml.version}</version></dependency>
+      <dependency><groupId>org.ejml</groupId><artifactId>ejml-ddense</artifactId><version>${ejml.version}</version></dependency>
+      <dependency><groupId>org.gaul</groupId><artifactId>s3proxy</artifactId><version>2.6.0</version></dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId><version>${awssdk.version}</version></dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-spi</artifactId><version>${awssdk.version}</version></dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-client-spi</artifactId><version>${awssdk.version}</version></dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>identity-spi</artifactId><version>${awssdk.version}</version></dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>utils</artifactId><version>${awssdk.version}</version></dependency>
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>

@@ -1,0 +1,47 @@
+package io.claudeflow.swarm.mesh.neural;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Answers of the neural service. Each result names the model and version that computed it. */
+public sealed interface NeuralReply {
+    /** The state of all models, by name. */
+    record Models(Map<String, ModelStatus> models) implements NeuralReply {}
+
+    /** @param problem name, path and cause if it has failed; else empty */
+    record ModelStatus(ModelState state, String problem) {}
+
+    enum ModelState {
+        /** A built-in model that is fetched when it is first used. */
+        ON_DEMAND, LOADING, READY, FAILED
+    }
+
+    record Inference(String model, int version, List<Tensor> outputs) implements NeuralReply {}
+
+    /**
+     * @param trend the change per step
+     * @param season its length in steps; null: there is none
+     * @param changePoints the indexes at which level or trend change
+     */
+    record Patterns(String model, int version, List<Anomaly> anomalies, double trend, @Nullable Integer season,
+            List<Integer> changePoints) implements NeuralReply {}
+
+    /** @param score from 0.5, barely unusual, to 1 */
+    record Anomaly(int index, double value, double expected, double score) {}
+
+    /** @param quantiles for each requested level, one value per step */
+    record Quantiles(String model, int version, Map<Double, float[]> quantiles) implements NeuralReply {}
+
+    /** @param assignments by agent, and in the order in which it should do them */
+    record Plan(String model, int version, List<Assignment> assignments) implements NeuralReply {}
+
+    /** @param seconds how long the task is expected to take there */
+    record Assignment(String task, String agent, float seconds) {}
+
+    /**
+     * @param digest of the model: only vectors with the same one can be compared
+     * @param vectors one per text, of length 1
+     */
+    record Embeddings(String model, String digest, List<float[]> vectors, int tokens) implements NeuralReply {}
+}

@@ -1,0 +1,13 @@
+package io.claudeflow.swarm.neural;
+
+import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.app.ServiceRunner;
+
+/** Runs the neural service as a process. */
+public final class Main {
+    private Main() {}
+
+    public static void main(String[] args) {
+        System.exit(ServiceRunner.run("neural", Environment.of(System.getenv()), NeuralApplication::create));
+    }
+}

@@ -1,0 +1,50 @@
+package io.claudeflow.swarm.neural;
+
+import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.config.Settings;
+import io.claudeflow.swarm.kit.tls.Certificates;
+import io.claudeflow.swarm.kit.trace.OtlpTracer;
+import io.claudeflow.swarm.kit.trace.Tracer;
+import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.environment.MeshVariables;
+import io.claudeflow.swarm.mesh.neural.NeuralVariables;
+import io.claudeflow.swarm.neural.adapter.download.S3Storage;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The service's configuration, from its pod's environment and mounts.
+ *
+ * @param host the pod's address, to which every port is bound
+ * @param data the volume
+ * @param storage null: {@code s3://} paths name files on the volume
+ */
+record NeuralConfig(String cluster, String clusterUid, String host, int monitoringPort, Path data, String acceleration,
+        boolean training, @Nullable S3Storage storage, Certificates certificates, Tracer tracer) {
+    /** Throws ConfigException, which names every problem at once. */
+    static NeuralConfig from(Environment environment) {
+        var settings = Settings.of(environment.variables(), NeuralVariables.PREFIX);
+        var config = new NeuralConfig(settings.text(MeshVariables.CLUSTER), settings.text(MeshVariables.CLUSTER_UID),
+                settings.text(MeshVariables.POD_IP), settings.port(MeshVariables.MONITORING_PORT, MeshPorts.MONITORING),
+                settings.required(NeuralVariables.DATA, Path.of(""), environment::path),
+                settings.text(NeuralVariables.ACCELERATION, "cpu"), settings.flag(NeuralVariables.TRAINING, false),
+                storage(settings, environment), Certificates.from(settings, environment),
+                OtlpTracer.from(settings, "swarm-neural"));
+        settings.check();
+        return config;
+    }
+
+    private static @Nullable S3Storage storage(Settings settings, Environment environment) {
+        var region = settings.text(NeuralVariables.S3_REGION, "");
+        var endpoint = settings.text(NeuralVariables.S3_ENDPOINT, "https://s3." + region + ".amazonaws.com");
+        var credentials = settings.text(NeuralVariables.S3_CREDENTIALS, "");
+        return region.isEmpty()
+                ? null
+                : new S3Storage(endpoint, region, credentials.isEmpty() ? null : environment.path(credentials));
+    }
+
+    /** Whether browsers get the models too. */
+    boolean browser() {
+        return acceleration.equals("wasm-simd");
+    }
+}

@@ -1,0 +1,38 @@
+package io.claudeflow.swarm.neural;
+
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.metrics.Family;
+import io.claudeflow.swarm.kit.metrics.Metrics;
+import io.claudeflow.swarm.neural.port.InferenceMetrics;
+import java.util.List;
+
+/** The service's metrics. */
+final class NeuralMetrics implements InferenceMetrics {
+    private static final Family DURATION = Family.histogram("swarm_neural_inference_duration", "seconds",
+            "From the arrival of an input at its model's queue to its output.", Family.DURATIONS, "model", "version",
+            "acceleration");
+    private static final Family FAILURES = Family.counter("swarm_neural_inference_failures_total", "inferences",
+            "Inputs that a model's queue refused, that were too late, or on which the model failed.", "model", "code");
+    static final List<Family> FAMILIES = List.of(DURATION, FAILURES);
+
+    private final Metrics metrics = new Metrics(FAMILIES);
+    private final String acceleration;
+
+    NeuralMetrics(String acceleration) {
+        this.acceleration = acceleration;
+    }
+
+    Metrics metrics() {
+        return metrics;
+    }
+
+    @Override
+    public void inferred(String model, int version, long nanos) {
+        metrics.observe(DURATION, nanos / 1e9, model, String.valueOf(version), acceleration);
+    }
+
+    @Override
+    public void failed(String model, ErrorCode code) {
+        metrics.add(FAILURES, 1, model, code.name());
+    }
+}

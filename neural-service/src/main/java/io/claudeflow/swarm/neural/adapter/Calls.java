@@ -1,0 +1,51 @@
+package io.claudeflow.swarm.neural.adapter;
+
+import io.claudeflow.swarm.kit.trace.TraceContext;
+import io.claudeflow.swarm.kit.trace.Tracer;
+import io.claudeflow.swarm.mesh.token.Caller;
+import io.claudeflow.swarm.neural.work.Deadline;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Gives each request of an API its deadline and its span. */
+public final class Calls {
+    private final Vertx vertx;
+    private final Tracer tracer;
+
+    public Calls(Vertx vertx, Tracer tracer) {
+        this.vertx = vertx;
+        this.tracer = tracer;
+    }
+
+    /**
+     * Starts the work. The future completes on the present Vert.x context, by the deadline at the latest.
+     *
+     * @param parent null: no span is recorded, because there are too many such requests
+     */
+    public <T> Future<T> run(String name, @Nullable TraceContext parent, Deadline deadline, Supplier<Future<T>> work) {
+        var context = vertx.getOrCreateContext();
+        var answer = Promise.<T>promise();
+        if (parent != null && parent.sampled()) {
+            var span = tracer.start("neural " + name, parent, Map.of());
+            answer.future()
+                    .onSuccess(_ -> span.end())
+                    .onFailure(cause -> span.fail(String.valueOf(cause.getMessage())));
+        }
+        long timer = vertx.setTimer(deadline.millis(), _ -> answer.tryFail(deadline.exceeded()));
+        Future.succeededFuture().compose(_ -> work.get()).onComplete(result -> context.runOnContext(_ -> {
+            if (vertx.cancelTimer(timer)) {
+                answer.handle(result);
+            }
+        }));
+        return answer.future();
+    }
+
+    /** The caller's name if it is an agent. */
+    public static @Nullable String agent(Caller caller) {
+        return caller instanceof Caller.Agent agent ? agent.name() : null;
+    }
+}

@@ -1,0 +1,52 @@
+package io.claudeflow.swarm.neural.adapter.bus;
+
+import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.trace.TraceContext;
+import io.claudeflow.swarm.mesh.neural.NeuralChannels;
+import io.claudeflow.swarm.mesh.neural.NeuralCommand;
+import io.claudeflow.swarm.mesh.neural.NeuralEvent;
+import io.claudeflow.swarm.mesh.neural.NeuralReply;
+import io.claudeflow.swarm.neural.adapter.Calls;
+import io.claudeflow.swarm.neural.command.CommandHandler;
+import io.claudeflow.swarm.neural.work.Deadline;
+import io.vertx.core.Future;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the commands of other members of the bus. */
+public final class BusApiServer {
+    private final Bus bus;
+    private final String clusterUid;
+    private final CommandHandler commands;
+    private final Calls calls;
+    private Bus.@Nullable Registration registration;
+
+    public BusApiServer(Bus bus, String clusterUid, CommandHandler commands, Calls calls) {
+        this.bus = bus;
+        this.clusterUid = clusterUid;
+        this.commands = commands;
+        this.calls = calls;
+    }
+
+    public Future<Void> start() {
+        return bus.serve(NeuralChannels.SERVICE, this::answer).onSuccess(made -> {
+            registration = made;
+            bus.publish(NeuralChannels.EVENTS, new NeuralEvent.ModelsChanged(clusterUid));
+        }).mapEmpty();
+    }
+
+    public Future<Void> stop() {
+        return registration == null ? Future.succeededFuture() : registration.end();
+    }
+
+    private Future<NeuralReply> answer(NeuralCommand.Request request, TraceContext trace) {
+        if (!clusterUid.equals(request.clusterUid())) {
+            throw new SwarmException(ErrorCode.UNAVAILABLE, "this is the neural service of another SwarmCluster");
+        }
+        // A little earlier than the caller gives up, so that it learns why.
+        var deadline = new Deadline(NeuralChannels.SERVICE.deadline().minusSeconds(1));
+        return calls.run(request.command().getClass().getSimpleName(), trace, deadline,
+                () -> commands.handle(request.command(), null, deadline));
+    }
+}

@@ -1,0 +1,146 @@
+package io.claudeflow.swarm.neural.adapter.http;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.kit.http.HttpReply;
+import io.claudeflow.swarm.kit.http.JsonFields;
+import io.claudeflow.swarm.mesh.neural.DataType;
+import io.claudeflow.swarm.mesh.neural.NeuralCommand;
+import io.claudeflow.swarm.mesh.neural.NeuralReply;
+import io.claudeflow.swarm.mesh.neural.Tensor;
+import io.claudeflow.swarm.neural.command.CommandHandler;
+import io.claudeflow.swarm.neural.command.InferenceProtocol;
+import io.claudeflow.swarm.neural.model.Limits;
+import io.claudeflow.swarm.neural.model.ModelRegistry;
+import io.claudeflow.swarm.neural.model.ServedModel;
+import io.claudeflow.swarm.neural.model.Signature;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The Open Inference Protocol, version 2, with tensors in JSON. */
+public final class InferenceRoutes {
+    private static final int MOST_TENSORS = 256;
+    private static final int HIGHEST_RANK = 16;
+
+    private final CommandHandler commands;
+    private final ModelRegistry models;
+
+    private record Metadata(String name, List<String> versions, String platform, List<Signature.TensorSpec> inputs,
+            List<Signature.TensorSpec> outputs) {}
+
+    private record Output(String name, DataType datatype, long[] shape, Object data) {}
+
+    private record Response(@JsonProperty("model_name") String model, @JsonProperty("model_version") String version,
+            @Nullable String id, List<Output> outputs) {}
+
+    public InferenceRoutes(CommandHandler commands, ModelRegistry models) {
+        this.commands = commands;
+        this.models = models;
+    }
+
+    /** @param ready whether the service can answer */
+    public Map<String, Endpoint> routes(BooleanSupplier ready) {
+        var routes = new HashMap<String, Endpoint>();
+        routes.put("GET /v2", Endpoint.open(() -> reply(true, Map.of("name", InferenceProtocol.SERVER, "version",
+                InferenceProtocol.VERSION, "extensions", List.of()))));
+        routes.put("GET /v2/health/live", Endpoint.open(() -> reply(true, Map.of("live", true))));
+        routes.put("GET /v2/health/ready",
+                Endpoint.open(() -> reply(ready.getAsBoolean(), Map.of("ready", ready.getAsBoolean()))));
+        for (var path : List.of("/v2/models/{name}", "/v2/models/{name}/versions/{version}")) {
+            routes.put("GET " + path, Endpoint.json(request -> served(request).map(this::metadata)));
+            routes.put("GET " + path + "/ready",
+                    Endpoint.json(request -> served(request).map(Map.of("name", request.model(), "ready", true))));
+            routes.put("POST " + path + "/infer", Endpoint.json(this::infer));
+        }
+        return routes;
+    }
+
+    private static Future<HttpReply> reply(boolean healthy, Object body) {
+        return Future.succeededFuture(HttpReply.json(healthy ? 200 : 503, body));
+    }
+
+    private Future<ServedModel> served(Endpoint.Request request) {
+        return models.serve(models.find(request.model(), request.agent()), request.version());
+    }
+
+    private Metadata metadata(ServedModel model) {
+        var signature = model.version().signature();
+        return new Metadata(model.name(), InferenceProtocol.versions(models.history(model.name())),
+                InferenceProtocol.PLATFORM, signature.inputs(), signature.outputs());
+    }
+
+    private Future<Response> infer(Endpoint.Request request) {
+        var body = withoutParameters(JsonFields.of(request.body()));
+        var id = body.text("id", 0, Bodies.NAME);
+        var inputs = new ArrayList<Tensor>();
+        body.objects("inputs", MOST_TENSORS)
+                .forEach(input -> inputs.add(input("inputs[" + inputs.size() + "]", withoutParameters(input))));
+        var outputs = body.objects("outputs", MOST_TENSORS)
+                .stream()
+                .map(output -> Bodies.required(withoutParameters(output), "name", "the name of an output"))
+                .toList();
+        body.finish();
+        return commands
+                .handle(new NeuralCommand.Infer(request.model(), request.version(), inputs, outputs), request.agent(),
+                        request.deadline())
+                .map(NeuralReply.Inference.class::cast)
+                .map(reply -> new Response(reply.model(), String.valueOf(reply.version()), id,
+                        reply.outputs().stream().map(InferenceRoutes::output).toList()));
+    }
+
+    /** The protocol leaves {@code parameters} to extensions, of which this server has none. */
+    private static JsonFields withoutParameters(JsonFields fields) {
+        var _ = fields.value("parameters");
+        return fields;
+    }
+
+    private static Tensor input(String field, JsonFields input) {
+        var shape = input.value("shape");
+        if (shape == null || !shape.isArray() || shape.size() > HIGHEST_RANK
+                || !shape.valueStream().allMatch(JsonNode::isInt)) {
+            throw Limits.invalid(field + ".shape", "has to be a list of at most " + HIGHEST_RANK + " whole numbers");
+        }
+        var type = InferenceProtocol.datatype(field, Bodies.required(input, "datatype", "the type of the elements"));
+        var elements = new ArrayList<Number>();
+        input.require("data", "the list of elements");
+        Optional.ofNullable(input.value("data")).ifPresent(data -> flatten(field, data, type, elements));
+        return InferenceProtocol.tensor(field, Bodies.required(input, "name", "the name of an input"), type,
+                shape.valueStream().mapToLong(JsonNode::longValue).toArray(), elements);
+    }
+
+    private static void flatten(String field, JsonNode data, DataType type, List<Number> into) {
+        if (data.isArray()) {
+            for (var inner : data) {
+                if (inner.size() != data.get(0).size()) {
+                    throw Limits.invalid(field + ".data", "has rows of different lengths");
+                }
+                flatten(field, inner, type, into);
+            }
+        } else if (data.isNumber()) {
+            into.add(data.numberValue());
+        } else if (data.isBoolean() && type == DataType.BOOL) {
+            into.add(data.asInt());
+        } else {
+            throw Limits.invalid(field + ".data[" + into.size() + "]",
+                    "is " + JsonFields.shown(data) + ", and has to be a finite number");
+        }
+    }
+
+    private static Output output(Tensor tensor) {
+        var type = tensor.datatype();
+        var data = tensor.buffer();
+        return new Output(tensor.name(), type, tensor.shape(), type == DataType.FP32
+                ? tensor.floats()
+                : Stream.generate(() -> type.get(data))
+                        .limit(data.remaining() / type.bytes())
+                        .<Object>map(number -> type == DataType.BOOL ? number.intValue() != 0 : number)
+                        .iterator());
+    }
+}

@@ -1,0 +1,138 @@
+package io.claudeflow.swarm.neural.command;
+
+import io.claudeflow.swarm.mesh.neural.NeuralCommand;
+import io.claudeflow.swarm.mesh.neural.NeuralCommand.Series;
+import io.claudeflow.swarm.mesh.neural.NeuralReply;
+import io.claudeflow.swarm.neural.assignment.Planner;
+import io.claudeflow.swarm.neural.embedding.Embedder;
+import io.claudeflow.swarm.neural.inference.InferenceService;
+import io.claudeflow.swarm.neural.model.BuiltInModels;
+import io.claudeflow.swarm.neural.model.Limits;
+import io.claudeflow.swarm.neural.model.ModelRegistry;
+import io.claudeflow.swarm.neural.model.ModelType;
+import io.claudeflow.swarm.neural.model.ServedModel;
+import io.claudeflow.swarm.neural.model.Signature;
+import io.claudeflow.swarm.neural.port.ModelStore;
+import io.claudeflow.swarm.neural.series.AnomalyDetector;
+import io.claudeflow.swarm.neural.series.ChangePoints;
+import io.claudeflow.swarm.neural.series.Decomposition;
+import io.claudeflow.swarm.neural.series.Forecaster;
+import io.claudeflow.swarm.neural.series.LoadHistory;
+import io.claudeflow.swarm.neural.series.Seasonality;
+import io.claudeflow.swarm.neural.work.Deadline;
+import io.claudeflow.swarm.neural.work.WorkerPool;
+import io.vertx.core.Future;
+import java.util.Arrays;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Checks a command, chooses its model, and has the answer computed. */
+public final class CommandHandler {
+    private static final int MOST_QUANTILES = 21;
+
+    private final ModelRegistry models;
+    private final InferenceService inference;
+    private final Embedder embedder;
+    private final LoadHistory history;
+    private final WorkerPool workers;
+
+    public CommandHandler(ModelRegistry models, InferenceService inference, ModelStore store, LoadHistory history,
+            WorkerPool workers) {
+        this.models = models;
+        this.inference = inference;
+        this.embedder = new Embedder(inference, store);
+        this.history = history;
+        this.workers = workers;
+    }
+
+    /**
+     * Neither blocks nor throws; the future completes on any thread.
+     *
+     * @param agent who asks; null: a person or a member of the bus
+     */
+    public Future<NeuralReply> handle(NeuralCommand command, @Nullable String agent, Deadline deadline) {
+        try {
+            return switch (command) {
+                case NeuralCommand.DeclareModels(var wanted) ->
+                    Future.succeededFuture(new NeuralReply.Models(models.declare(wanted)));
+                case NeuralCommand.Infer infer -> models.serve(models.find(infer.model(), agent), infer.version())
+                        .compose(model -> infer(model, infer, deadline));
+                case NeuralCommand.FindPatterns(var name, var series) -> compute(ModelType.PATTERN_RECOGNITION, name,
+                        agent, model -> patterns(model, values(series), deadline));
+                case NeuralCommand.Forecast forecast -> compute(ModelType.PREDICTION,
+                        forecast.model() == null && forecast.series() instanceof Series.Metric
+                                ? BuiltInModels.SWARM_LOAD
+                                : forecast.model(),
+                        agent, model -> forecast(model, forecast, deadline));
+                case NeuralCommand.Assign(var name, var tasks, var agents) ->
+                    compute(ModelType.OPTIMIZATION, name, agent,
+                            model -> new NeuralReply.Plan(model.name(), model.version().number(),
+                                    Planner.plan(inference.predictor(model, deadline), tasks, agents)));
+                case NeuralCommand.Embed(var name, var texts) -> {
+                    Embedder.check(texts);
+                    yield compute(ModelType.EMBEDDING, name, agent, model -> embedder.embed(model, texts, deadline));
+                }
+            };
+        } catch (RuntimeException e) {
+            return Future.failedFuture(e);
+        }
+    }
+
+    private Future<NeuralReply> infer(ServedModel model, NeuralCommand.Infer command, Deadline deadline) {
+        var names = model.version().signature().outputs().stream().map(Signature.TensorSpec::name).toList();
+        var wanted = command.outputs();
+        if (!names.containsAll(wanted) || wanted.size() > names.size()) {
+            throw Limits.invalid("outputs", "is " + wanted + "; the model has " + names);
+        }
+        return inference.infer(model, command.inputs(), deadline)
+                .map(outputs -> new NeuralReply.Inference(model.name(), model.version().number(),
+                        wanted.isEmpty()
+                                ? outputs
+                                : wanted.stream().map(name -> outputs.get(names.indexOf(name))).toList()));
+    }
+
+    private Future<NeuralReply> compute(ModelType type, @Nullable String name, @Nullable String agent,
+            Function<ServedModel, NeuralReply> answer) {
+        return models.serve(name == null ? models.preferred(type, agent) : models.find(name, agent), null)
+                .compose(model -> {
+                    if (model.version().type() != type) {
+                        throw Limits.invalid("model", model.name() + " is of type " + model.version().type().word()
+                                + ", and this needs " + type.word());
+                    }
+                    return workers.submit(() -> answer.apply(model));
+                });
+    }
+
+    private NeuralReply patterns(ServedModel model, double[] series, Deadline deadline) {
+        var anomalies = AnomalyDetector.find(inference.predictor(model, deadline), series);
+        // A single outlier would hide the season, and look like two changes.
+        var usual = series.clone();
+        anomalies.stream().filter(anomaly -> anomaly.index() + 1 < series.length).forEach(anomaly -> {
+            var around = Arrays.stream(series, anomaly.index() - 1, anomaly.index() + 2).sorted().toArray();
+            usual[anomaly.index()] = around[1];
+        });
+        int period = Seasonality.period(usual);
+        var parts = Decomposition.fit(usual, period);
+        return new NeuralReply.Patterns(model.name(), model.version().number(), anomalies, parts.slope(),
+                period == Seasonality.NONE ? null : period, ChangePoints.find(parts.remainder(usual)));
+    }
+
+    private NeuralReply forecast(ServedModel model, NeuralCommand.Forecast command, Deadline deadline) {
+        Limits.range("horizon", command.horizon(), 1, ModelType.WIDEST);
+        Limits.count("quantiles", command.quantiles().length, 1, MOST_QUANTILES);
+        Arrays.stream(command.quantiles()).forEach(level -> Limits.range("quantiles", level, 0.01, 0.99));
+        return new NeuralReply.Quantiles(model.name(), model.version().number(),
+                new Forecaster(inference.predictor(model, deadline), values(command.series()), command.horizon())
+                        .quantiles(command.quantiles()));
+    }
+
+    private double[] values(Series series) {
+        return switch (series) {
+            case Series.Metric(var name) -> history.series(name, Forecaster.SHORTEST);
+            case Series.Values(var values) -> {
+                Limits.series("series", values, Forecaster.SHORTEST);
+                yield values;
+            }
+        };
+    }
+}

@@ -1,0 +1,286 @@
+package io.claudeflow.swarm.neural.model;
+
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.retry.Backoff;
+import io.claudeflow.swarm.mesh.neural.DeclaredModel;
+import io.claudeflow.swarm.mesh.neural.NeuralReply.ModelState;
+import io.claudeflow.swarm.mesh.neural.NeuralReply.ModelStatus;
+import io.claudeflow.swarm.neural.port.ModelStore;
+import io.claudeflow.swarm.neural.work.WorkerPool;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The declared, built-in and pushed models with their versions. A version is added only after it has loaded, so a failure leaves the
+ * previous one serving. An {@code agent} of null is a person or a member of the bus, who may use every model.
+ */
+public final class ModelRegistry {
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
+    private static final Duration LONGEST_RETRY = Duration.ofMinutes(10);
+
+    private final ModelStore store;
+    private final ModelImporter importer;
+    private final WorkerPool loaders;
+    private final InstantSource clock;
+    private final Runnable changed;
+    private final Map<String, VersionHistory> histories = new ConcurrentHashMap<>();
+    /** Why the history of a model cannot be read. Nothing of such a model is overwritten until it is deleted. */
+    private final Map<String, String> unreadable = new ConcurrentHashMap<>();
+    private final Map<DeclaredModel, Failure> failures = new ConcurrentHashMap<>();
+    private final Map<String, Future<?>> imports = new HashMap<>();
+    private final Set<String> writing = ConcurrentHashMap.newKeySet();
+    /** In the order of preference; empty until the mesh operator has declared them. */
+    private volatile Map<String, DeclaredModel> declared = Map.of();
+
+    private record Failure(String message, int count, Instant retry) {}
+
+    /** @param changed called when the status of a model has changed */
+    public ModelRegistry(ModelStore store, ModelImporter importer, WorkerPool loaders, InstantSource clock,
+            Runnable changed) {
+        this.store = store;
+        this.importer = importer;
+        this.loaders = loaders;
+        this.clock = clock;
+        this.changed = changed;
+    }
+
+    /** Reads the volume. */
+    public void open() {
+        for (var name : store.models()) {
+            try {
+                store.read(name, VersionHistory.DOCUMENT).ifPresent(history -> histories.put(name, history));
+            } catch (SwarmException e) {
+                unreadable.put(name, e.getMessage() + "; to begin anew: swarm model delete " + name);
+            }
+        }
+    }
+
+    public boolean declared() {
+        return !declared.isEmpty();
+    }
+
+    /** Replaces the wanted models, and starts to import those that are new, changed, or due for another try. Does not block. */
+    public Map<String, ModelStatus> declare(List<DeclaredModel> models) {
+        var all = new LinkedHashMap<String, DeclaredModel>();
+        models.forEach(model -> all.put(model.name(), model));
+        BuiltInModels.ALL.forEach(
+                builtIn -> all.merge(builtIn.name(), builtIn, (own, _) -> own.path().isEmpty() ? builtIn : own));
+        declared = all;
+        failures.keySet().retainAll(Set.copyOf(all.values()));
+        models.forEach(model -> imported(find(model.name(), null)).onFailure(_ -> {}));
+        return list(null).stream().collect(Collectors.toMap(DeclaredModel::name, this::status));
+    }
+
+    /** The models that an agent may use: declared, then built-in, then pushed ones. */
+    public List<DeclaredModel> list(@Nullable String agent) {
+        return Stream.concat(declared.keySet().stream(), histories.keySet().stream().sorted())
+                .distinct()
+                .flatMap(name -> visible(name, agent).stream())
+                .toList();
+    }
+
+    private Optional<DeclaredModel> visible(String name, @Nullable String agent) {
+        if (!declared()) {
+            throw new SwarmException(ErrorCode.UNAVAILABLE,
+                    "the mesh operator has not named the models yet; try again");
+        }
+        var model = declared.get(name);
+        if (model != null) {
+            return agent == null || model.agents().isEmpty() || model.agents().contains(agent)
+                    ? Optional.of(model)
+                    : Optional.empty();
+        }
+        return Optional.ofNullable(histories.get(name))
+                .filter(history -> history.source().isEmpty())
+                .map(history -> DeclaredModel.of(name, history.versions().getLast().type().word(), ""));
+    }
+
+    /** Throws NotFound, also for the model of another agent. */
+    public DeclaredModel find(String name, @Nullable String agent) {
+        return visible(name, agent).orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND,
+                "there is no model '" + name + "' that you may use; there are "
+                        + list(agent).stream().map(DeclaredModel::name).collect(Collectors.joining(", "))));
+    }
+
+    /** The agent's own model of that type, else the first one that all may use. */
+    public DeclaredModel preferred(ModelType type, @Nullable String agent) {
+        return list(agent).stream()
+                .filter(model -> ModelType.of(model.type()) == type && (agent != null || model.agents().isEmpty()))
+                .min(Comparator.comparing(model -> model.agents().isEmpty()))
+                .orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND, "there is no model of type " + type.word()));
+    }
+
+    public VersionHistory history(String name) {
+        return histories.getOrDefault(name, VersionHistory.EMPTY);
+    }
+
+    public synchronized ModelStatus status(DeclaredModel model) {
+        if (current(model)) {
+            return new ModelStatus(ModelState.READY, "");
+        }
+        if (model.path().isEmpty()) {
+            return new ModelStatus(ModelState.FAILED,
+                    "model " + model.name() + " has no path; give it one, or use: swarm model push");
+        }
+        var failure = failures.get(model);
+        return failure == null
+                ? new ModelStatus(imports.containsKey(model.name()) ? ModelState.LOADING : ModelState.ON_DEMAND, "")
+                : new ModelStatus(ModelState.FAILED,
+                        "model " + model.name() + " from " + model.path() + ": " + failure.message());
+    }
+
+    /**
+     * The version for one request, after the import if there is none yet.
+     *
+     * @param version null: chosen by the shares
+     */
+    public Future<ServedModel> serve(DeclaredModel model, @Nullable String version) {
+        var history = histories.get(model.name());
+        if (history != null) {
+            return Future.succeededFuture(ServedModel.of(model,
+                    version == null
+                            ? history.choose(ThreadLocalRandom.current().nextInt(VersionHistory.ALL))
+                            : history.version(version)));
+        }
+        return imported(model).compose(_ -> histories.containsKey(model.name())
+                ? serve(model, version)
+                : Future.failedFuture(new SwarmException(NeuralCodes.MODEL_NOT_LOADED, status(model).problem())));
+    }
+
+    /** The version that gets the requests that no newer one is tried on. Throws NotFound. */
+    public ServedModel serving(String name) {
+        var history = history(name);
+        return new ServedModel(name, history.version(String.valueOf(history.serving())), 1);
+    }
+
+    private boolean current(DeclaredModel model) {
+        var history = histories.get(model.name());
+        return history != null && (model.path().isEmpty() || history.source().equals(source(model)));
+    }
+
+    private static String source(DeclaredModel model) {
+        return String.join(" ", model.type(), model.path(), model.sha256()).strip();
+    }
+
+    /** Completes when no import is under way or due, whatever its outcome. */
+    private synchronized Future<?> imported(DeclaredModel model) {
+        var failure = failures.get(model);
+        if (current(model) || model.path().isEmpty() || failure != null && clock.instant().isBefore(failure.retry())) {
+            return Future.succeededFuture();
+        }
+        return imports.computeIfAbsent(model.name(),
+                _ -> loaders.run(() -> fetch(model, failure == null ? 0 : failure.count())));
+    }
+
+    private void fetch(DeclaredModel model, int failed) {
+        try {
+            update(model.name(),
+                    history -> history.with(importer.fetch(model, history.nextNumber()), VersionHistory.ALL)
+                            .from(source(model)));
+            failures.remove(model);
+        } catch (RuntimeException e) {
+            failures.put(model, new Failure(String.valueOf(e.getMessage()), failed + 1,
+                    clock.instant().plus(Backoff.delay(FIRST_RETRY, LONGEST_RETRY, failed))));
+        } finally {
+            synchronized (this) {
+                imports.keySet().remove(model.name());
+            }
+            changed.run();
+        }
+    }
+
+    /**
+     * Adds a version, and the model if there is none of that name.
+     *
+     * @param type null: as it is
+     * @param percent its share of the requests
+     */
+    public void push(String name, @Nullable ModelType type, byte[] file, int percent) {
+        var known = visible(name, null);
+        var its = known.map(model -> ModelType.of(model.type())).orElse(type == null ? ModelType.OTHER : type);
+        if (type != null && type != its) {
+            throw Limits.invalid("type", "is " + type.word() + ", but " + name + " is of type " + its.word());
+        }
+        // Otherwise a later first import would replace the pushed version.
+        known.ifPresent(model -> imported(model).await());
+        var source = known.filter(model -> !model.path().isEmpty()).map(ModelRegistry::source).orElse("");
+        update(name, history -> history.with(importer.accept(name, its, file, history.nextNumber(), null), percent)
+                .from(source));
+        changed.run();
+    }
+
+    /** Lets a trained version serve. Throws Conflict if the one that it was compared with serves no longer. */
+    public void promote(String name, byte[] file, Comparison comparison) {
+        update(name, history -> {
+            if (history.serving() != comparison.servingVersion()) {
+                throw new SwarmException(NeuralCodes.CONFLICT, "another version began to serve during the comparison");
+            }
+            return history.with(
+                    importer.accept(name, serving(name).version().type(), file, history.nextNumber(), comparison),
+                    VersionHistory.ALL);
+        });
+    }
+
+    /** @param to the version that gets all requests; null: the previous one */
+    public void rollBack(String name, @Nullable String to) {
+        update(find(name, null).name(), history -> history.rolledBack(to));
+    }
+
+    /** Deletes all versions, also of a model that is declared no longer. A declared one is imported anew. */
+    public void delete(String name) {
+        if (!store.models().contains(name)) {
+            throw new SwarmException(ErrorCode.NOT_FOUND,
+                    "nothing of a model '" + name + "' is stored; stored are " + store.models());
+        }
+        exclusively(name, () -> {
+            histories.remove(name);
+            store.delete(name);
+            unreadable.remove(name);
+            failures.keySet().removeIf(model -> model.name().equals(name));
+        });
+        changed.run();
+    }
+
+    private void update(String name, UnaryOperator<VersionHistory> change) {
+        var damage = unreadable.get(name);
+        if (damage != null) {
+            throw new SwarmException(NeuralCodes.VOLUME_FAILED, damage);
+        }
+        exclusively(name, () -> {
+            try {
+                var next = change.apply(history(name));
+                store.write(name, VersionHistory.DOCUMENT, next);
+                histories.put(name, next);
+            } finally {
+                store.retain(name, history(name).digests());
+            }
+        });
+    }
+
+    private void exclusively(String name, Runnable write) {
+        if (!writing.add(name)) {
+            throw new SwarmException(ErrorCode.UNAVAILABLE, "model " + name + " is being changed; try again");
+        }
+        try {
+            write.run();
+        } finally {
+            writing.remove(name);
+        }
+    }
+}

@@ -1,0 +1,18 @@
+package io.claudeflow.swarm.neural.model;
+
+import io.claudeflow.swarm.mesh.neural.DeclaredModel;
+
+/**
+ * The version of a model that answers a request.
+ *
+ * @param maxBatch the most rows that are joined for one run
+ */
+public record ServedModel(String name, ModelVersion version, int maxBatch) {
+    private static final int BATCH = 64;
+
+    /** The rows of an unknown model may depend on each other, and those of an embedding model cost as much together as apart. */
+    static ServedModel of(DeclaredModel model, ModelVersion version) {
+        int usual = version.type() == ModelType.OTHER || version.type() == ModelType.EMBEDDING ? 1 : BATCH;
+        return new ServedModel(model.name(), version, model.maxBatch() > 0 ? model.maxBatch() : usual);
+    }
+}

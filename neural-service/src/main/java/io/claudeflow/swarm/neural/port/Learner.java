@@ -1,0 +1,22 @@
+package io.claudeflow.swarm.neural.port;
+
+import io.claudeflow.swarm.mesh.neural.Tensor;
+import io.claudeflow.swarm.neural.training.Dataset;
+import java.util.List;
+
+/** Fits the weights of a network to the training part of a data set. */
+public interface Learner {
+    /** Weights from ridge regression, for several penalties. */
+    List<List<Tensor>> coldStarts(Dataset data);
+
+    /**
+     * One pass of gradient descent; the same arguments give the same result.
+     *
+     * @param state from {@link #coldStarts} or the previous epoch: the weights, and what the optimiser remembers
+     * @param epoch from 0
+     */
+    List<Tensor> epoch(Dataset data, List<Tensor> state, int epoch);
+
+    /** The network with these weights, as an ONNX file. */
+    byte[] export(Dataset data, List<Tensor> state);
+}

@@ -1,0 +1,34 @@
+package io.claudeflow.swarm.neural.port;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Keeps the files and documents of each model. Writes are atomic and durable; all methods may fail with VolumeFailed. */
+public interface ModelStore {
+    List<String> models();
+
+    /** Stores a file and returns its SHA-256 in hex. Fails with TooLarge above {@code most} bytes. */
+    String add(String model, InputStream content, long most) throws IOException;
+
+    Path file(String model, String digest);
+
+    byte[] content(String model, String digest);
+
+    /** Deletes all other files of the model. */
+    void retain(String model, Set<String> digests);
+
+    <T> Optional<T> read(String model, Document<T> document);
+
+    <T> void write(String model, Document<T> document, T content);
+
+    void delete(String model, Document<?> document);
+
+    void delete(String model);
+
+    /** A kind of record of which each model may have one. */
+    record Document<T>(String name, Class<T> type) {}
+}

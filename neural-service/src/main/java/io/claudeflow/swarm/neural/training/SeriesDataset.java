@@ -1,0 +1,84 @@
+package io.claudeflow.swarm.neural.training;
+
+import io.claudeflow.swarm.neural.model.Limits;
+import io.claudeflow.swarm.neural.model.ModelType;
+import io.claudeflow.swarm.neural.series.Autoregression;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+
+/** Teaches a model the next {@code outputs} values of series from the last {@code inputs}. */
+public record SeriesDataset(List<double[]> series, int inputs, int outputs) implements Dataset {
+    public static final int MOST_SERIES = 1_024;
+    private static final int FEWEST_SAMPLES = 8;
+    /** In each part; of more, a random choice is taken. */
+    private static final double MOST_SAMPLES = 65_536;
+
+    /** The length at which each part of a series has some samples. */
+    public static int shortest(int inputs, int outputs) {
+        return Math.max(Math.ceilDiv(5 * (inputs + outputs + FEWEST_SAMPLES), 3), 5 * (outputs + FEWEST_SAMPLES));
+    }
+
+    @Override
+    public void check(ModelType type) {
+        if (type != ModelType.PREDICTION && type != ModelType.PATTERN_RECOGNITION) {
+            throw Limits.invalid("series",
+                    "train models of type prediction and pattern-recognition, not " + type.word());
+        }
+        Limits.count("series", series.size(), 1, MOST_SERIES);
+        for (int at = 0; at < series.size(); at++) {
+            var field = "series[" + at + "]";
+            if (series.get(at).length < shortest(inputs, outputs)) {
+                throw Limits.invalid(field, "has " + series.get(at).length + " values; window " + inputs
+                        + " and horizon " + outputs + " need " + shortest(inputs, outputs) + ", smaller ones fewer");
+            }
+            Limits.series(field, series.get(at), 0);
+        }
+    }
+
+    @Override
+    public boolean centred() {
+        return true;
+    }
+
+    /** A sample's target lies within the part; its input may reach back into the previous one. */
+    @Override
+    public List<Sample> samples(Part part) {
+        double share = MOST_SAMPLES
+                / series.stream().mapToInt(values -> part.end(values.length) - part.begin(values.length)).sum();
+        var random = new Random(0);
+        var samples = new ArrayList<Sample>();
+        for (var values : series) {
+            double scale = deviation(Arrays.copyOf(values, Part.TRAINING.end(values.length)));
+            for (int origin = Math.max(inputs, part.begin(values.length)); origin + outputs <= part
+                    .end(values.length); origin++) {
+                if (samples.isEmpty() || random.nextDouble() < share) {
+                    samples.add(new Window(values, origin, outputs, scale));
+                }
+            }
+        }
+        return samples;
+    }
+
+    /** 1 for a constant series. */
+    private static double deviation(double[] values) {
+        var all = Arrays.stream(values).summaryStatistics();
+        return all.getMin() == all.getMax()
+                ? 1
+                : Math.sqrt(Arrays.stream(values).map(value -> Math.pow(value - all.getAverage(), 2)).sum()
+                        / values.length);
+    }
+
+    private record Window(double[] values, int origin, int horizon, double scale) implements Sample {
+        @Override
+        public float[] input(int width) {
+            return Autoregression.window(values, origin, width);
+        }
+
+        @Override
+        public float[] target() {
+            return Autoregression.window(values, origin + horizon, horizon);
+        }
+    }
+}

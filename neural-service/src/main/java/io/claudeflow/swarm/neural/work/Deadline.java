@@ -1,0 +1,39 @@
+package io.claudeflow.swarm.neural.work;
+
+import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.neural.model.NeuralCodes;
+import java.time.Duration;
+
+/** Until when somebody waits for an answer. */
+public final class Deadline {
+    public static final Duration USUAL = Duration.ofSeconds(30);
+    public static final Duration LONGEST = Duration.ofMinutes(5);
+
+    private final Duration length;
+    private final long end;
+    private volatile boolean cancelled;
+
+    public Deadline(Duration length) {
+        this.length = length;
+        end = System.nanoTime() + length.toNanos();
+    }
+
+    /** The caller has gone. */
+    public void cancel() {
+        cancelled = true;
+    }
+
+    public boolean over() {
+        return cancelled || System.nanoTime() - end >= 0;
+    }
+
+    public long millis() {
+        return Math.max(1, length.toMillis());
+    }
+
+    public SwarmException exceeded() {
+        return new SwarmException(NeuralCodes.DEADLINE_EXCEEDED, "no result within " + Durations.format(length)
+                + "; 'swarm model list' shows whether the model is still loading");
+    }
+}

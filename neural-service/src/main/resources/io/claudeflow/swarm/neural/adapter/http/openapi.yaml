@@ -1,0 +1,247 @@
+openapi: 3.1.0
+info:
+  title: The swarm's models
+  version: '1'
+  description: >-
+    The paths below /v2 are those of the Open Inference Protocol: /v2, /v2/health/live, /v2/health/ready, and
+    /v2/models/{name}[/versions/{version}] with /ready and /infer. With acceleration wasm-simd, /browser is a page that runs models.
+    Each request may have a query parameter `timeout` of up to 5m; the default is 30s.
+security: [{token: []}]
+paths:
+  /v1/patterns:
+    post:
+      summary: Find anomalies, trend, season and change points
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Series'}}}}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Patterns'}}}}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/forecasts:
+    post:
+      summary: Forecast a series
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ForecastRequest'}}}}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Forecast'}}}}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/assignments:
+    post:
+      summary: Plan who does what
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PlanRequest'}}}}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Plan'}}}}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/embeddings:
+    post:
+      summary: Turn texts into vectors, in the shapes of OpenAI's API
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/EmbeddingRequest'}}}}
+      responses:
+        '200': {description: Done}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/models:
+    get:
+      summary: List the models that the caller may use
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Models'}}}}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/models/{name}:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    get:
+      summary: Describe a model
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Model'}}}}
+        default: {$ref: '#/components/responses/refused'}
+    delete:
+      summary: Delete all its versions (people only)
+      responses:
+        '200': {description: Done}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/models/{name}/versions:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    post:
+      summary: Add an ONNX file of up to 16 MiB (people only)
+      parameters:
+        - {name: type, in: query, description: Of a new model., schema: {type: string}}
+        - {name: percent, in: query, description: Its share of the requests., schema: {type: integer, minimum: 0, maximum: 100, default: 100}}
+      requestBody: {required: true, content: {application/octet-stream: {}}}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Model'}}}}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/models/{name}/versions/{version}/file:
+    parameters: [{$ref: '#/components/parameters/name'}, {$ref: '#/components/parameters/version'}]
+    get:
+      summary: Read the ONNX file (with acceleration wasm-simd)
+      responses:
+        '200': {description: Done}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/models/{name}/rollback:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    post:
+      summary: Send all requests to another version (people only)
+      parameters:
+        - {name: to, in: query, description: By default the previous one., schema: {type: integer}}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Model'}}}}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/models/{name}/training:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    post:
+      summary: Start a training (people only)
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TrainingRequest'}}}}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Model'}}}}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/models/{name}/training/pause:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    post:
+      summary: Pause it (people only)
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Model'}}}}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/models/{name}/training/resume:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    post:
+      summary: Resume it (people only)
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Model'}}}}
+        default: {$ref: '#/components/responses/refused'}
+components:
+  securitySchemes:
+    token: {type: http, scheme: bearer}
+  parameters:
+    name: {name: name, in: path, required: true, schema: {type: string}}
+    version: {name: version, in: path, required: true, schema: {type: integer}}
+  responses:
+    refused: {description: Problem details (RFC 9457) with a stable `code`., content: {application/problem+json: {}}}
+  schemas:
+    Series:
+      type: object
+      properties:
+        model: {type: string}
+        series: {type: array, minItems: 8, maxItems: 100000, items: {type: number}}
+        metric: {enum: [queued, running, agents], description: Instead of `series`.}
+    ForecastRequest:
+      type: object
+      required: [horizon]
+      properties:
+        model: {type: string}
+        series: {type: array, minItems: 8, maxItems: 100000, items: {type: number}}
+        metric: {enum: [queued, running, agents], description: Instead of `series`.}
+        horizon: {type: integer, minimum: 1, maximum: 1024}
+        quantiles: {type: array, maxItems: 21, default: [0.1, 0.5, 0.9], items: {type: number, minimum: 0.01, maximum: 0.99}}
+    Patterns:
+      type: object
+      properties:
+        model: {type: string}
+        version: {type: integer}
+        anomalies: {type: array, items: {$ref: '#/components/schemas/Anomaly'}}
+        trend: {type: number}
+        season: {type: integer}
+        changePoints: {type: array, items: {type: integer}}
+    Anomaly:
+      type: object
+      properties:
+        index: {type: integer}
+        value: {type: number}
+        expected: {type: number}
+        score: {type: number}
+    Forecast:
+      type: object
+      properties:
+        model: {type: string}
+        version: {type: integer}
+        quantiles: {type: object, additionalProperties: {type: array, items: {type: number}}}
+    Task:
+      type: object
+      properties:
+        name: {type: string}
+        type: {type: string}
+        size: {type: number, default: 1}
+    Agent:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+        type: {type: string}
+        load: {type: number, default: 0}
+    PlanRequest:
+      type: object
+      required: [tasks, agents]
+      properties:
+        model: {type: string}
+        tasks: {type: array, maxItems: 256, items: {$ref: '#/components/schemas/Task'}}
+        agents: {type: array, minItems: 1, maxItems: 256, items: {$ref: '#/components/schemas/Agent'}}
+    Plan:
+      type: object
+      properties:
+        model: {type: string}
+        version: {type: integer}
+        assignments: {type: array, items: {$ref: '#/components/schemas/Assignment'}}
+    Assignment:
+      type: object
+      properties:
+        task: {type: string}
+        agent: {type: string}
+        seconds: {type: number}
+    EmbeddingRequest:
+      type: object
+      required: [input]
+      properties:
+        model: {type: string}
+        input: {oneOf: [{type: string}, {type: array, maxItems: 256, items: {type: string}}]}
+        encoding_format: {enum: [float, base64]}
+    TrainingRequest:
+      type: object
+      properties:
+        series: {oneOf: [{type: array, items: {type: number}}, {type: array, items: {type: array, items: {type: number}}}]}
+        metric: {enum: [queued, running, agents], description: Instead of `series`.}
+        outcomes: {type: array, minItems: 40, description: Instead of `series`., items: {$ref: '#/components/schemas/Outcome'}}
+        window: {type: integer}
+        horizon: {type: integer}
+        epochs: {type: integer, minimum: 0, maximum: 1000, default: 10}
+    Outcome:
+      type: object
+      required: [task, agent, seconds]
+      properties:
+        task: {$ref: '#/components/schemas/Task'}
+        agent: {$ref: '#/components/schemas/Agent'}
+        seconds: {type: number}
+    Models:
+      type: object
+      properties:
+        models: {type: array, items: {$ref: '#/components/schemas/Model'}}
+    Model:
+      type: object
+      properties:
+        name: {type: string}
+        type: {type: string}
+        path: {type: string}
+        agents: {type: array, description: Empty - all., items: {type: string}}
+        state: {enum: [OnDemand, Loading, Ready, Failed]}
+        problem: {type: string}
+        versions: {type: array, items: {$ref: '#/components/schemas/Version'}}
+        training: {$ref: '#/components/schemas/Training'}
+    Version:
+      type: object
+      properties:
+        number: {type: integer}
+        percent: {type: integer}
+        sha256: {type: string}
+        origin: {type: string}
+        created: {type: string, format: date-time}
+        signature: {type: object}
+        comparison: {$ref: '#/components/schemas/Comparison'}
+    Training:
+      type: object
+      properties:
+        state: {enum: [Running, Paused, Promoted, Rejected, Failed]}
+        epoch: {type: integer}
+        epochs: {type: integer}
+        validationError: {type: number}
+        comparison: {$ref: '#/components/schemas/Comparison'}
+        problem: {type: string}
+    Comparison:
+      type: object
+      properties:
+        samples: {type: integer}
+        error: {type: number}
+        servingVersion: {type: integer}
+        servingError: {type: number}

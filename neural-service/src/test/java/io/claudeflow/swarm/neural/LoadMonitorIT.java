@@ -1,0 +1,72 @@
+package io.claudeflow.swarm.neural;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.mesh.neural.NeuralChannels;
+import io.claudeflow.swarm.mesh.neural.NeuralEvent;
+import io.claudeflow.swarm.neural.adapter.bus.LoadMonitor;
+import io.claudeflow.swarm.neural.adapter.download.ModelDownloader;
+import io.claudeflow.swarm.neural.adapter.onnx.OnnxEngine;
+import io.claudeflow.swarm.neural.adapter.onnx.ResidualNetwork;
+import io.claudeflow.swarm.neural.adapter.volume.VolumeStore;
+import io.claudeflow.swarm.neural.command.CommandHandler;
+import io.claudeflow.swarm.neural.inference.InferenceService;
+import io.claudeflow.swarm.neural.model.BuiltInModels;
+import io.claudeflow.swarm.neural.model.ModelImporter;
+import io.claudeflow.swarm.neural.model.ModelRegistry;
+import io.claudeflow.swarm.neural.series.LoadHistory;
+import io.claudeflow.swarm.neural.training.Trainer;
+import io.claudeflow.swarm.neural.training.TrainingService;
+import io.claudeflow.swarm.neural.work.WorkerPool;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LoadMonitorIT {
+    @Test
+    void aSurgeIsPublishedAndTheForecasterIsTrainedOnTheHistory(@TempDir Path folder) {
+        var vertx = Vertx.vertx();
+        var bus = new Bus(vertx);
+        var clock = InstantSource.fixed(Instant.EPOCH);
+        var engine = new OnnxEngine();
+        var store = new VolumeStore(folder);
+        try (var workers = new WorkerPool("requests", 2, 256);
+                var runners = new WorkerPool("inference", 2, 256);
+                var inference = new InferenceService(engine, store, runners, new NeuralMetrics("cpu"))) {
+            var models = new ModelRegistry(store,
+                    new ModelImporter(new ModelDownloader(folder, null), store, engine, clock), runners, clock,
+                    () -> {});
+            models.declare(List.of());
+            var trainings = new TrainingService(true, models, inference,
+                    new Trainer(new ResidualNetwork(engine), engine), store, workers);
+            var history = new LoadHistory();
+            var monitor = new LoadMonitor(bus, TestService.UID, history,
+                    new CommandHandler(models, inference, store, history, workers), trainings, workers, clock);
+            var events = new CopyOnWriteArrayList<NeuralEvent>();
+            bus.subscribe(NeuralChannels.EVENTS, events::add).await();
+
+            for (int step = 0; step < 720; step++) {
+                history.observe(TestService.state(step == 300 ? 90 : step % 9));
+                monitor.tick();
+            }
+
+            Awaitility.await()
+                    .until(() -> !events.isEmpty() && trainings.of(BuiltInModels.SWARM_LOAD)
+                            .filter(training -> training.comparison() != null)
+                            .isPresent());
+            trainings.close();
+            var event = (NeuralEvent.LoadAnomaly) events.getFirst();
+            assertEquals(List.of(1, "queued", 90.0, Instant.EPOCH.minusSeconds(60)),
+                    List.of(events.size(), event.metric(), event.anomaly().value(), event.at()));
+        } finally {
+            vertx.close().await();
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.claudeflow.swarm.neural.adapter.download;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.gaul.s3proxy.AuthenticationType;
+import org.gaul.s3proxy.S3Proxy;
+import org.jclouds.ContextBuilder;
+import org.jclouds.blobstore.BlobStoreContext;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ModelDownloaderIT {
+    @Test
+    void s3ChecksTheSignatureOfTheSecretAsItIsNow(@TempDir Path folder) throws Exception {
+        var key = "team/größe 1+1.onnx";
+        try (var context = ContextBuilder.newBuilder("transient").credentials("a", "b").build(BlobStoreContext.class)) {
+            var blobs = context.getBlobStore();
+            blobs.createContainerInLocation(null, "models");
+            blobs.putBlob("models", blobs.blobBuilder(key).payload(new byte[]{7}).build());
+            var s3 = S3Proxy.builder()
+                    .blobStore(blobs)
+                    .endpoint(URI.create("http://127.0.0.1:0"))
+                    .awsAuthentication(AuthenticationType.AWS_V4, "me", "secret")
+                    .build();
+            s3.start();
+            try {
+                var downloader = new ModelDownloader(folder,
+                        new S3Storage("http://127.0.0.1:" + s3.getPort() + "/", "us-east-1", folder));
+                assertFails(downloader, key, "has no key accessKey");
+                Files.writeString(folder.resolve("accessKey"), "me\n");
+                Files.writeString(folder.resolve("secretKey"), "wrong");
+                assertFails(downloader, key, "answers 403");
+                Files.writeString(folder.resolve("secretKey"), "secret");
+                assertFails(downloader, "pattern-v1", "answers 404");
+                try (var content = downloader.open("s3://models/" + key)) {
+                    assertArrayEquals(new byte[]{7}, content.readAllBytes());
+                }
+            } finally {
+                s3.stop();
+            }
+        }
+    }
+
+    private static void assertFails(ModelDownloader downloader, String key, String words) {
+        var message = String
+                .valueOf(assertThrows(IOException.class, () -> downloader.open("s3://models/" + key)).getMessage());
+        assertTrue(message.contains(words), message);
+    }
+
+    @Test
+    void aPathOnTheHubMayNameARevision() throws IOException {
+        assertEquals("/a/b/resolve/v1.0/onnx/m%20n.onnx", ModelDownloader.hub("a/b@v1.0/onnx/m n.onnx").getRawPath());
+    }
+}
