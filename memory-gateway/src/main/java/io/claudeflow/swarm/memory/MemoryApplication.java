@@ -8,6 +8,7 @@ import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
 import io.claudeflow.swarm.memory.access.Quotas;
 import io.claudeflow.swarm.memory.access.RequestRates;
+import io.claudeflow.swarm.memory.adapter.bus.BusEmbeddings;
 import io.claudeflow.swarm.memory.adapter.bus.BusLeadership;
 import io.claudeflow.swarm.memory.adapter.bus.DeclaredEntriesServer;
 import io.claudeflow.swarm.memory.adapter.encoding.EncodedStore;
@@ -28,6 +29,7 @@ import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.memory.store.ChangeFeed;
 import io.claudeflow.swarm.memory.store.DeclaredEntries;
 import io.claudeflow.swarm.memory.store.Memory;
+import io.claudeflow.swarm.memory.store.SemanticSearch;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
@@ -74,7 +76,8 @@ public final class MemoryApplication implements Application {
         var quotas = new Quotas(config.agentQuota());
         var survey = new UsageSurvey(context, store, quotas);
         var memory = new Memory(cache, quotas, new AuditLog(), clock);
-        var http = new HttpApiServer(vertx, memory, feed, callers,
+        var http = new HttpApiServer(vertx, memory,
+                new SemanticSearch(new BusEmbeddings(bus, config.clusterUid()), clock), feed, callers,
                 new RequestRates(config.agentRate(), System::nanoTime), metrics,
                 config.tracer(), clock);
         var operator = new DeclaredEntriesServer(bus, config.clusterUid(), new DeclaredEntries(cache, clock),

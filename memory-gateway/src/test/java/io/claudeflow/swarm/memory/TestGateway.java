@@ -47,7 +47,7 @@ final class TestGateway implements AutoCloseable {
     final RedisProcess redis;
     final Tokens tokens = new Tokens();
     private final Vertx vertx = Vertx.vertx();
-    private final Bus bus = new Bus(vertx);
+    final Bus bus = new Bus(vertx);
     private final Map<String, String> pods = new ConcurrentHashMap<>();
     private final HttpClient client = HttpClient.newHttpClient();
     private final Application gateway;

@@ -16,6 +16,7 @@ import io.claudeflow.swarm.memory.access.RequestRates;
 import io.claudeflow.swarm.memory.entry.MemoryCodes;
 import io.claudeflow.swarm.memory.store.ChangeFeed;
 import io.claudeflow.swarm.memory.store.Memory;
+import io.claudeflow.swarm.memory.store.SemanticSearch;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -61,6 +62,7 @@ public final class HttpApiServer {
     private final RequestMetrics meters;
     private final Tracer tracer;
     private final Memory memory;
+    private final SemanticSearch search;
     private final InstantSource clock;
     private final ValueReader values;
     private final Requests untraced;
@@ -68,7 +70,8 @@ public final class HttpApiServer {
     private final Buffer description = OpenApiDocument.beside(HttpApiServer.class).body();
     private @Nullable HttpServer server;
 
-    public HttpApiServer(Vertx vertx, Memory memory, ChangeFeed feed, CallerAuthenticator callers, RequestRates rates,
+    public HttpApiServer(Vertx vertx, Memory memory, SemanticSearch search, ChangeFeed feed,
+            CallerAuthenticator callers, RequestRates rates,
             RequestMetrics meters,
             Tracer tracer, InstantSource clock) {
         this.vertx = vertx;
@@ -77,6 +80,7 @@ public final class HttpApiServer {
         this.meters = meters;
         this.tracer = tracer;
         this.memory = memory;
+        this.search = search;
         this.clock = clock;
         this.values = new ValueReader(vertx);
         this.untraced = requests(memory);
@@ -86,7 +90,7 @@ public final class HttpApiServer {
     private record Requests(EntryRequests entries, NamespaceRequests namespaces) {}
 
     private Requests requests(Memory of) {
-        return new Requests(new EntryRequests(of, clock, values), new NamespaceRequests(of, values));
+        return new Requests(new EntryRequests(of, clock, values), new NamespaceRequests(of, search, values));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.memory.adapter.http;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -10,6 +11,7 @@ import io.claudeflow.swarm.memory.entry.Stored;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.store.Memory.Operation;
 import io.claudeflow.swarm.memory.store.Memory.Written;
+import io.claudeflow.swarm.memory.store.SemanticSearch;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -27,14 +29,17 @@ final class NamespaceRequests {
     static final String METHODS = "GET";
 
     private static final int PAGE = 100;
+    private static final int MATCHES = 10;
     private static final int LONGEST_PAGE = 1_000;
     /** Limit for the entries that a batch returns, in bytes. */
     private static final long LONGEST_ANSWER = 8L << 20;
 
     private final Memory memory;
+    private final SemanticSearch search;
     private final ValueReader values;
 
-    NamespaceRequests(Memory memory, ValueReader values) {
+    NamespaceRequests(Memory memory, SemanticSearch search, ValueReader values) {
+        this.search = search;
         this.memory = memory;
         this.values = values;
     }
@@ -42,9 +47,23 @@ final class NamespaceRequests {
     /** @param cursor for the next page; null: there is none */
     private record Page(List<EntryJson> entries, @Nullable String cursor) {}
 
+    private record Match(float score, @JsonUnwrapped EntryJson entry) {}
+
     Future<Void> list(HttpServerRequest request, Caller caller, String namespace) {
         var filter = filter(request);
-        return memory.list(caller, namespace, filter, after(request, filter), limit(request))
+        var near = request.getParam("near");
+        if (near != null) {
+            if (near.isBlank() || request.getParam("cursor") != null) {
+                throw new SwarmException(ErrorCode.INVALID, "near: needs some words, and does not go with a cursor");
+            }
+            return search.find(memory, caller, namespace, filter, near, limit(request, MATCHES))
+                    .compose(matches -> answer(request,
+                            Map.of("entries",
+                                    matches.stream()
+                                            .map(match -> new Match(match.score(), EntryJson.of(match.entry())))
+                                            .toList())));
+        }
+        return memory.list(caller, namespace, filter, after(request, filter), limit(request, PAGE))
                 .compose(page -> answer(request, new Page(page.entries().stream().map(EntryJson::of).toList(),
                         page.next() == null ? null : cursor(page.next()))));
     }
@@ -54,8 +73,8 @@ final class NamespaceRequests {
                 Optional.ofNullable(request.getParam("type")), Optional.ofNullable(request.getParam("owner")));
     }
 
-    private static int limit(HttpServerRequest request) {
-        var said = request.getParam("limit", String.valueOf(PAGE));
+    private static int limit(HttpServerRequest request, int otherwise) {
+        var said = request.getParam("limit", String.valueOf(otherwise));
         try {
             int limit = Integer.parseInt(said);
             if (limit >= 1 && limit <= LONGEST_PAGE) {

@@ -37,6 +37,7 @@ paths:
         - {name: owner, in: query, description: 'Whose they are: the name of an agent, or what lists say.', schema: {type: string}}
         - {name: limit, in: query, description: Entries on a page., schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: cursor, in: query, description: That of the page before., schema: {type: string}}
+        - {name: near, in: query, description: 'Words. Lists the entries that are closest in meaning, 10 unless `limit` is given. Needs the neural service.', schema: {type: string}}
         - {name: watch, in: query, allowEmptyValue: true, description: Whether to watch; it needs no value., schema: {type: string}}
         - {name: Last-Event-ID, in: header, description: With `watch` - the last event that was seen; `0` - begin with what there is., schema: {type: string}}
       responses:
@@ -299,6 +300,7 @@ components:
         updated: {type: string, format: date-time}
         expires: {type: string, format: date-time}
         storedSize: {type: integer}
+        score: {type: number, description: With `near` - how close it is in meaning; at most 1.}
         value: {description: The value if it is JSON.}
         text: {type: string, description: The value if it is text.}
         base64: {type: string, description: The value if it is neither.}

@@ -1,0 +1,26 @@
+package io.claudeflow.swarm.memory.adapter.bus;
+
+import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.trace.TraceContext;
+import io.claudeflow.swarm.memory.port.Embeddings;
+import io.claudeflow.swarm.mesh.neural.NeuralChannels;
+import io.claudeflow.swarm.mesh.neural.NeuralCommand;
+import io.claudeflow.swarm.mesh.neural.NeuralReply;
+import io.vertx.core.Future;
+import java.util.List;
+
+/** Asks the swarm's neural service. */
+public record BusEmbeddings(Bus bus, String clusterUid) implements Embeddings {
+    @Override
+    public Future<NeuralReply.Embeddings> of(List<String> texts) {
+        return bus.request(NeuralChannels.SERVICE,
+                new NeuralCommand.Request(clusterUid, new NeuralCommand.Embed(null, texts)), TraceContext.unsampled())
+                .map(NeuralReply.Embeddings.class::cast)
+                .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
+                        "near: needs the swarm's neural service (spec.neural) and its embedding model: "
+                                + cause.getMessage(),
+                        cause)));
+    }
+}

@@ -1,0 +1,173 @@
+package io.claudeflow.swarm.memory.store;
+
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.memory.entry.EntryId;
+import io.claudeflow.swarm.memory.entry.Filter;
+import io.claudeflow.swarm.memory.entry.Listed;
+import io.claudeflow.swarm.memory.entry.Stored;
+import io.claudeflow.swarm.memory.port.Embeddings;
+import io.claudeflow.swarm.mesh.neural.NeuralReply;
+import io.claudeflow.swarm.mesh.token.Caller;
+import io.vertx.core.Future;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the entries that are closest in meaning to some words. Each search lists what its caller may read, so rights, deletions and expiry
+ * need no index; only the vectors are kept, for as long as entry and model stay the same. Encrypted values never leave the gateway and are
+ * not searched. Used on one Vert.x context.
+ */
+public final class SemanticSearch {
+    static final int MOST_ENTRIES = 10_000;
+    private static final int PAGE = 1_000;
+    private static final int AT_ONCE = 16;
+    /** Of a value, in bytes: more than the model reads. */
+    private static final int HEAD = 4_096;
+    private static final Duration LONGEST = Duration.ofSeconds(20);
+    private static final float[] NO_TEXT = {};
+
+    private final Embeddings embeddings;
+    private final InstantSource clock;
+    /** The least recently used first. */
+    private final LinkedHashMap<Key, float[]> vectors = new LinkedHashMap<>(16, 0.75f, true);
+
+    private record Key(String model, EntryId id, long version, Instant updated) {}
+
+    /** @param score the cosine of the two vectors: 1 for the same meaning, near 0 for none in common */
+    public record Match(Listed entry, float score) {}
+
+    public SemanticSearch(Embeddings embeddings, InstantSource clock) {
+        this.embeddings = embeddings;
+        this.clock = clock;
+    }
+
+    /** The closest first. Fails with Unavailable if too many entries are new for one search; the next one goes on from there. */
+    public Future<List<Match>> find(Memory memory, Caller caller, String namespace, Filter filter, String words,
+            int most) {
+        var deadline = clock.instant().plus(LONGEST);
+        return embeddings.of(List.of(words)).compose(query -> {
+            var search = new Search(memory, caller, query, deadline);
+            return search.list(namespace, filter, "")
+                    .compose(_ -> search.embed(0))
+                    .map(_ -> search.matches.stream()
+                            .sorted(Comparator.comparing(Match::score)
+                                    .reversed()
+                                    .thenComparing(match -> match.entry().id().key()))
+                            .limit(most)
+                            .toList());
+        });
+    }
+
+    private final class Search {
+        private final Memory memory;
+        private final Caller caller;
+        private final NeuralReply.Embeddings query;
+        private final Instant deadline;
+        private final List<Match> matches = new ArrayList<>();
+        private final List<Listed> unknown = new ArrayList<>();
+        private int listed;
+
+        Search(Memory memory, Caller caller, NeuralReply.Embeddings query, Instant deadline) {
+            this.memory = memory;
+            this.caller = caller;
+            this.query = query;
+            this.deadline = deadline;
+        }
+
+        Future<Void> list(String namespace, Filter filter, String after) {
+            return memory.list(caller, namespace, filter, after, PAGE).compose(page -> {
+                listed += page.entries().size();
+                if (listed > MOST_ENTRIES || page.next() != null && clock.instant().isAfter(deadline.plus(LONGEST))) {
+                    throw new SwarmException(ErrorCode.INVALID,
+                            "near: searches at most " + MOST_ENTRIES + " entries; choose fewer with a prefix");
+                }
+                page.entries()
+                        .stream()
+                        .filter(entry -> !entry.stored().entry().labels().encryption())
+                        .forEach(entry -> {
+                            var vector = vectors.get(key(entry));
+                            if (vector == null) {
+                                unknown.add(entry);
+                            } else {
+                                match(entry, vector);
+                            }
+                        });
+                return page.next() == null ? Future.succeededFuture() : list(namespace, filter, page.next());
+            });
+        }
+
+        Future<Void> embed(int from) {
+            if (from >= unknown.size()) {
+                return Future.succeededFuture();
+            }
+            if (from > 0 && clock.instant().isAfter(deadline)) {
+                return unavailable(unknown.size() - from + " of " + listed + " entries are still to be read");
+            }
+            var some = unknown.subList(from, Math.min(from + AT_ONCE, unknown.size()));
+            return Future.all(some.stream().map(entry -> memory.find(caller, entry.id())).toList()).compose(read -> {
+                var found = read.<Optional<Stored>>list();
+                var texts = found.stream().map(stored -> stored.map(SemanticSearch::text).orElse("")).toList();
+                return embeddings.of(texts).compose(embedded -> {
+                    if (!embedded.digest().equals(query.digest())) {
+                        return unavailable("the embedding model has just changed");
+                    }
+                    for (int at = 0; at < some.size(); at++) {
+                        var vector = texts.get(at).isBlank() ? NO_TEXT : embedded.vectors().get(at);
+                        var id = some.get(at).id();
+                        found.get(at).ifPresent(stored -> remember(new Listed(id, stored), vector));
+                        match(some.get(at), vector);
+                    }
+                    return embed(from + AT_ONCE);
+                });
+            });
+        }
+
+        private void remember(Listed entry, float[] vector) {
+            vectors.put(key(entry), vector);
+            if (vectors.size() > 2 * MOST_ENTRIES) {
+                vectors.pollFirstEntry();
+            }
+        }
+
+        private void match(Listed entry, float[] vector) {
+            var wanted = query.vectors().getFirst();
+            float score = 0;
+            for (int at = 0; at < vector.length; at++) {
+                score += vector[at] * wanted[at];
+            }
+            if (vector.length > 0) {
+                matches.add(new Match(entry, score));
+            }
+        }
+
+        private Key key(Listed entry) {
+            return new Key(query.digest(), entry.id(), entry.stored().version(), entry.stored().entry().updated());
+        }
+    }
+
+    private static Future<Void> unavailable(String why) {
+        return Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE, "near: " + why + "; ask again"));
+    }
+
+    /** The beginning of a value; empty unless it is UTF-8 and may be searched. */
+    private static String text(Stored stored) {
+        var value = stored.entry().value();
+        if (stored.entry().labels().encryption() || value.encoding() != null) {
+            return "";
+        }
+        var text = CharBuffer.allocate(HEAD);
+        return StandardCharsets.UTF_8.newDecoder()
+                .decode(ByteBuffer.wrap(value.bytes(), 0, Math.min(HEAD, value.size())), text, false)
+                .isError() ? "" : text.flip().toString();
+    }
+}
