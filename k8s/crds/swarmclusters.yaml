@@ -1479,19 +1479,31 @@ spec:
                     description: The models.
                     items:
                       properties:
+                        maxBatch:
+                          description: Most rows of waiting requests that are joined
+                            for one run. Default 64 for pattern-recognition, prediction
+                            and optimization, else 1.
+                          maximum: 4096.0
+                          minimum: 1.0
+                          type: integer
                         name:
                           description: Name of the model.
                           maxLength: 63
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         path:
-                          description: 'Where it lies: s3://bucket/key, or an absolute
-                            path on a volume.'
+                          description: 'Its ONNX file: s3://bucket/key, https://...,
+                            hf://owner/name[@revision]/file, or an absolute path.'
                           maxLength: 1024
+                          type: string
+                        sha256:
+                          description: SHA-256 of the file, in hex. Another file is
+                            refused.
+                          pattern: ^[0-9a-fA-F]{64}$
                           type: string
                         type:
                           description: What it is for, for example pattern-recognition,
-                            prediction, optimization.
+                            prediction, optimization, embedding.
                           maxLength: 63
                           type: string
                       required:

@@ -15,6 +15,7 @@
     </dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version><classifier>linux_amd64</classifier></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version><classifier>linux_aarch64</classifier></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>neural-service</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>agent-runtime</artifactId></dependency>
     <dependency>
       <groupId>io.claudeflow.swarm</groupId><artifactId>swarm-cli</artifactId>
@@ -95,6 +96,16 @@
               <to><image>claudeflow/swarm-memory-gateway:${project.version}</image></to>
               <container><entrypoint>java,@/app/jvm.args,@/app/aot.args,-cp,@/app/classpath,io.claudeflow.swarm.memory.Main</entrypoint></container>
               <outputPaths><tar>${project.basedir}/../../../memory-gateway/target/jib-image.tar</tar></outputPaths>
+            </configuration>
+          </execution>
+          <execution>
+            <id>neural</id><phase>package</phase><goals><goal>buildTar</goal></goals>
+            <configuration>
+              <!-- Most of its start is Vert.x, TLS and the bus, which the gateway's cache has. -->
+              <extraDirectories><paths combine.children="append"><path><from>${project.build.directory}/caches/memory</from><into>/app</into></path></paths></extraDirectories>
+              <to><image>claudeflow/swarm-neural:${project.version}</image></to>
+              <container><entrypoint>java,@/app/jvm.args,@/app/aot.args,-cp,@/app/classpath,io.claudeflow.swarm.neural.Main</entrypoint></container>
+              <outputPaths><tar>${project.basedir}/../../../neural-service/target/jib-image.tar</tar></outputPaths>
             </configuration>
           </execution>
           <execution>

@@ -152,9 +152,3 @@ conditions:
   reason: "Starting"
   status: "False"
   type: "Ready"
-- lastTransitionTime: "2026-01-02T03:04:05Z"
-  message: "spec.neuralModels: this release serves no models."
-  observedGeneration: 2
-  reason: "NotAvailable"
-  status: "False"
-  type: "NeuralReady"

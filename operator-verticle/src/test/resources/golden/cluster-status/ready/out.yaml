@@ -38,12 +38,6 @@ conditions:
   status: "True"
   type: "MemoryReady"
 - lastTransitionTime: "2026-01-02T03:04:05Z"
-  message: "spec.neural: this release serves and trains no models."
-  observedGeneration: 1
-  reason: "NotAvailable"
-  status: "False"
-  type: "NeuralReady"
-- lastTransitionTime: "2026-01-02T03:04:05Z"
   message: "spec.autoscaling: minAgents and topologyRatios hold, but the number of\
     \ agents does not follow the load; set it with kubectl scale."
   observedGeneration: 1

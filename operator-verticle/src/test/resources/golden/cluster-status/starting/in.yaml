@@ -37,15 +37,6 @@ spec:
     cachePolicy: LRU
     compression: true
     
-  neural:
-    enabled: true
-    acceleration: wasm-simd     # cpu, gpu, wasm-simd
-    trainingEnabled: true
-    models:
-    - name: pattern-recognition-v1
-      type: pattern-recognition
-      path: s3://models/pattern-v1
-      
   monitoring:
     enabled: true
     metricsPort: 9090

@@ -1193,6 +1193,186 @@ spec:
       component: "memory"
       swarm.claudeflow.io/cluster: "research-swarm"
 ---
+apiVersion: "v1"
+kind: "Service"
+metadata:
+  labels:
+    app.kubernetes.io/name: "swarm-neural"
+    app.kubernetes.io/instance: "research-swarm"
+    app.kubernetes.io/component: "neural"
+    app.kubernetes.io/part-of: "swarm"
+    app.kubernetes.io/managed-by: "swarm-operator"
+    component: "neural"
+    swarm.claudeflow.io/cluster: "research-swarm"
+  name: "research-swarm-neural"
+  namespace: "lab"
+  ownerReferences:
+  - apiVersion: "swarm.claudeflow.io/v1alpha1"
+    kind: "SwarmCluster"
+    blockOwnerDeletion: true
+    controller: true
+    name: "research-swarm"
+    uid: "11111111-1111-1111-1111-111111111111"
+spec:
+  clusterIP: "None"
+  ports:
+  - name: "http"
+    port: 7447
+    protocol: "TCP"
+    targetPort: 7447
+  selector:
+    component: "neural"
+    swarm.claudeflow.io/cluster: "research-swarm"
+---
+apiVersion: "apps/v1"
+kind: "StatefulSet"
+metadata:
+  labels:
+    app.kubernetes.io/name: "swarm-neural"
+    app.kubernetes.io/instance: "research-swarm"
+    app.kubernetes.io/component: "neural"
+    app.kubernetes.io/part-of: "swarm"
+    app.kubernetes.io/managed-by: "swarm-operator"
+    component: "neural"
+    swarm.claudeflow.io/cluster: "research-swarm"
+  name: "research-swarm-neural"
+  namespace: "lab"
+  ownerReferences:
+  - apiVersion: "swarm.claudeflow.io/v1alpha1"
+    kind: "SwarmCluster"
+    blockOwnerDeletion: true
+    controller: true
+    name: "research-swarm"
+    uid: "11111111-1111-1111-1111-111111111111"
+spec:
+  podManagementPolicy: "Parallel"
+  replicas: 1
+  selector:
+    matchLabels:
+      component: "neural"
+      swarm.claudeflow.io/cluster: "research-swarm"
+  serviceName: "research-swarm-neural"
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: "swarm-neural"
+        app.kubernetes.io/instance: "research-swarm"
+        app.kubernetes.io/component: "neural"
+        app.kubernetes.io/part-of: "swarm"
+        app.kubernetes.io/managed-by: "swarm-operator"
+        component: "neural"
+        swarm.claudeflow.io/cluster: "research-swarm"
+        swarm.claudeflow.io/mesh: "research-swarm"
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - env:
+        - name: "POD_NAME"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.name"
+        - name: "POD_NAMESPACE"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.namespace"
+        - name: "POD_UID"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.uid"
+        - name: "POD_IP"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "status.podIP"
+        - name: "SWARM_CLUSTER"
+          value: "research-swarm"
+        - name: "SWARM_CLUSTER_UID"
+          value: "11111111-1111-1111-1111-111111111111"
+        - name: "SWARM_MESH"
+          value: "lab/research-swarm"
+        - name: "SWARM_MESH_SERVICE"
+          value: "research-swarm-mesh.lab.svc"
+        - name: "NEURAL_DATA"
+          value: "/data"
+        - name: "NEURAL_ACCELERATION"
+          value: "wasm-simd"
+        - name: "NEURAL_TRAINING"
+          value: "true"
+        image: "neural:1"
+        imagePullPolicy: "IfNotPresent"
+        livenessProbe:
+          failureThreshold: 6
+          httpGet:
+            path: "/healthz"
+            port: 9090
+          initialDelaySeconds: 60
+          periodSeconds: 10
+          timeoutSeconds: 10
+        name: "neural"
+        ports:
+        - containerPort: 7447
+          name: "http"
+          protocol: "TCP"
+        - containerPort: 9090
+          name: "metrics"
+          protocol: "TCP"
+        readinessProbe:
+          failureThreshold: 3
+          httpGet:
+            path: "/readyz"
+            port: 9090
+          periodSeconds: 2
+          timeoutSeconds: 2
+        resources:
+          requests:
+            cpu: "50m"
+            memory: "256Mi"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - "ALL"
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - mountPath: "/tmp"
+          name: "tmp"
+        - mountPath: "/data"
+          name: "data"
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 1000
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: "RuntimeDefault"
+      terminationGracePeriodSeconds: 30
+      volumes:
+      - emptyDir: {}
+        name: "tmp"
+  volumeClaimTemplates:
+  - apiVersion: "v1"
+    kind: "PersistentVolumeClaim"
+    metadata:
+      labels:
+        component: "neural"
+        swarm.claudeflow.io/cluster: "research-swarm"
+      name: "data"
+      ownerReferences:
+      - apiVersion: "swarm.claudeflow.io/v1alpha1"
+        kind: "SwarmCluster"
+        name: "research-swarm"
+        uid: "11111111-1111-1111-1111-111111111111"
+    spec:
+      accessModes:
+      - "ReadWriteOnce"
+      resources:
+        requests:
+          storage: "5Gi"
+---
 apiVersion: "networking.k8s.io/v1"
 kind: "NetworkPolicy"
 metadata:
@@ -1489,6 +1669,62 @@ spec:
   podSelector:
     matchLabels:
       component: "memory"
+      swarm.claudeflow.io/cluster: "research-swarm"
+  policyTypes:
+  - "Ingress"
+---
+apiVersion: "networking.k8s.io/v1"
+kind: "NetworkPolicy"
+metadata:
+  labels:
+    app.kubernetes.io/name: "swarm-neural"
+    app.kubernetes.io/instance: "research-swarm"
+    app.kubernetes.io/component: "neural"
+    app.kubernetes.io/part-of: "swarm"
+    app.kubernetes.io/managed-by: "swarm-operator"
+    component: "neural"
+    swarm.claudeflow.io/cluster: "research-swarm"
+  name: "research-swarm-neural"
+  namespace: "lab"
+  ownerReferences:
+  - apiVersion: "swarm.claudeflow.io/v1alpha1"
+    kind: "SwarmCluster"
+    blockOwnerDeletion: true
+    controller: true
+    name: "research-swarm"
+    uid: "11111111-1111-1111-1111-111111111111"
+spec:
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          swarm.claudeflow.io/mesh: "research-swarm"
+    ports:
+    - port: 15701
+      protocol: "TCP"
+    - port: 5701
+      protocol: "TCP"
+  - from:
+    - podSelector:
+        matchLabels:
+          component: "agent"
+          swarm.claudeflow.io/cluster: "research-swarm"
+    - podSelector:
+        matchLabels:
+          component: "job"
+          swarm.claudeflow.io/cluster: "research-swarm"
+    - podSelector: {}
+    ports:
+    - port: 7447
+      protocol: "TCP"
+  - from:
+    - namespaceSelector: {}
+    ports:
+    - port: 9090
+      protocol: "TCP"
+  podSelector:
+    matchLabels:
+      component: "neural"
       swarm.claudeflow.io/cluster: "research-swarm"
   policyTypes:
   - "Ingress"

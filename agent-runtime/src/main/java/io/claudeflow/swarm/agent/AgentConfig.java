@@ -56,8 +56,8 @@ public record AgentConfig(HostAndPort gateway, SessionConfig session, ShellConfi
         settings.optional(MeshVariables.POD_UID, Optional.<String>empty(), Optional::of)
                 .ifPresent(value -> passedOn.put(MeshVariables.POD_UID, value));
         passedOn.put(AgentVariables.SCRIPT_TOKEN_FILE, tokenFile.toString());
-        settings.optional(AgentVariables.MEMORY_URL, Optional.<String>empty(), Optional::of)
-                .ifPresent(value -> passedOn.put(AgentVariables.MEMORY_URL, value));
+        AgentVariables.SERVICE_URLS.forEach(name -> settings.optional(name, Optional.<String>empty(), Optional::of)
+                .ifPresent(value -> passedOn.put(name, value)));
         var certificates = settings.optional(AgentVariables.AUTHORITIES, Certificates.NONE,
                 file -> new Certificates(null, environment.path(file)));
         if (certificates.authorities() != null) {

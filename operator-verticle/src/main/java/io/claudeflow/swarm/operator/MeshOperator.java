@@ -9,6 +9,7 @@ import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.TrustUpdate;
 import io.claudeflow.swarm.operator.adapter.bus.BusHivemind;
 import io.claudeflow.swarm.operator.adapter.bus.BusMemoryGateway;
+import io.claudeflow.swarm.operator.adapter.bus.ModelSync;
 import io.claudeflow.swarm.operator.adapter.kube.ApiServer;
 import io.claudeflow.swarm.operator.adapter.kube.Controllers;
 import io.claudeflow.swarm.operator.adapter.kube.EventRecorder;
@@ -79,6 +80,7 @@ final class MeshOperator {
     private final Acknowledgements acknowledgements;
     private final EventRecorder eventRecorder;
     private final MemoryEntrySync entrySync;
+    private final ModelSync modelSync;
     private final Controllers controllers;
     private final SwarmAgentReconciler agentReconciler;
     private final TaskJobs jobs;
@@ -99,11 +101,13 @@ final class MeshOperator {
         this.tail = new TaskChangeReader(hivemind, states);
         this.acknowledgements = new Acknowledgements(hivemind, states, threads);
         this.eventRecorder = new EventRecorder(api.client(), Labels.MESH_OPERATOR, settings.podName(), threads);
+        this.modelSync = new ModelSync(bus, swarm, clusters, agents, eventRecorder, threads, this::modelsChanged);
         var declarations = new DeclaredAgents(hivemind);
         var counters = new StatusWriteThrottle(Duration.ZERO, COUNTERS, System::nanoTime);
         var ends = new PodTerminations(declarations, gate, threads);
         this.agentReconciler = new SwarmAgentReconciler(new SwarmAgentParts(swarm, settings.images(), clusters, agents,
-                agentSignals, ledgerState, states, declarations, gate, ends, drain, counters, eventRecorder, clock));
+                agentSignals, ledgerState, modelSync::report, states, declarations, gate, ends, drain, counters,
+                eventRecorder, clock));
         this.jobs = new TaskJobs(
                 new TaskJobsParts(swarm, settings.images(), hivemind, declarations, gate, ends, eventRecorder));
         this.taskReconciler = new SwarmTaskReconciler(new SwarmTaskParts(swarm, settings.images(), jobs, clusters,
@@ -117,7 +121,8 @@ final class MeshOperator {
                 () -> memories.list(swarm.namespace()), () -> clusterSignals.one(swarm.namespace(), swarm.cluster()));
         this.controllers = new Controllers(api.client(), Labels.MESH_OPERATOR, swarm.namespace(), threads, lost)
                 .add(new MeshReportReconciler(new MeshReportParts(swarm, clusters, agents, tasks, clusterSignals,
-                        hivemind, ledgerState, entrySync::encryption, gate, drain, counters, eventRecorder, clock)))
+                        hivemind, ledgerState, entrySync::encryption, modelSync::report, gate, drain, counters,
+                        eventRecorder, clock)))
                 .add(agentReconciler)
                 .add(taskReconciler)
                 .add(new SwarmMemoryReconciler(
@@ -127,11 +132,11 @@ final class MeshOperator {
 
     /** Subscribes to the bus. */
     Future<Void> listen() {
-        return hivemind.start();
+        return hivemind.start().compose(_ -> modelSync.listen());
     }
 
     Future<Void> silence() {
-        return hivemind.stop();
+        return modelSync.silence().eventually(hivemind::stop);
     }
 
     /** Blocks until all caches are synced, then starts to synchronise the ledger. */
@@ -140,10 +145,12 @@ final class MeshOperator {
         ledgerSync.start(threads);
         tail.start(threads);
         entrySync.start(threads);
+        modelSync.start();
     }
 
     /** Blocks until the running reconciliations are done. */
     void stop() {
+        modelSync.close();
         entrySync.close();
         tail.close();
         ledgerSync.close();
@@ -154,6 +161,14 @@ final class MeshOperator {
 
     boolean healthy() {
         return controllers.healthy();
+    }
+
+    private void modelsChanged() {
+        clusterSignals.one(swarm.namespace(), swarm.cluster());
+        agents.list(swarm.namespace())
+                .stream()
+                .filter(agent -> !agent.getSpec().neuralModels().isEmpty())
+                .forEach(agent -> agentSignals.one(swarm.namespace(), agent.getMetadata().getName()));
     }
 
     private int replicas() {

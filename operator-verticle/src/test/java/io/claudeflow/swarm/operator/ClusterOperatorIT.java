@@ -352,6 +352,7 @@ class ClusterOperatorIT {
     private void servicesRun() {
         kube.runs(namespace, SWARM + "-operator", 1);
         kube.runs(namespace, SWARM + "-memory-gateway", 1);
+        kube.runsSet(namespace, SWARM + "-neural");
     }
 
     /** Writes the mesh operator's part of the status. */

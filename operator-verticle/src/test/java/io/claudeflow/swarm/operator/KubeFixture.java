@@ -142,6 +142,13 @@ final class KubeFixture {
                 .build());
     }
 
+    /** Reports the only pod of a StatefulSet as ready. */
+    void runsSet(String namespace, String name) {
+        var its = admin.apps().statefulSets().inNamespace(namespace).withName(name);
+        await().until(() -> its.get() != null);
+        its.editStatus(there -> there.edit().withNewStatus().withReplicas(1).withReadyReplicas(1).endStatus().build());
+    }
+
     /** What the kubelet provides to a pod with that ServiceAccount: environment, token, CA. */
     Environment pod(Path mountRoot, String pod, String namespace, String account, Map<String, String> variables) {
         try {

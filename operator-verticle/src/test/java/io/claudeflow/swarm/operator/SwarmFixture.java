@@ -68,6 +68,7 @@ final class SwarmFixture implements AutoCloseable {
         hivemind.connectAll();
         kube.runs(namespace, NAME + "-operator", 1);
         kube.runs(namespace, NAME + "-memory-gateway", 1);
+        kube.runsSet(namespace, NAME + "-neural");
         await().until(() -> said(cluster().getStatus().conditions(), "Ready").equals("True/AllReady"));
         await()
                 .until(() -> agents().stream()

@@ -20,7 +20,7 @@ final class AgentStatus {
     private AgentStatus() {}
 
     /** State of an agent besides its Pod. */
-    record Seen(boolean connected, int running) {}
+    record Seen(boolean connected, int running, Optional<ConditionState> models) {}
 
     /**
      * Computes the status.
@@ -36,10 +36,7 @@ final class AgentStatus {
         var facts = new ArrayList<ConditionState>();
         facts.add(ClusterResolution.resolved(swarm.cluster()));
         facts.add(ready);
-        if (!agent.getSpec().neuralModels().isEmpty()) {
-            facts.add(ConditionState.no(ConditionCatalog.NEURAL_READY, ConditionCatalog.NOT_AVAILABLE,
-                    "spec.neuralModels: this release serves no models."));
-        }
+        seen.models().ifPresent(facts::add);
         if (agent.getSpec().llm() != null) {
             facts.add(ConditionState.no(ConditionCatalog.LLM_READY, ConditionCatalog.NOT_AVAILABLE,
                     "spec.llm: this release does not talk to language models."));

@@ -22,6 +22,7 @@ import io.claudeflow.swarm.operator.ledger.PodTerminations;
 import io.claudeflow.swarm.operator.ledger.StatusWriteThrottle;
 import io.claudeflow.swarm.operator.ledger.SwarmId;
 import io.claudeflow.swarm.operator.ledger.TaskStateCache;
+import io.claudeflow.swarm.operator.neural.ModelReport;
 import io.claudeflow.swarm.operator.reference.ClusterIdentity;
 import io.claudeflow.swarm.operator.reference.ClusterResolution;
 import io.claudeflow.swarm.operator.retry.RetryDelay;
@@ -40,6 +41,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -189,7 +191,11 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
             Context<SwarmAgent> context) {
         var uid = agent.getMetadata().getUid();
         var seen = new AgentStatus.Seen(parts.ledgerState().connected().contains(uid),
-                parts.states().runningOn(agent.getMetadata().getName()));
+                parts.states().runningOn(agent.getMetadata().getName()),
+                parts.clusters()
+                        .get(parts.swarm().namespace(), parts.swarm().cluster())
+                        .filter(_ -> !agent.getSpec().neuralModels().isEmpty())
+                        .map(cluster -> parts.models().apply(cluster).of(agent)));
         var now = AgentStatus.of(agent, parts.swarm(), step, refusal, seen, parts.clock().instant());
         var control = UpdateControl.<SwarmAgent>noUpdate();
         if (now.phase() == SwarmAgentStatus.Phase.DISCONNECTED && !parts.ledgerState().complete()) {
@@ -262,7 +268,7 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
     /** Dependencies of the reconciler. */
     public record SwarmAgentParts(SwarmId swarm, Images images, PrimaryResourceCache<SwarmCluster> clusters,
             PrimaryResourceCache<SwarmAgent> view, ReconcileTriggers<SwarmAgent> signals,
-            LedgerStateCache ledgerState,
+            LedgerStateCache ledgerState, Function<SwarmCluster, ModelReport> models,
             TaskStateCache states,
             DeclaredAgents declarations,
             InitialSyncGate gate, PodTerminations podEnds, DrainState drain, StatusWriteThrottle pacing,

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.pki.CertificateSigner;
 import io.claudeflow.swarm.kit.pki.Pem;
 import io.claudeflow.swarm.kit.pki.Subject;
 import java.math.BigInteger;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +46,16 @@ public record IssuedCertificate(Map<String, String> authorities, Map<String, Str
         var leaf = CertificateSigner.issue(signers.all().getFirst(), Subject.peer(hosts), now, life);
         return new IssuedCertificate(signers.files(),
                 Map.of("tls.crt", leaf.certificatePem(), "tls.key", leaf.privateKeyPem(), "ca.crt", signers.pem()));
+    }
+
+    /** Whether the {@code tls.crt} of these files has all the host names; that of an older release may lack some. */
+    public static boolean covers(Map<String, String> certificate, List<String> hosts) {
+        try {
+            var names = Pem.certificate(certificate.getOrDefault("tls.crt", "")).getSubjectAlternativeNames();
+            return names != null && names.stream().map(name -> String.valueOf(name.get(1))).toList().containsAll(hosts);
+        } catch (CertificateParsingException | IllegalArgumentException e) {
+            return false;
+        }
     }
 
     /**

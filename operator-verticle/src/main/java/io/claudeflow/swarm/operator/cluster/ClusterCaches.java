@@ -85,7 +85,8 @@ final class ClusterCaches {
         return new ObservedResources(hivemind(cluster), group,
                 own(cluster, get(Deployment.class, namespace, names.operator())),
                 own(cluster, get(StatefulSet.class, namespace, names.memory())),
-                own(cluster, get(Deployment.class, namespace, names.memoryGateway())), certificate, agents);
+                own(cluster, get(Deployment.class, namespace, names.memoryGateway())),
+                own(cluster, get(StatefulSet.class, namespace, names.neural())), certificate, agents);
     }
 
     /** Pods of the swarm's own services; the mesh operator watches those of agents and Jobs. */

@@ -66,7 +66,8 @@ final class SwarmCertificates {
         try {
             var present = read(names, names.certificate(), client);
             if (present != null && Owner.controls(cluster, present)
-                    && renewal(present).isAfter(clock.instant())) {
+                    && renewal(present).isAfter(clock.instant())
+                    && IssuedCertificate.covers(SecretFiles.read(present), hosts(names))) {
                 return new ApplyResult.Unchanged<>(present);
             }
             var authorities = read(names, names.authority(), client);
@@ -88,8 +89,12 @@ final class SwarmCertificates {
                 // A running swarm keeps the authority that it has.
                 source = has -> offered == null ? Objects.requireNonNull(has) : offered;
             }
+            // A certificate that only lacks a host name leaves the authorities as they are.
             var issue = IssuedCertificate.next(source, authorities == null ? null : SecretFiles.read(authorities),
-                    present == null ? null : SecretFiles.read(present).get(PodCertificate.AUTHORITIES), hosts(names),
+                    present == null || renewal(present).isAfter(clock.instant())
+                            ? null
+                            : SecretFiles.read(present).get(PodCertificate.AUTHORITIES),
+                    hosts(names),
                     clock.instant(),
                     life);
             SecretFiles.write(cluster, names.authority(), issue.authorities(), client);
@@ -125,6 +130,7 @@ final class SwarmCertificates {
     /** Host names that pods use for each other, agents for the gateways, and people for {@code kubectl port-forward}. */
     private static List<String> hosts(ClusterNames names) {
         return List.of("*." + names.meshHost(), names.host(names.hivemind()), names.host(names.memoryGateway()),
+                names.host(names.neural()),
                 "localhost");
     }
 

@@ -204,7 +204,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
     }
 
     private static void replaceStuckPods(ObservedResources observed, List<Pod> pods, KubernetesClient client) {
-        Stream.of(observed.hivemind(), observed.memory()).filter(Objects::nonNull).forEach(set -> {
+        observed.statefulSets().forEach(set -> {
             var labels = set.getSpec().getSelector().getMatchLabels();
             pods.stream()
                     .filter(pod -> pod.getMetadata().getLabels().entrySet().containsAll(labels.entrySet())
@@ -274,8 +274,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
             return List.of();
         }
         var client = context.getClient();
-        var sets = Stream.of(observed.hivemind(), observed.memory())
-                .filter(Objects::nonNull)
+        var sets = observed.statefulSets()
                 .map(set -> PodDiagnosis.problem(set, client));
         var deployments = Stream.of(observed.operator(), observed.memoryGateway())
                 .filter(Objects::nonNull)
@@ -290,8 +289,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
 
     /** Whether pods are missing or have not started: their problems may appear later, without an event. */
     private static boolean awaitsPods(SwarmCluster cluster, ObservedResources observed, ClusterCaches cache) {
-        return Stream.of(observed.hivemind(), observed.memory())
-                .filter(Objects::nonNull)
+        return observed.statefulSets()
                 .anyMatch(PodProblem::lacksPods) || cache.pods(cluster).stream().anyMatch(PodProblem::waits);
     }
 

@@ -27,6 +27,7 @@ public final class ConditionCatalog {
     public static final String ENCRYPTION_READY = "EncryptionReady";
     public static final String MEMORY_PERSISTENT = "MemoryPersistent";
     public static final String NEURAL_READY = "NeuralReady";
+    public static final String MODELS_READY = "ModelsReady";
     public static final String AUTOSCALING_READY = "AutoscalingReady";
     public static final String MONITORING_READY = "MonitoringReady";
     public static final String KNOWLEDGE_READY = "KnowledgeReady";
@@ -43,6 +44,10 @@ public final class ConditionCatalog {
     public static final String STARTING = "Starting";
     public static final String WAITING_FOR_HIVEMIND = "WaitingForHiveMind";
     public static final String WAITING_FOR_AGENTS = "WaitingForAgents";
+    public static final String WAITING_FOR_NEURAL = "WaitingForNeuralService";
+    public static final String LOADING = "Loading";
+    public static final String MODEL_FAILED = "ModelFailed";
+    public static final String NO_NEURAL_SERVICE = "NoNeuralService";
     public static final String WAITING_FOR_MEMORY = "WaitingForMemory";
     public static final String MESH_OPERATOR_UNAVAILABLE = "MeshOperatorUnavailable";
     public static final String MEMORY_UNAVAILABLE = "MemoryUnavailable";
@@ -110,6 +115,8 @@ public final class ConditionCatalog {
             row(CLUSTER, READY, "False", WAITING_FOR_AGENTS, "Fewer agents are registered than wanted."),
             row(CLUSTER, READY, "Unknown", MESH_OPERATOR_UNAVAILABLE,
                     "The mesh operator's Deployment has no ready replica, so nobody knows how the mesh is."),
+            row(CLUSTER, READY, "False", WAITING_FOR_NEURAL,
+                    "The neural service has no ready pod. Tasks run all the same."),
             row(CLUSTER, READY, "False", WAITING_FOR_MEMORY, "The shared memory has taken no write yet."),
             row(CLUSTER, READY, "False", MEMORY_UNAVAILABLE, "The shared memory has taken writes and does so no more."),
             row(CLUSTER, READY, "False", NO_KEY,
@@ -154,7 +161,17 @@ public final class ConditionCatalog {
                     "There is no key, and entries that are to be encrypted are refused."),
             row(CLUSTER, MEMORY_PERSISTENT, "False", NOT_SUPPORTED_BY_BACKEND,
                     "Entries are to survive a restart of what keeps them, and hazelcast has no volumes."),
-            row(CLUSTER, NEURAL_READY, "False", NOT_AVAILABLE, SECTION),
+            row(CLUSTER, NEURAL_READY, "True", SERVING, "The neural service is ready, and ModelsReady holds."),
+            row(CLUSTER, NEURAL_READY, "False", WAITING_FOR_NEURAL, "The neural service has no ready pod."),
+            row(CLUSTER, NEURAL_READY, "False", LOADING, "As for ModelsReady."),
+            row(CLUSTER, NEURAL_READY, "False", MODEL_FAILED, "As for ModelsReady."),
+            row(CLUSTER, NEURAL_READY, "False", NOT_AVAILABLE,
+                    "The spec asks for a GPU, and this release runs no models on one."),
+            row(CLUSTER, MODELS_READY, "True", SERVING, "Every model of the spec has loaded."),
+            row(CLUSTER, MODELS_READY, "False", LOADING,
+                    "Models are being fetched, or the neural service does not answer."),
+            row(CLUSTER, MODELS_READY, "False", MODEL_FAILED,
+                    "The message has name, path and cause. The other models serve."),
             row(CLUSTER, AUTOSCALING_READY, "False", NOT_AVAILABLE,
                     SECTION + " topologyRatios and minAgents hold; kubectl scale sets the number of agents."),
             row(CLUSTER, MONITORING_READY, "False", NOT_AVAILABLE, SECTION),
@@ -183,7 +200,12 @@ public final class ConditionCatalog {
                     "Its pod failed and is made again, or does not work; the message names the cause."),
             row(AGENT, READY, "False", REFUSED, "The API server refused its pod; its words are the message."),
             row(AGENT, READY, "False", NAME_TAKEN, "A Pod of its name belongs to somebody else and is not touched."),
-            row(AGENT, NEURAL_READY, "False", NOT_AVAILABLE, SECTION),
+            row(AGENT, NEURAL_READY, "True", SERVING, "Every model of spec.neuralModels serves."),
+            row(AGENT, NEURAL_READY, "False", LOADING,
+                    "Models are being fetched, or the neural service does not answer."),
+            row(AGENT, NEURAL_READY, "False", MODEL_FAILED,
+                    "A model does not load, is unknown, or has the name of another one."),
+            row(AGENT, NEURAL_READY, "False", NO_NEURAL_SERVICE, "Its SwarmCluster has no neural service."),
             row(AGENT, LLM_READY, "False", NOT_AVAILABLE, SECTION),
             row(TASK, CLUSTER_RESOLVED, "True", RESOLVED, "A SwarmCluster has taken it."),
             row(TASK, CLUSTER_RESOLVED, "False", NO_CLUSTER, "No SwarmCluster of the namespace can take it; it waits."),

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.identity;
 
+import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.api.v1alpha1.pod.ResourcesSpec;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
@@ -46,11 +47,14 @@ public final class AgentPodParts {
         return env;
     }
 
-    /** Variables that are the same for all agents of a swarm: the tracing endpoint and the address of the shared memory. */
+    /** Variables that are the same for all agents of a swarm: the tracing endpoint and the addresses of its services. */
     public static List<EnvVar> shared(ClusterNames names, SwarmClusterSpec cluster, boolean secured) {
         var env = new ArrayList<>(PodParts.tracing(cluster));
         if (cluster.memory() != null) {
             env.add(PodParts.env(AgentVariables.MEMORY_URL, (secured ? "https://" : "http://") + names.memoryApi()));
+        }
+        if (NeuralSpec.served(cluster.neural())) {
+            env.add(PodParts.env(AgentVariables.NEURAL_URL, (secured ? "https://" : "http://") + names.neuralApi()));
         }
         return env;
     }

@@ -76,6 +76,16 @@ public record ClusterNames(String namespace, String cluster) {
         return cluster + "-memory-gateway";
     }
 
+    /** The neural service's StatefulSet and Service. */
+    public String neural() {
+        return cluster + "-neural";
+    }
+
+    /** {@code host:port} of the neural service's APIs. */
+    public String neuralApi() {
+        return host(neural()) + ":" + MeshPorts.NEURAL;
+    }
+
     /** The mesh operator's Deployment. */
     public String operator() {
         return cluster + "-operator";

@@ -1,15 +1,20 @@
 package io.claudeflow.swarm.operator.identity;
 
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
+import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.HTTPGetActionBuilder;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContext;
@@ -93,6 +98,29 @@ public final class PodParts {
         return new ProbeBuilder()
                 .withHttpGet(new HTTPGetActionBuilder().withPath(path).withPort(new IntOrString(port)).build())
                 .withTimeoutSeconds(2);
+    }
+
+    /** A container of one of our services with an HTTP API: its ports, probes, folder for temporary files and security context. */
+    public static ContainerBuilder httpService(String name, int port) {
+        return new ContainerBuilder().withName(name)
+                .withPorts(port("http", port), port("metrics", MeshPorts.MONITORING))
+                .withVolumeMounts(scratchMount())
+                .withLivenessProbe(liveness(MeshPorts.MONITORING))
+                .withReadinessProbe(readiness(MeshPorts.MONITORING))
+                .withSecurityContext(containerSecurity());
+    }
+
+    private static ContainerPort port(String name, int number) {
+        return new ContainerPortBuilder().withName(name).withContainerPort(number).withProtocol("TCP").build();
+    }
+
+    /** A pod that does not talk to the Kubernetes API, with the volume for temporary files. */
+    public static PodSpecBuilder withoutApiAccess() {
+        return new PodSpecBuilder().withEnableServiceLinks(false)
+                .withAutomountServiceAccountToken(false)
+                .withTerminationGracePeriodSeconds(30L)
+                .withSecurityContext(podSecurity())
+                .withVolumes(scratch());
     }
 
     /** Prefers different nodes for these pods. */

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the mesh operator's part of the SwarmCluster's status: {@code status.mesh} and four conditions. */
+/** Computes the mesh operator's part of the SwarmCluster's status: {@code status.mesh} and its conditions. */
 final class MeshReport {
     private static final Set<String> HINDRANCES = Set.of(ConditionCatalog.POD_FAILED, ConditionCatalog.REFUSED,
             ConditionCatalog.NAME_TAKEN);
@@ -40,7 +40,7 @@ final class MeshReport {
      * @param encryption how the memory encrypts entries; empty: not reported yet
      */
     record Seen(Optional<SwarmState> state, boolean fresh, Set<String> connected, boolean released,
-            Optional<Encryption> encryption) {}
+            Optional<Encryption> encryption, Optional<ConditionState> models) {}
 
     static SwarmClusterStatus of(SwarmCluster cluster, Seen seen, List<SwarmAgent> agents, SwarmId swarm,
             Instant now) {
@@ -48,6 +48,7 @@ final class MeshReport {
         var facts = new ArrayList<ConditionState>();
         facts.add(hiveMind(seen, swarm));
         facts.add(agents(cluster, seen, agents));
+        seen.models.ifPresent(facts::add);
         var memory = cluster.getSpec().memory();
         if (memory != null) {
             seen.encryption.map(encryption -> encryption(memory, encryption, swarm)).ifPresent(facts::add);

@@ -17,6 +17,7 @@ import io.claudeflow.swarm.operator.adapter.kube.StatusWriter;
 import io.claudeflow.swarm.operator.cluster.status.DrainProgress;
 import io.claudeflow.swarm.operator.decision.DecisionEvents;
 import io.claudeflow.swarm.operator.identity.Labels;
+import io.claudeflow.swarm.operator.neural.ModelReport;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,7 +123,8 @@ public final class MeshReportReconciler implements Reconciler<SwarmCluster> {
         var namespace = parts.swarm().namespace();
         var seen = new MeshReport.Seen(parts.ledgerState().state(), parts.ledgerState().fresh(),
                 parts.ledgerState().connected(),
-                parts.drain().over() && released(namespace), parts.encryption().get());
+                parts.drain().over() && released(namespace), parts.encryption().get(),
+                parts.models().apply(cluster).ofCluster());
         var now = MeshReport.of(cluster, seen, parts.agents().list(namespace), parts.swarm(), parts.clock().instant());
         var before = MeshReport.ownPart(cluster.getStatus());
         if (before.mesh() != null && !parts.ledgerState().complete() && !cluster.isMarkedForDeletion()) {
@@ -166,7 +169,8 @@ public final class MeshReportReconciler implements Reconciler<SwarmCluster> {
             PrimaryResourceCache<SwarmAgent> agents,
             PrimaryResourceCache<SwarmTask> tasks, ReconcileTriggers<SwarmCluster> signals, HivemindClient hivemind,
             LedgerStateCache ledgerState,
-            Supplier<Optional<Encryption>> encryption, InitialSyncGate gate, DrainState drain,
+            Supplier<Optional<Encryption>> encryption, Function<SwarmCluster, ModelReport> models, InitialSyncGate gate,
+            DrainState drain,
             StatusWriteThrottle pacing,
             EventRecorder eventRecorder, Clock clock) {}
 }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -22,7 +23,8 @@ class AgentPodTest {
             var desired = AgentPod.desired(agent, Golden.SWARM, Golden.IMAGES, List.of());
             var step = PodAction.of(agent, desired, Golden.all(in, Pod.class).stream().findFirst().orElse(null));
             boolean connected = "yes".equals(agent.getMetadata().getAnnotations().get("connected"));
-            var status = AgentStatus.of(agent, Golden.SWARM, step, null, new AgentStatus.Seen(connected, 0), NOW);
+            var status = AgentStatus.of(agent, Golden.SWARM, step, null,
+                    new AgentStatus.Seen(connected, 0, Optional.empty()), NOW);
             return List.of(desired, new TreeMap<>(Map.of("step", step.getClass().getSimpleName(), "declared",
                     AgentDeclarations.of(agent, "pod-uid").toString())), status);
         });

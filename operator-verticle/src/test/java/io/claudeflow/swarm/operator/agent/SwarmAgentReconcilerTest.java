@@ -18,10 +18,13 @@ import io.claudeflow.swarm.operator.Golden;
 import io.claudeflow.swarm.operator.TestSwarm;
 import io.claudeflow.swarm.operator.adapter.kube.ReconcileTriggers;
 import io.claudeflow.swarm.operator.agent.SwarmAgentReconciler.SwarmAgentParts;
+import io.claudeflow.swarm.operator.neural.ModelReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +34,8 @@ class SwarmAgentReconcilerTest {
     private final TestSwarm swarm = new TestSwarm("{topology: mesh}");
     private final SwarmAgentReconciler reconciler = new SwarmAgentReconciler(
             new SwarmAgentParts(swarm.id, Golden.IMAGES, swarm.clusters, swarm.agents,
-                    new ReconcileTriggers<>("test"), swarm.ledger.ledgerState, swarm.ledger.states,
+                    new ReconcileTriggers<>("test"), swarm.ledger.ledgerState,
+                    swarm -> new ModelReport(swarm, List.of(), Map.of()), swarm.ledger.states,
                     swarm.ledger.declarations, swarm.ledger.gate, swarm.ledger.podEnds,
                     swarm.ledger.drain, swarm.pacing, swarm.eventRecorder, swarm.clock),
             new Pods(), swarm.nanos::get);

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.certificate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.pki.CertificateSigner;
@@ -74,6 +75,8 @@ class IssuedCertificateTest {
         var issue = first(Instant.now(), LIFE);
         var leaf = Pem.certificate(file(issue, "tls.crt"));
         assertEquals(HOSTS, leaf.getSubjectAlternativeNames().stream().map(name -> name.get(1)).toList());
+        assertTrue(IssuedCertificate.covers(issue.certificate(), HOSTS));
+        assertFalse(IssuedCertificate.covers(issue.certificate(), List.of("localhost", "demo-neural.lab.svc")));
         assertTrue(IssuedCertificate.Validity.of("nothing of that kind").isEmpty());
         assertTrue(IssuedCertificate.Validity.of(null).isEmpty());
     }

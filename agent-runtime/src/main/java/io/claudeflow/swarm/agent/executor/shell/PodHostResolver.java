@@ -17,7 +17,8 @@ final class PodHostResolver {
     /** Replaces the names in a script's variables. Blocking. */
     static void replace(Map<String, String> variables) {
         if (variables.containsKey(Environment.MOUNT_ROOT)) {
-            variables.computeIfPresent(AgentVariables.MEMORY_URL, (_, url) -> addressed(URI.create(url)));
+            AgentVariables.SERVICE_URLS
+                    .forEach(name -> variables.computeIfPresent(name, (_, url) -> addressed(URI.create(url))));
         }
     }
 

@@ -10,6 +10,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +48,7 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
         mesh.addAll(new MeshOperatorObjects(cluster, names, images, meshOperators.replicas()).desired());
         mesh.addAll(new HivemindObjects(cluster, names, images, group).desired(observed));
         mesh.addAll(new MemoryObjects(cluster, names, images).desired(observed));
+        mesh.addAll(new NeuralObjects(cluster, names, images).desired(observed));
         mesh.addAll(new NetworkObjects(cluster, names).desired(observed));
         var certificate = observed.certificate();
         int wanted = wanted(cluster);
@@ -105,6 +110,44 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
                 .withNewSelector()
                 .withMatchLabels(Labels.selector(cluster.getMetadata().getName(), component))
                 .endSelector()
+                .endSpec()
+                .build();
+    }
+
+    /**
+     * A headless Service with one port.
+     *
+     * @param peers whether pods find each other through the Service, even before they are ready
+     */
+    static HasMetadata service(SwarmCluster cluster, String name, String component, String port, int number,
+            boolean peers) {
+        return new ServiceBuilder().withMetadata(meta(cluster, name, component))
+                .withNewSpec()
+                .withClusterIP("None")
+                .withPublishNotReadyAddresses(peers ? true : null)
+                .withSelector(Labels.selector(cluster.getMetadata().getName(), component))
+                .addNewPort()
+                .withName(port)
+                .withPort(number)
+                .withProtocol("TCP")
+                .withTargetPort(new IntOrString(number))
+                .endPort()
+                .endSpec()
+                .build();
+    }
+
+    /** The claim template of a volume {@code data} that is deleted with the SwarmCluster. */
+    static PersistentVolumeClaim claim(SwarmCluster cluster, String component, Quantity volume) {
+        return new PersistentVolumeClaimBuilder().withNewMetadata()
+                .withName("data")
+                .withLabels(Labels.selector(cluster.getMetadata().getName(), component))
+                .withOwnerReferences(Owner.goesWith(cluster))
+                .endMetadata()
+                .withNewSpec()
+                .withAccessModes("ReadWriteOnce")
+                .withNewResources()
+                .addToRequests("storage", volume)
+                .endResources()
                 .endSpec()
                 .build();
     }

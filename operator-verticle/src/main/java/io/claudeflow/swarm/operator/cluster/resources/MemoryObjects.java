@@ -10,17 +10,12 @@ import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import io.claudeflow.swarm.operator.identity.ClusterNames;
 import io.claudeflow.swarm.operator.identity.Images;
 import io.claudeflow.swarm.operator.identity.Labels;
-import io.claudeflow.swarm.operator.identity.Owner;
 import io.claudeflow.swarm.operator.identity.PodParts;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.IntOrString;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
@@ -88,32 +83,17 @@ public final class MemoryObjects {
         var server = MemoryServer.of(backend(spec, observed), names, room(spec, observed), volume != null,
                 spec.durability() == MemorySpec.Durability.ASYNC, copies);
         var desired = new ArrayList<>(
-                List.of(service(names.memory(), Labels.MEMORY, server.backend().word(), server.backend().port(),
+                List.of(ClusterObjects.service(cluster, names.memory(), Labels.MEMORY, server.backend().word(),
+                        server.backend().port(),
                         copies > 1),
-                        service(names.memoryGateway(), Labels.MEMORY_GATEWAY, "http", MeshPorts.MEMORY, false),
+                        ClusterObjects.service(cluster, names.memoryGateway(), Labels.MEMORY_GATEWAY, "http",
+                                MeshPorts.MEMORY, false),
                         statefulSet(wanted ? copies : 0, copies, server, volume),
                         gateway(wanted ? Math.min(copies, GATEWAYS) : 0, server)));
         if (copies > 1) {
             desired.add(ClusterObjects.disruption(cluster, names.memory(), Labels.MEMORY));
         }
         return desired;
-    }
-
-    /** @param peers whether pods find each other through the Service, even before they are ready */
-    private HasMetadata service(String name, String component, String port, int number, boolean peers) {
-        return new ServiceBuilder().withMetadata(ClusterObjects.meta(cluster, name, component))
-                .withNewSpec()
-                .withClusterIP("None")
-                .withPublishNotReadyAddresses(peers ? true : null)
-                .withSelector(Labels.selector(names.cluster(), component))
-                .addNewPort()
-                .withName(port)
-                .withPort(number)
-                .withProtocol("TCP")
-                .withTargetPort(new IntOrString(number))
-                .endPort()
-                .endSpec()
-                .build();
     }
 
     private HasMetadata statefulSet(int replicas, int copies, MemoryServer server, @Nullable Quantity volume) {
@@ -144,19 +124,16 @@ public final class MemoryObjects {
                 .endMetadata()
                 .withSpec(pod.build())
                 .endTemplate()
-                .withVolumeClaimTemplates(volume == null ? List.of() : List.of(claim(volume)))
+                .withVolumeClaimTemplates(
+                        volume == null ? List.of() : List.of(ClusterObjects.claim(cluster, Labels.MEMORY, volume)))
                 .endSpec()
                 .build();
     }
 
     private PodSpecBuilder pod(String component, Container container) {
-        return new PodSpecBuilder().withEnableServiceLinks(false)
-                .withAutomountServiceAccountToken(false)
-                .withTerminationGracePeriodSeconds(30L)
-                .withSecurityContext(PodParts.podSecurity())
+        return PodParts.withoutApiAccess()
                 .withAffinity(PodParts.apart(Labels.selector(names.cluster(), component)))
                 .withContainers(container)
-                .withVolumes(PodParts.scratch())
                 .addNewVolume()
                 .withName("credentials")
                 .withNewSecret()
@@ -293,21 +270,6 @@ public final class MemoryObjects {
         return spec.storage() == null ? times(size(spec), VOLUME) : spec.storage();
     }
 
-    private PersistentVolumeClaim claim(Quantity volume) {
-        return new PersistentVolumeClaimBuilder().withNewMetadata()
-                .withName("data")
-                .withLabels(Labels.selector(names.cluster(), Labels.MEMORY))
-                .withOwnerReferences(Owner.goesWith(cluster))
-                .endMetadata()
-                .withNewSpec()
-                .withAccessModes("ReadWriteOnce")
-                .withNewResources()
-                .addToRequests("storage", volume)
-                .endResources()
-                .endSpec()
-                .build();
-    }
-
     private HasMetadata gateway(int replicas, MemoryServer server) {
         return new DeploymentBuilder()
                 .withMetadata(ClusterObjects.meta(cluster, names.memoryGateway(), Labels.MEMORY_GATEWAY))
@@ -349,31 +311,17 @@ public final class MemoryObjects {
         if (Boolean.TRUE.equals(spec.compression())) {
             env.add(PodParts.env(MemoryVariables.COMPRESSION, "true"));
         }
-        return new ContainerBuilder().withName(Labels.MEMORY_GATEWAY)
+        return PodParts.httpService(Labels.MEMORY_GATEWAY, MeshPorts.MEMORY)
                 .withImage(images.memoryGateway())
                 .withImagePullPolicy(images.pullPolicy())
                 .withEnv(env)
-                .addNewPort()
-                .withName("http")
-                .withContainerPort(MeshPorts.MEMORY)
-                .withProtocol("TCP")
-                .endPort()
-                .addNewPort()
-                .withName("metrics")
-                .withContainerPort(MeshPorts.MONITORING)
-                .withProtocol("TCP")
-                .endPort()
-                .withVolumeMounts(PodParts.scratchMount())
                 .addNewVolumeMount()
                 .withName("credentials")
                 .withMountPath(CREDENTIALS)
                 .withReadOnly(true)
                 .endVolumeMount()
                 .addAllToVolumeMounts(keys.mounts())
-                .withLivenessProbe(PodParts.liveness(MeshPorts.MONITORING))
-                .withReadinessProbe(PodParts.readiness(MeshPorts.MONITORING))
                 .withResources(ResourceRequests.MEMORY_GATEWAY.requirements())
-                .withSecurityContext(PodParts.containerSecurity())
                 .build();
     }
 }

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.EgressSpec;
+import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.operator.identity.ClusterNames;
@@ -50,6 +51,11 @@ final class NetworkObjects {
         if (MemoryObjects.wanted(cluster.getSpec()) || observed.memory() != null) {
             memory(MemoryObjects.backend(cluster.getSpec(), observed));
             components.addAll(List.of(Labels.MEMORY_GATEWAY, Labels.MEMORY));
+        }
+        if (NeuralSpec.served(cluster.getSpec().neural()) || observed.neural() != null) {
+            bus(Labels.NEURAL);
+            openToClients(Labels.NEURAL, MeshPorts.NEURAL);
+            components.add(Labels.NEURAL);
         }
         metrics(components);
         return components.stream().map(this::policy).toList();

@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record ObservedResources(@Nullable StatefulSet hivemind, @Nullable ConfigMap group,
         @Nullable Deployment operator,
-        @Nullable StatefulSet memory, @Nullable Deployment memoryGateway,
+        @Nullable StatefulSet memory, @Nullable Deployment memoryGateway, @Nullable StatefulSet neural,
         @Nullable PodCertificate certificate, List<SwarmAgent> agents) {
-    public static final ObservedResources NOTHING = new ObservedResources(null, null, null, null, null, null,
+    public static final ObservedResources NOTHING = new ObservedResources(null, null, null, null, null, null, null,
             List.of());
 
     public ObservedResources {
@@ -33,6 +35,17 @@ public record ObservedResources(@Nullable StatefulSet hivemind, @Nullable Config
     /** Whether a memory gateway is ready, which it is while it reaches the backend. */
     public boolean memoryReady() {
         return ready(memoryGateway);
+    }
+
+    /** Whether the neural service is ready, which it is once it knows its callers and models. */
+    public boolean neuralReady() {
+        return neural != null && neural.getStatus() != null
+                && Objects.requireNonNullElse(neural.getStatus().getReadyReplicas(), 0) > 0;
+    }
+
+    /** Those that exist. */
+    public Stream<StatefulSet> statefulSets() {
+        return Stream.of(hivemind, memory, neural).filter(Objects::nonNull);
     }
 
     private static boolean ready(@Nullable Deployment deployment) {

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator.cluster.status;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MeshStatus;
+import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus.AgentCounts;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus.Phase;
@@ -36,7 +37,7 @@ public final class ClusterStatus {
     /** Conditions that the mesh operator owns. */
     public static final Set<String> MESH_CONDITIONS = Set.of(ConditionCatalog.HIVEMIND_READY,
             ConditionCatalog.AGENTS_READY,
-            ConditionCatalog.DRAINED, ConditionCatalog.ENCRYPTION_READY);
+            ConditionCatalog.DRAINED, ConditionCatalog.ENCRYPTION_READY, ConditionCatalog.MODELS_READY);
 
     private static final String LOST_OPERATOR = "The mesh operator has no ready replica; see its pods (component=operator).";
 
@@ -87,6 +88,7 @@ public final class ClusterStatus {
         var degraded = degraded();
         var facts = new ArrayList<ConditionState>(List.of(ready, progressing(ready, degraded), degraded));
         facts.addAll(memory);
+        neural().ifPresent(facts::add);
         facts.addAll(UnsupportedSection.notAvailable(cluster.getSpec()));
         facts.addAll(unchangeable());
         if (!cluster.isMarkedForDeletion()) {
@@ -111,7 +113,29 @@ public final class ClusterStatus {
         if (memory != null) {
             endpoints.put("memory", Objects.requireNonNullElse(memory.exposeUrl(), scheme + names.memoryApi()));
         }
+        if (NeuralSpec.served(cluster.getSpec().neural())) {
+            endpoints.put("neural", scheme + names.neuralApi());
+        }
         return endpoints;
+    }
+
+    /** NeuralReady: the pod as this operator sees it, then the models as the mesh operator does. */
+    private Optional<ConditionState> neural() {
+        if (!NeuralSpec.served(cluster.getSpec().neural())) {
+            return Optional.empty();
+        }
+        var type = ConditionCatalog.NEURAL_READY;
+        if (!observed.neuralReady()) {
+            return Optional.of(ConditionState.no(type, ConditionCatalog.WAITING_FOR_NEURAL, PodProblem
+                    .explained("The neural service has no ready pod (component=neural).", problems, Labels.NEURAL)));
+        }
+        return Conditions.find(current, ConditionCatalog.MODELS_READY)
+                .filter(models -> !stale(models))
+                .map(models -> models.getStatus().equals("True")
+                        ? ConditionState.yes(type, models.getReason(), models.getMessage())
+                        : ConditionState.no(type, models.getReason(), models.getMessage()))
+                .or(() -> Optional.of(ConditionState.no(type, ConditionCatalog.LOADING,
+                        "The mesh operator has not reported the models yet.")));
     }
 
     private ConditionState ready() {
@@ -155,6 +179,10 @@ public final class ClusterStatus {
         var key = missingKey();
         if (key.isPresent()) {
             return ConditionState.no(ConditionCatalog.READY, ConditionCatalog.NO_KEY, key.get().getMessage());
+        }
+        var neural = neural().filter(_ -> !observed.neuralReady());
+        if (neural.isPresent()) {
+            return ConditionState.no(ConditionCatalog.READY, neural.get().reason(), neural.get().message());
         }
         return ConditionState.yes(ConditionCatalog.READY, ConditionCatalog.ALL_READY, cluster.getSpec().memory() == null
                 ? "The hive-mind has a quorum and every wanted agent is registered."
@@ -210,7 +238,7 @@ public final class ClusterStatus {
     private ConditionState degraded(String reason, String sentence) {
         return ConditionState.yes(ConditionCatalog.DEGRADED, reason,
                 PodProblem.explained(sentence, problems, Labels.OPERATOR,
-                        Labels.HIVEMIND, Labels.MEMORY, Labels.MEMORY_GATEWAY));
+                        Labels.HIVEMIND, Labels.MEMORY, Labels.MEMORY_GATEWAY, Labels.NEURAL));
     }
 
     private ConditionState progressing(ConditionState ready, ConditionState degraded) {

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.cluster.status;
 
 import io.claudeflow.swarm.api.v1alpha1.cluster.HiveMindSpec;
+import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.api.v1alpha1.consensus.WeightsSpec;
 import io.claudeflow.swarm.operator.condition.ConditionCatalog;
@@ -15,8 +16,8 @@ import java.util.function.Predicate;
  */
 enum UnsupportedSection {
     NEURAL(ConditionCatalog.NEURAL_READY,
-            spec -> spec.neural() != null && !Boolean.FALSE.equals(spec.neural().enabled()),
-            "spec.neural: this release serves and trains no models."), //
+            spec -> spec.neural() != null && spec.neural().on() && !NeuralSpec.served(spec.neural()),
+            "spec.neural.acceleration: this release runs no models on GPUs, and serves none instead; choose cpu or wasm-simd."), //
     AUTOSCALING(ConditionCatalog.AUTOSCALING_READY, spec -> spec.autoscaling() != null && spec.autoscaling().on(),
             "spec.autoscaling: minAgents and topologyRatios hold, but the number of agents does not follow the load;"
                     + " set it with kubectl scale."), //

@@ -65,7 +65,8 @@ public class ClusterObjectsTest {
         return new ObservedResources(named(in, StatefulSet.class, "-hivemind"),
                 Golden.all(in, ConfigMap.class).stream().findFirst().orElse(null),
                 named(in, Deployment.class, "-operator"), named(in, StatefulSet.class, "-memory"),
-                named(in, Deployment.class, "-memory-gateway"), certificate(in), Golden.all(in, SwarmAgent.class));
+                named(in, Deployment.class, "-memory-gateway"), named(in, StatefulSet.class, "-neural"),
+                certificate(in), Golden.all(in, SwarmAgent.class));
     }
 
     private static @Nullable PodCertificate certificate(List<HasMetadata> in) {

@@ -8,6 +8,8 @@ import io.claudeflow.swarm.api.v1alpha1.pod.SecretRef;
 import io.claudeflow.swarm.api.v1alpha1.schema.Absent;
 import io.claudeflow.swarm.api.v1alpha1.schema.EnumWords;
 import io.claudeflow.swarm.api.v1alpha1.schema.Patterns;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -38,6 +40,11 @@ public record NeuralSpec(
         return !Boolean.FALSE.equals(enabled);
     }
 
+    /** Whether this release runs a neural service for that section of a spec: it has none for GPUs. */
+    public static boolean served(@Nullable NeuralSpec spec) {
+        return spec != null && spec.on() && spec.acceleration() != Acceleration.GPU;
+    }
+
     /** What runs the models. */
     public enum Acceleration {
         CPU, GPU, WASM_SIMD;
@@ -54,10 +61,15 @@ public record NeuralSpec(
     public record ModelSpec(
             @JsonPropertyDescription("Name of the model.") //
             @Required @Size(max = Patterns.NAME_LENGTH) @Pattern(Patterns.NAME) String name,
-            @JsonPropertyDescription("What it is for, for example pattern-recognition, prediction, optimization.") //
+            @JsonPropertyDescription("What it is for, for example pattern-recognition, prediction, optimization, embedding.") //
             @Size(max = 63) @Nullable String type,
-            @JsonPropertyDescription("Where it lies: s3://bucket/key, or an absolute path on a volume.") //
-            @Size(max = 1024) @Nullable String path) {}
+            @JsonPropertyDescription("Its ONNX file: s3://bucket/key, https://..., hf://owner/name[@revision]/file, or an absolute path.") //
+            @Size(max = 1024) @Nullable String path,
+            @JsonPropertyDescription("SHA-256 of the file, in hex. Another file is refused.") //
+            @Pattern("^[0-9a-fA-F]{64}$") @Nullable String sha256,
+            @JsonPropertyDescription("Most rows of waiting requests that are joined for one run. Default 64 for"
+                    + " pattern-recognition, prediction and optimization, else 1.") //
+            @Min(1) @Max(4096) @Nullable Integer maxBatch) {}
 
     /** An S3 service. */
     @JsonIgnoreProperties(ignoreUnknown = true)

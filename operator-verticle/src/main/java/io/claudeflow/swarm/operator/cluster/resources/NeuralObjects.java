@@ -1,0 +1,112 @@
+package io.claudeflow.swarm.operator.cluster.resources;
+
+import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
+import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.neural.NeuralVariables;
+import io.claudeflow.swarm.operator.identity.ClusterNames;
+import io.claudeflow.swarm.operator.identity.Images;
+import io.claudeflow.swarm.operator.identity.Labels;
+import io.claudeflow.swarm.operator.identity.PodParts;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import java.util.List;
+import java.util.Objects;
+
+/** Objects of a swarm's neural service. If the spec drops it, it is scaled to 0, and its volume stays as long as the SwarmCluster. */
+final class NeuralObjects {
+    private static final String DATA = "/data";
+    private static final String CREDENTIALS = "/etc/swarm/s3";
+    private static final Quantity VOLUME = new Quantity("5Gi");
+    private static final NeuralSpec DEFAULTS = new NeuralSpec(null, null, null, List.of(), null);
+
+    private final SwarmCluster cluster;
+    private final NeuralSpec spec;
+    private final ClusterNames names;
+    private final Images images;
+
+    NeuralObjects(SwarmCluster cluster, ClusterNames names, Images images) {
+        this.cluster = cluster;
+        this.spec = Objects.requireNonNullElse(cluster.getSpec().neural(), DEFAULTS);
+        this.names = names;
+        this.images = images;
+    }
+
+    List<HasMetadata> desired(ObservedResources observed) {
+        boolean wanted = NeuralSpec.served(cluster.getSpec().neural());
+        return !wanted && observed.neural() == null
+                ? List.of()
+                : List.of(
+                        ClusterObjects.service(cluster, names.neural(), Labels.NEURAL, "http", MeshPorts.NEURAL, false),
+                        statefulSet(wanted ? 1 : 0));
+    }
+
+    private HasMetadata statefulSet(int replicas) {
+        return new StatefulSetBuilder().withMetadata(ClusterObjects.meta(cluster, names.neural(), Labels.NEURAL))
+                .withNewSpec()
+                .withServiceName(names.neural())
+                .withReplicas(replicas)
+                .withPodManagementPolicy("Parallel")
+                .withNewSelector()
+                .withMatchLabels(Labels.selector(names.cluster(), Labels.NEURAL))
+                .endSelector()
+                .withNewTemplate()
+                .withNewMetadata()
+                .withLabels(Labels.member(names.cluster(), Labels.NEURAL))
+                .endMetadata()
+                .withSpec(pod())
+                .endTemplate()
+                .withVolumeClaimTemplates(ClusterObjects.claim(cluster, Labels.NEURAL, VOLUME))
+                .endSpec()
+                .build();
+    }
+
+    private PodSpec pod() {
+        var container = PodParts.httpService(Labels.NEURAL, MeshPorts.NEURAL)
+                .withImage(images.neural())
+                .withImagePullPolicy(images.pullPolicy())
+                .withEnv(environment())
+                .addToVolumeMounts(new VolumeMountBuilder().withName("data").withMountPath(DATA).build())
+                .withResources(ResourceRequests.NEURAL.requirements());
+        var pod = PodParts.withoutApiAccess();
+        var secret = spec.storage() == null ? null : spec.storage().secretRef();
+        if (secret != null) {
+            // Optional, so that models from elsewhere serve while the Secret is missing.
+            pod.addToVolumes(new VolumeBuilder().withName("s3")
+                    .withNewSecret()
+                    .withSecretName(secret.name())
+                    .withOptional(true)
+                    .endSecret()
+                    .build());
+            container.addToEnv(PodParts.env(NeuralVariables.S3_CREDENTIALS, CREDENTIALS))
+                    .addToVolumeMounts(new VolumeMountBuilder().withName("s3")
+                            .withMountPath(CREDENTIALS)
+                            .withReadOnly(true)
+                            .build());
+        }
+        return pod.withContainers(container.build()).build();
+    }
+
+    /** The models are not in it: the mesh operator sends them, so that a change needs no restart. */
+    private List<EnvVar> environment() {
+        var env = PodParts.member(names, cluster.getMetadata().getUid());
+        env.addAll(PodParts.tracing(cluster.getSpec()));
+        env.add(PodParts.env(NeuralVariables.DATA, DATA));
+        env.add(PodParts.env(NeuralVariables.ACCELERATION,
+                Objects.requireNonNullElse(spec.acceleration(), NeuralSpec.Acceleration.CPU).word()));
+        env.add(PodParts.env(NeuralVariables.TRAINING, String.valueOf(Boolean.TRUE.equals(spec.trainingEnabled()))));
+        var storage = spec.storage();
+        if (storage != null) {
+            env.add(PodParts.env(NeuralVariables.S3_REGION, Objects.requireNonNullElse(storage.region(), "us-east-1")));
+            if (storage.endpoint() != null) {
+                env.add(PodParts.env(NeuralVariables.S3_ENDPOINT, storage.endpoint()));
+            }
+        }
+        return env;
+    }
+}
