@@ -1,6 +1,11 @@
 package io.claudeflow.swarm.cli;
 
 import io.claudeflow.swarm.cli.console.Terminal;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -38,5 +43,19 @@ public record CommandContext(Terminal terminal, Map<String, String> variables, P
     /** Resolves a path from the command line against the working directory. */
     public Path resolve(Path path) {
         return directory.resolve(path).normalize();
+    }
+
+    /** The bytes of a file, or for {@code -} of standard input. Throws Invalid, also if there are more than {@code most}. */
+    public byte[] read(String file, int most) {
+        try (var in = file.equals("-") ? System.in : Files.newInputStream(resolve(Path.of(file)))) {
+            var bytes = in.readNBytes(most);
+            if (bytes.length == most && in.read() >= 0) {
+                throw new SwarmException(ErrorCode.INVALID, file + " has more than " + (most >> 20) + " MiB");
+            }
+            return bytes;
+        } catch (IOException e) {
+            throw new SwarmException(ErrorCode.INVALID, file + " cannot be read: "
+                    + (e instanceof NoSuchFileException ? "there is no such file" : e.getMessage()), e);
+        }
     }
 }

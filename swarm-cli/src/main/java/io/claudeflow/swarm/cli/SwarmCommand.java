@@ -22,7 +22,16 @@ import io.claudeflow.swarm.cli.command.MemoryDeleteCommand;
 import io.claudeflow.swarm.cli.command.MemoryGetCommand;
 import io.claudeflow.swarm.cli.command.MemoryListCommand;
 import io.claudeflow.swarm.cli.command.MemoryPutCommand;
+import io.claudeflow.swarm.cli.command.MemorySearchCommand;
 import io.claudeflow.swarm.cli.command.MemoryWatchCommand;
+import io.claudeflow.swarm.cli.command.ModelCommand;
+import io.claudeflow.swarm.cli.command.ModelDeleteCommand;
+import io.claudeflow.swarm.cli.command.ModelInferCommand;
+import io.claudeflow.swarm.cli.command.ModelListCommand;
+import io.claudeflow.swarm.cli.command.ModelPushCommand;
+import io.claudeflow.swarm.cli.command.ModelRollbackCommand;
+import io.claudeflow.swarm.cli.command.ModelShowCommand;
+import io.claudeflow.swarm.cli.command.ModelTrainCommand;
 import io.claudeflow.swarm.cli.command.ScaleCommand;
 import io.claudeflow.swarm.cli.command.StatusCommand;
 import io.claudeflow.swarm.cli.command.TaskCancelCommand;
@@ -97,8 +106,17 @@ final class SwarmCommand implements Callable<Integer> {
                 .addSubcommand(new MemoryGetCommand(context))
                 .addSubcommand(new MemoryPutCommand(context))
                 .addSubcommand(new MemoryListCommand(context))
+                .addSubcommand(new MemorySearchCommand(context))
                 .addSubcommand(new MemoryWatchCommand(context))
                 .addSubcommand(new MemoryDeleteCommand(context)));
+        commands.put("model", () -> new CommandLine(new ModelCommand())
+                .addSubcommand(new ModelListCommand(context))
+                .addSubcommand(new ModelShowCommand(context))
+                .addSubcommand(new ModelPushCommand(context))
+                .addSubcommand(new ModelInferCommand(context))
+                .addSubcommand(new ModelTrainCommand(context))
+                .addSubcommand(new ModelRollbackCommand(context))
+                .addSubcommand(new ModelDeleteCommand(context)));
         commands.put("topology", () -> new TopologyCommand(context));
         commands.put("token", () -> new TokenCommand(context));
         commands.put("endpoint", () -> new EndpointCommand(context));

@@ -20,7 +20,8 @@ import picocli.CommandLine.Model.OptionSpec;
 class ReferencePageTest {
     private static final Path PAGE = Path.of("../docs/cli.md");
     /** Options of most commands, which the page describes once. */
-    private static final List<String> SHARED = List.of("--swarm", "--data-dir", "--kubeconfig", "--namespace");
+    private static final List<String> SHARED = List.of("--swarm", "--data-dir", "--kubeconfig", "--namespace",
+            "--cluster");
 
     @Test
     void thePageSaysWhatTheProgramDoes() throws IOException {
@@ -38,7 +39,7 @@ class ReferencePageTest {
         try (var template = Objects.requireNonNull(ReferencePageTest.class.getResourceAsStream("reference.md"))) {
             var page = new String(template.readAllBytes(), StandardCharsets.UTF_8)
                     .replace("HELP", root.getUsageMessage(Ansi.OFF))
-                    .replace("SHARED", shared(Objects.requireNonNull(root.getSubcommands().get("status"))));
+                    .replace("SHARED", shared(Objects.requireNonNull(root.getSubcommands().get("topology"))));
             root.getSubcommands()
                     .values()
                     .stream()

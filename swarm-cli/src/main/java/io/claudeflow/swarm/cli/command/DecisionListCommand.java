@@ -36,9 +36,7 @@ public final class DecisionListCommand implements Callable<Integer> {
             var rows = new ArrayList<List<String>>();
             rows.add(List.of("ID", "STATE", "OUTCOME", "VOTED", "QUESTION"));
             hivemind.get(Decisions.PATH + query).path("decisions").forEach(one -> rows.add(Decisions.row(one)));
-            var columns = new Columns(context.terminal().colour());
-            columns.fit(rows);
-            rows.forEach(row -> context.terminal().line(columns.row(row)));
+            Columns.print(context.terminal(), rows);
             return ExitCode.OK;
         }
     }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 
 /** Options that select entries of the shared memory. */
 final class MemoryFilterOptions {
-    @Parameters(paramLabel = "NAMESPACE[/PREFIX]", description = "Of the entries; PREFIX is what their keys begin with.")
+    @Parameters(index = "0", paramLabel = "NAMESPACE[/PREFIX]", description = "Of the entries; PREFIX is what their keys begin with.")
     private String place = "";
     @Option(names = "--type", paramLabel = "TYPE", description = "Only those of this type.")
     private @Nullable String type;

@@ -39,9 +39,7 @@ public final class MemoryListCommand implements Callable<Integer> {
             var rows = new ArrayList<List<String>>();
             rows.add(List.of("KEY", "TYPE", "TAGS", "OWNER", "SIZE", "UPDATED", "EXPIRES"));
             memory.list(which.namespace(), which.query(), entry -> rows.add(row(entry)));
-            var columns = new Columns(context.terminal().colour());
-            columns.fit(rows);
-            rows.forEach(row -> context.terminal().line(columns.row(row)));
+            Columns.print(context.terminal(), rows);
             return ExitCode.OK;
         }
     }

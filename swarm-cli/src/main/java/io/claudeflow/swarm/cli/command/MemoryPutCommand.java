@@ -4,10 +4,7 @@ import io.claudeflow.swarm.cli.CommandContext;
 import io.claudeflow.swarm.cli.ExitCode;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,10 +79,7 @@ public final class MemoryPutCommand implements Callable<Integer> {
         if (file == null || value != null) {
             throw new SwarmException(ErrorCode.INVALID, "say the value, or --file FILE, and not both");
         }
-        try {
-            return file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(context.resolve(Path.of(file)));
-        } catch (IOException e) {
-            throw new SwarmException(ErrorCode.INVALID, file + " cannot be read: " + e.getMessage(), e);
-        }
+        // The gateway knows the limit.
+        return context.read(file, Integer.MAX_VALUE);
     }
 }

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.service.Endpoints;
 import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.cli.service.MemoryClient;
+import io.claudeflow.swarm.cli.service.NeuralClient;
 import io.claudeflow.swarm.cli.service.ServiceClient;
 import io.claudeflow.swarm.cli.service.Tokens;
 import io.claudeflow.swarm.cli.task.Clusters;
@@ -36,6 +37,10 @@ final class ServiceOptions {
     /** @param agent whose token is used; null: that of a person */
     MemoryClient memory(CommandContext context, @Nullable String agent) {
         return new MemoryClient(open(context, "memory", agent));
+    }
+
+    NeuralClient neural(CommandContext context) {
+        return new NeuralClient(open(context, "neural", null));
     }
 
     private ServiceClient open(CommandContext context, String service, @Nullable String agent) {

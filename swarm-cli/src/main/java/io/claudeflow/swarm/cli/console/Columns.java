@@ -17,6 +17,13 @@ public final class Columns {
         this.colour = colour;
     }
 
+    /** Prints a whole table. */
+    public static void print(Terminal terminal, List<List<String>> rows) {
+        var columns = new Columns(terminal.colour());
+        columns.fit(rows);
+        rows.forEach(row -> terminal.line(columns.row(row)));
+    }
+
     /** Widens the columns for these rows. */
     public void fit(List<List<String>> rows) {
         for (var row : rows) {

@@ -87,14 +87,19 @@ public final class Board {
         return wanted.stream().allMatch(name -> clusters.containsKey(name) && ready(clusters.get(name)));
     }
 
-    /** MemoryReady may still be that of the previous run; a gateway that has become ready in this one has just written to the memory. */
+    /** The conditions of services may still be those of the previous run; a pod that has become ready in this one serves. */
     private boolean ready(KubeObject cluster) {
-        var gateway = Map.of("swarm.claudeflow.io/cluster", cluster.name(), "component", "memory-gateway");
-        return readiness.ready(cluster) && (!cluster.holds("MemoryReady") || pods.values()
+        return readiness.ready(cluster) && (!cluster.holds("MemoryReady") || serves(cluster, "memory-gateway"))
+                && (!cluster.map("status.endpoints").containsKey("neural") || serves(cluster, "neural"));
+    }
+
+    private boolean serves(KubeObject cluster, String component) {
+        var labels = Map.of("swarm.claudeflow.io/cluster", cluster.name(), "component", component);
+        return pods.values()
                 .stream()
                 .filter(pod -> pod.namespace().equals(cluster.namespace()))
-                .filter(pod -> pod.map("metadata.labels").entrySet().containsAll(gateway.entrySet()))
-                .anyMatch(pod -> pod.holds("Ready") && startedInThisRun(pod)));
+                .filter(pod -> pod.map("metadata.labels").entrySet().containsAll(labels.entrySet()))
+                .anyMatch(pod -> pod.holds("Ready") && startedInThisRun(pod));
     }
 
     private boolean startedInThisRun(KubeObject pod) {

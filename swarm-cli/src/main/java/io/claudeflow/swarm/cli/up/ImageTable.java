@@ -9,6 +9,7 @@ import io.claudeflow.swarm.local.process.SearchPath;
 import io.claudeflow.swarm.memory.MemoryApplication;
 import io.claudeflow.swarm.memory.adapter.hazelcast.member.MemberApplication;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
+import io.claudeflow.swarm.neural.NeuralApplication;
 import io.claudeflow.swarm.operator.OperatorApplication;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,6 +57,8 @@ final class ImageTable {
                 MemoryBackend.HAZELCAST.server().repository(),
                 new Image.Service(MemberApplication::create,
                         io.claudeflow.swarm.memory.adapter.hazelcast.member.Main.class.getName(), jvm),
+                "claudeflow/swarm-neural",
+                new Image.Service(NeuralApplication::create, io.claudeflow.swarm.neural.Main.class.getName(), jvm),
                 "claudeflow/swarm-agent",
                 new Image.Service(agent.factory(), io.claudeflow.swarm.cli.agent.Main.class.getName(), agents)));
         for (var backend : MemoryBackend.values()) {

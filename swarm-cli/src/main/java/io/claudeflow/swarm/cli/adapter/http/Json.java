@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.adapter.http;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -25,7 +26,11 @@ public final class Json {
     /** Returns a MissingNode for empty text. Fails with a JsonProcessingException if the text is not JSON. */
     public static JsonNode read(byte[] text) throws IOException {
         try (var parser = JSON.createParser(text)) {
-            return parser.nextToken() == null ? MissingNode.getInstance() : JsonTree.read(parser, Json::number);
+            var tree = parser.nextToken() == null ? MissingNode.getInstance() : JsonTree.read(parser, Json::number);
+            if (parser.nextToken() != null) {
+                throw new JsonParseException(parser, "there is more after its end");
+            }
+            return tree;
         }
     }
 

@@ -1,0 +1,59 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.CommandContext;
+import io.claudeflow.swarm.cli.ExitCode;
+import io.claudeflow.swarm.cli.console.Columns;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code swarm memory search}. */
+@Command(name = "search", description = {
+    "List the entries that are closest in meaning to some words. Needs spec.neural.",
+    "For example: swarm memory search team 'why did the build fail'"})
+public final class MemorySearchCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+
+    @Mixin
+    private MemoryFilterOptions which = new MemoryFilterOptions();
+
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "WORDS", description = "What to look for.")
+    private List<String> words = new ArrayList<>();
+
+    @Option(names = "--limit", paramLabel = "N", description = "How many. Default: 10.")
+    private int limit = 10;
+
+    @Option(names = "--agent", paramLabel = "NAME", description = "In whose name. Default: a person's, who may read all.")
+    private @Nullable String agent;
+
+    public MemorySearchCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var query = which.query();
+        query.put("near", String.join(" ", words));
+        query.put("limit", String.valueOf(limit));
+        try (var memory = where.memory(context, agent)) {
+            var rows = new ArrayList<>(List.of(List.of("SCORE", "KEY", "OWNER")));
+            memory.list(which.namespace(), query,
+                    entry -> rows.add(List.of(String.format(Locale.ROOT, "%.2f", entry.path("score").asDouble()),
+                            entry.path("key").asText(), entry.path("owner").asText())));
+            Columns.print(context.terminal(), rows);
+            return ExitCode.OK;
+        }
+    }
+}

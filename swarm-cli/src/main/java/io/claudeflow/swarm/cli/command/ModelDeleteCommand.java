@@ -1,0 +1,36 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.CommandContext;
+import io.claudeflow.swarm.cli.ExitCode;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code swarm model delete}. */
+@Command(name = "delete", description = "Delete all versions of a model. One that a spec names is fetched anew.")
+public final class ModelDeleteCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+
+    @Parameters(index = "0", paramLabel = "MODEL", description = "Its name.")
+    private String model = "";
+
+    public ModelDeleteCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try (var neural = where.neural(context)) {
+            neural.delete(model);
+            context.terminal().line(model + " deleted");
+            return ExitCode.OK;
+        }
+    }
+}

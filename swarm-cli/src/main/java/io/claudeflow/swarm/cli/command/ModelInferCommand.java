@@ -1,0 +1,42 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.CommandContext;
+import io.claudeflow.swarm.cli.ExitCode;
+import io.claudeflow.swarm.cli.adapter.http.Json;
+import io.claudeflow.swarm.cli.model.JsonInput;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code swarm model infer}. */
+@Command(name = "infer", description = "Run a model, and print its outputs as JSON.")
+public final class ModelInferCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+
+    @Parameters(index = "0", paramLabel = "MODEL", description = "Its name.")
+    private String model = "";
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "JSON: the values of its only input, or a request of the Open Inference Protocol; - for standard input.")
+    private String file = "";
+
+    public ModelInferCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var input = JsonInput.read(context, file);
+        try (var neural = where.neural(context)) {
+            context.terminal().line(new String(Json.bytes(neural.infer(model, input)), StandardCharsets.UTF_8));
+            return ExitCode.OK;
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.CommandContext;
+import io.claudeflow.swarm.cli.ExitCode;
+import io.claudeflow.swarm.cli.model.ModelPrinter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code swarm model list}. */
+@Command(name = "list", aliases = "ls", description = "List the models.")
+public final class ModelListCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+
+    public ModelListCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try (var neural = where.neural(context)) {
+            new ModelPrinter(context.terminal()).list(neural.list());
+            return ExitCode.OK;
+        }
+    }
+}

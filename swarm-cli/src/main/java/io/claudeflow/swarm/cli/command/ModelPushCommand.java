@@ -1,0 +1,49 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.CommandContext;
+import io.claudeflow.swarm.cli.ExitCode;
+import io.claudeflow.swarm.cli.model.ModelPrinter;
+import io.claudeflow.swarm.cli.service.NeuralClient;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code swarm model push}. */
+@Command(name = "push", description = "Add an ONNX file as a new version, or as a new model.")
+public final class ModelPushCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+
+    @Parameters(index = "0", paramLabel = "MODEL", description = "Its name.")
+    private String model = "";
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "Up to 16 MiB; - for standard input.")
+    private String file = "";
+
+    @Option(names = "--type", paramLabel = "TYPE", description = "Of a new model: pattern-recognition, prediction, optimization or other. Default: other.")
+    private @Nullable String type;
+
+    @Option(names = "--percent", paramLabel = "N", description = "Its share of the requests. Default: 100.")
+    private int percent = 100;
+
+    public ModelPushCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var bytes = context.read(file, NeuralClient.LARGEST_FILE);
+        try (var neural = where.neural(context)) {
+            new ModelPrinter(context.terminal()).versions(neural.push(model, bytes, type, percent));
+            return ExitCode.OK;
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.CommandContext;
+import io.claudeflow.swarm.cli.ExitCode;
+import io.claudeflow.swarm.cli.model.ModelPrinter;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code swarm model rollback}. */
+@Command(name = "rollback", description = "Send all requests to an earlier version.")
+public final class ModelRollbackCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+
+    @Parameters(index = "0", paramLabel = "MODEL", description = "Its name.")
+    private String model = "";
+
+    @Option(names = "--to", paramLabel = "VERSION", description = "Any version, also a later one. Default: the previous one.")
+    private @Nullable String to;
+
+    public ModelRollbackCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try (var neural = where.neural(context)) {
+            new ModelPrinter(context.terminal()).versions(neural.rollBack(model, to));
+            return ExitCode.OK;
+        }
+    }
+}

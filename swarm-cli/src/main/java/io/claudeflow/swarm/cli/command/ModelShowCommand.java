@@ -1,0 +1,36 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.CommandContext;
+import io.claudeflow.swarm.cli.ExitCode;
+import io.claudeflow.swarm.cli.model.ModelPrinter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code swarm model show}. */
+@Command(name = "show", description = "Show a model: its inputs, outputs, versions and last training.")
+public final class ModelShowCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+
+    @Parameters(index = "0", paramLabel = "MODEL", description = "Its name.")
+    private String model = "";
+
+    public ModelShowCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try (var neural = where.neural(context)) {
+            new ModelPrinter(context.terminal()).show(neural.get(model));
+            return ExitCode.OK;
+        }
+    }
+}

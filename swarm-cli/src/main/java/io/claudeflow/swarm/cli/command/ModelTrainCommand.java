@@ -1,0 +1,109 @@
+package io.claudeflow.swarm.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.cli.CommandContext;
+import io.claudeflow.swarm.cli.ExitCode;
+import io.claudeflow.swarm.cli.model.JsonInput;
+import io.claudeflow.swarm.cli.model.ModelPrinter;
+import io.claudeflow.swarm.cli.service.NeuralClient;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code swarm model train}. */
+@Command(name = "train", description = {
+    "Train a model, and wait. The new version serves only if it is better on held-out data.",
+    "Ctrl-C ends only the waiting. With nothing but MODEL, waits for the training under way."})
+public final class ModelTrainCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+
+    @Parameters(index = "0", paramLabel = "MODEL", description = "Its name.")
+    private String model = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "JSON: a list of numbers, a list of such series, or a list of outcomes; - for standard input.")
+    private @Nullable String file;
+
+    @Option(names = "--metric", paramLabel = "NAME", description = "Train on the swarm's own queued, running or agents.")
+    private @Nullable String metric;
+
+    @Option(names = "--window", paramLabel = "N", description = "Past values that it reads. Default: as now.")
+    private @Nullable Integer window;
+
+    @Option(names = "--horizon", paramLabel = "N", description = "Values that it forecasts at once. Default: as now.")
+    private @Nullable Integer horizon;
+
+    @Option(names = "--epochs", paramLabel = "N", description = "Passes over the data; 0: ridge regression only. Default: 10.")
+    private @Nullable Integer epochs;
+
+    @Option(names = "--pause", description = "Stop the training, and keep its last checkpoint.")
+    private boolean pause;
+
+    @Option(names = "--resume", description = "Go on from the last checkpoint.")
+    private boolean resume;
+
+    public ModelTrainCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var request = request();
+        if (Stream.of(pause, resume, !request.isEmpty()).filter(given -> given).count() > 1) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "--pause and --resume go with neither each other nor data and its options");
+        }
+        try (var neural = where.neural(context)) {
+            if (pause || resume) {
+                return follow(neural, neural.control(model, pause ? "pause" : "resume"));
+            }
+            return follow(neural, request.isEmpty() ? neural.get(model) : neural.train(model, request));
+        }
+    }
+
+    private ObjectNode request() {
+        var request = JsonNodeFactory.instance.objectNode()
+                .put("metric", metric)
+                .put("window", window)
+                .put("horizon", horizon)
+                .put("epochs", epochs)
+                .removeNulls();
+        if (file != null) {
+            var data = JsonInput.read(context, file);
+            request.set(data.path(0).isObject() ? "outcomes" : "series", data);
+        }
+        return request;
+    }
+
+    private int follow(NeuralClient neural, JsonNode first) throws InterruptedException {
+        var training = first.path("training");
+        if (training.isMissingNode()) {
+            throw new SwarmException(ErrorCode.INVALID, model + " is not being trained; give a FILE or --metric");
+        }
+        for (var said = ""; training.path("state")
+                .asText()
+                .equals("Running"); training = neural.get(model).path("training")) {
+            if (!said.equals(ModelPrinter.training(training))) {
+                said = ModelPrinter.training(training);
+                context.terminal().say(said);
+            }
+            Thread.sleep(Duration.ofMillis(300));
+        }
+        context.terminal().line(ModelPrinter.training(training));
+        return training.isMissingNode() || training.has("problem") ? ExitCode.FAILED : ExitCode.OK;
+    }
+}

@@ -1,0 +1,94 @@
+package io.claudeflow.swarm.cli.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.cli.adapter.http.Json;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Client of the neural service's HTTP API. Changes return the model as it is then. */
+public final class NeuralClient implements AutoCloseable {
+    /** The service takes no longer body. */
+    public static final int LARGEST_FILE = 16 << 20;
+    private static final byte[] NOTHING = {};
+
+    private final ServiceClient service;
+
+    public NeuralClient(ServiceClient service) {
+        this.service = service;
+    }
+
+    public JsonNode list() throws InterruptedException {
+        return send("GET", "/v1/models", NOTHING).path("models");
+    }
+
+    public JsonNode get(String model) throws InterruptedException {
+        return send("GET", path(1, model), NOTHING);
+    }
+
+    public void delete(String model) throws InterruptedException {
+        send("DELETE", path(1, model), NOTHING);
+    }
+
+    public JsonNode push(String model, byte[] file, @Nullable String type, int percent) throws InterruptedException {
+        return send("POST",
+                path(1, model) + "/versions?percent=" + percent + (type == null ? "" : "&type=" + encoded(type)), file);
+    }
+
+    public JsonNode rollBack(String model, @Nullable String to) throws InterruptedException {
+        return send("POST", path(1, model) + "/rollback" + (to == null ? "" : "?to=" + encoded(to)), NOTHING);
+    }
+
+    public JsonNode train(String model, JsonNode request) throws InterruptedException {
+        return send("POST", path(1, model) + "/training", Json.bytes(request));
+    }
+
+    /** @param verb {@code pause} or {@code resume} */
+    public JsonNode control(String model, String verb) throws InterruptedException {
+        return send("POST", path(1, model) + "/training/" + verb, NOTHING);
+    }
+
+    /** @param input a whole request, or the values of the first input; a single row needs no list around it */
+    public JsonNode infer(String model, JsonNode input) throws InterruptedException {
+        var request = input;
+        if (!input.isObject() && send("GET", path(2, model), NOTHING).at("/inputs/0") instanceof ObjectNode tensor) {
+            int rank = tensor.path("shape").size();
+            var shape = tensor.putArray("shape");
+            for (var level = input; level.isArray(); level = level.path(0)) {
+                shape.add(level.size());
+            }
+            if (shape.size() == rank - 1) {
+                shape.insert(0, 1);
+            }
+            tensor.set("data", input);
+            request = tensor.objectNode().set("inputs", tensor.arrayNode().add(tensor));
+        }
+        return send("POST", path(2, model) + "/infer", Json.bytes(request));
+    }
+
+    private JsonNode send(String method, String path, byte[] body) throws InterruptedException {
+        try {
+            return Json.read(service.send(method, path, Map.of(), body).body());
+        } catch (IOException e) {
+            throw new SwarmException(ErrorCode.INTERNAL, "the neural service answered something that is not JSON", e);
+        }
+    }
+
+    private static String path(int api, String model) {
+        return "/v" + api + "/models/" + encoded(model);
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    @Override
+    public void close() {
+        service.close();
+    }
+}
