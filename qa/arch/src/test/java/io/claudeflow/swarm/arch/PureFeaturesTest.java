@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * no JSON and no log. Who acts all the same is named here, with what it needs and why.
  */
 class PureFeaturesTest {
-    private static final List<String> SERVICES = List.of("hivemind-service", "memory-gateway", "agent-runtime",
+    private static final List<String> SERVICES = List.of("hivemind-service", "memory-gateway", "neural-service",
+            "agent-runtime",
             "operator-verticle");
 
     /** What a feature does not need to decide something. */
