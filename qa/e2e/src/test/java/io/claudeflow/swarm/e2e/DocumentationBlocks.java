@@ -28,7 +28,7 @@ final class DocumentationBlocks {
 
     /** By the numbers of the blocks that have resources of ours: what this release does not have of them, as their conditions say. */
     private static final String LACKING = """
-            1 AutoscalingReady BackupReady KnowledgeReady MonitoringReady NeuralReady
+            1 AutoscalingReady BackupReady KnowledgeReady MonitoringReady
             2
             3
             4 KnowledgeReady

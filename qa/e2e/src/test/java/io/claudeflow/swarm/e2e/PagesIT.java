@@ -2,6 +2,7 @@ package io.claudeflow.swarm.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.claudeflow.swarm.e2e.ShellBlock.Where;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The README and then every page of docs/ is typed from top to bottom, into the one swarm that the README starts. */
 class PagesIT {
     private static final String README = "README.md";
+    private static final String HUB = "https://huggingface.co/Xenova/all-MiniLM-L6-v2/resolve/main/vocab.txt";
     private static final String START = "./swarm up -f ";
 
     @TempDir
@@ -58,9 +61,27 @@ class PagesIT {
     @ParameterizedTest
     @MethodSource("pages")
     void eachCommandAnswersAsThePageSays(String page) {
+        assumeTrue(!page.equals("docs/embeddings.md") || swarm.bash("curl -sfIm 10 " + HUB).exit() == 0,
+                "huggingface.co cannot be reached");
         long begun = System.nanoTime();
         assertAll(page, typed(page).stream().map(block -> () -> type(block)));
         System.out.println(page + ": " + Duration.ofNanos(System.nanoTime() - begun).toMillis() + " ms");
+    }
+
+    @Test
+    void theModelsOfAnAgentComeAndGoWithIt() {
+        var said = swarm
+                .bash("""
+                        kubectl wait --for=condition=NeuralReady swarmcluster/research-swarm
+                        kubectl apply -f examples/ml-optimizer-agent.yaml -f examples/research-lead-agent.yaml
+                        kubectl wait --for=condition=NeuralReady -f examples/ml-optimizer-agent.yaml -f examples/research-lead-agent.yaml
+                        swarm model list
+                        kubectl delete -f examples/ml-optimizer-agent.yaml -f examples/research-lead-agent.yaml
+                        while swarm model show task-predictor >/dev/null; do sleep 1; done
+                        """)
+                .ok()
+                .out();
+        assertTrue(said.matches("(?s).*task-predictor +prediction +Ready +1 +ml-optimizer.*"), said);
     }
 
     private static void type(ShellBlock block) {

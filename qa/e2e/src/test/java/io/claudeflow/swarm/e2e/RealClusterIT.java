@@ -154,7 +154,7 @@ class RealClusterIT {
 
     @Test
     @Order(5)
-    void scriptsAndPeopleReachTheMemoryByTls() {
+    void scriptsAndPeopleReachTheMemoryAndTheModelsByTls() {
         bash("""
                 kubectl apply -f - <<'END'
                 apiVersion: swarm.claudeflow.io/v1alpha1
@@ -163,8 +163,10 @@ class RealClusterIT {
                 spec:
                   task: |
                     curl -sS --fail-with-body -H "Authorization: Bearer $(cat "$SWARM_TOKEN_FILE")" -X PUT "$SWARM_MEMORY_URL/v1/memory/team/note" -d kept
-                    echo "$SWARM_MEMORY_URL"
+                    curl -sSf -H "Authorization: Bearer $(cat "$SWARM_TOKEN_FILE")" "$SWARM_NEURAL_URL/v1/patterns" -d '{"series": [1,2,3,4,5,6,7,8]}' |
+                      grep -q '"trend":1.0' && echo "$SWARM_MEMORY_URL"
                 END
+                $KUBECTL wait --for=condition=NeuralReady swarmcluster/research-swarm
                 $KUBECTL wait --for=condition=Complete swarmtask/remembers --timeout=2m
                 """)
                 .ok();
@@ -174,6 +176,7 @@ class RealClusterIT {
         var list = bash("trap 'kill %1' EXIT; cd \"$(mktemp -d)\"\n" + typed).ok().out();
         assertTrue(list.contains("\"key\":\"note\""), list);
         assertEquals("kept", RealCluster.swarm("memory", "get", "team/note").ok().out());
+        assertTrue(RealCluster.swarm("model", "show", "pattern-recognition-v1").ok().out().contains("FP32[-1, 48]"));
         assertTrue(RealCluster.swarm("topology").ok().out().contains("research-swarm-coder-0"));
     }
 
@@ -181,11 +184,11 @@ class RealClusterIT {
     @Test
     @Order(6)
     void everyDoorIsOpenToThoseAloneForWhomItIs() {
-        var anybody = "agent:9090 hivemind:9090 memory:9090 memory-gateway:9090 operator:8080 ";
-        var neighbour = anybody + "hivemind:7443 memory-gateway:7446 ";
+        var anybody = "agent:9090 hivemind:9090 memory:9090 memory-gateway:9090 neural:9090 operator:8080 ";
+        var neighbour = anybody + "hivemind:7443 memory-gateway:7446 neural:7447 ";
         var bus = neighbour
                 + "hivemind:15701 hivemind:5701 memory:15701 memory:5701 memory-gateway:15701 memory-gateway:5701"
-                + " operator:15701 operator:5701 ";
+                + " neural:15701 neural:5701 operator:15701 operator:5701 ";
         var doors = Map.of("outsider", anybody, "neighbour", neighbour, "job", neighbour, "agent",
                 neighbour + "memory:6379", "hivemind",
                 bus + "hivemind:7444 hivemind:7445", "memory-gateway", bus + "memory:6379", "memory",
@@ -217,7 +220,7 @@ class RealClusterIT {
         var answer = bash(
                 """
                         of="-n %1$s get pods -l swarm.claudeflow.io/cluster=%2$s,component"
-                        targets=$(for to in agent hivemind memory memory-gateway operator; do
+                        targets=$(for to in agent hivemind memory memory-gateway neural operator; do
                           kubectl $of=$to --no-headers -o custom-columns=:metadata.labels.component,:status.podIP | tail -n 1
                         done)
                         pod=$(kubectl $of=%3$s -o name | head -n 1)
@@ -225,7 +228,7 @@ class RealClusterIT {
                         if [ %3$s = outsider ]; then where=elsewhere; fi
                         kubectl exec -n $where "${pod:-pod/%3$s}" -- bash -c '
                           while read -r to ip; do
-                            for port in 2379 2380 5701 5702 6379 7443 7444 7445 7446 8080 9090 15701 26379; do
+                            for port in 2379 2380 5701 5702 6379 7443 7444 7445 7446 7447 8080 9090 15701 26379; do
                               { timeout 2 bash -c "</dev/tcp/$ip/$port" 2>/dev/null; [ $? = 124 ] || echo "$to:$port"; } &
                             done
                           done <<< "$1"
