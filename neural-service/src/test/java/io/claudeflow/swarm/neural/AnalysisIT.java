@@ -62,7 +62,14 @@ class AnalysisIT {
     }
 
     @Test
-    void aStepIsAChangePointAndALineHasNothing() {
+void aSpikeInTheNewestValuesHidesNoSeason() {
+var found = patterns(138, at -> at >= 136 ? 200 : at % 7 < 5 ? 20 : 5);
+assertEquals(7, found.season());
+assertEquals(List.of(), found.changePoints());
+}
+
+@Test
+void aStepIsAChangePointAndALineHasNothing() {
         assertEquals(List.of(120), patterns(300, at -> random.nextGaussian() + (at < 120 ? 0 : 8)).changePoints());
         for (var line : List.of(patterns(500, _ -> 0.1), patterns(8, _ -> 0), patterns(500, at -> 7 + 0.3 * at))) {
             assertTrue(line.anomalies().isEmpty() && line.season() == null && line.changePoints().isEmpty(),

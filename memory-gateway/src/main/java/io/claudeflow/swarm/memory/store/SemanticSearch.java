@@ -40,6 +40,7 @@ public final class SemanticSearch {
     private final InstantSource clock;
     /** The least recently used first. */
     private final LinkedHashMap<Key, float[]> vectors = new LinkedHashMap<>(16, 0.75f, true);
+private Future<Void> lastTurn = Future.succeededFuture();
 
     private record Key(String model, EntryId id, long version, Instant updated) {}
 
@@ -58,7 +59,7 @@ public final class SemanticSearch {
         return embeddings.of(List.of(words)).compose(query -> {
             var search = new Search(memory, caller, query, deadline);
             return search.list(namespace, filter, "")
-                    .compose(_ -> search.embed(0))
+                    .compose(_ -> search.embedInTurn())
                     .map(_ -> search.matches.stream()
                             .sorted(Comparator.comparing(Match::score)
                                     .reversed()
@@ -94,23 +95,36 @@ public final class SemanticSearch {
                 page.entries()
                         .stream()
                         .filter(entry -> !entry.stored().entry().labels().encryption())
-                        .forEach(entry -> {
-                            var vector = vectors.get(key(entry));
-                            if (vector == null) {
-                                unknown.add(entry);
-                            } else {
-                                match(entry, vector);
-                            }
-                        });
+                        .filter(entry -> !matchKnown(entry)).forEach(unknown::add);
                 return page.next() == null ? Future.succeededFuture() : list(namespace, filter, page.next());
             });
         }
 
-        Future<Void> embed(int from) {
+        private boolean matchKnown(Listed entry) {
+var vector = vectors.get(key(entry));
+if (vector != null) {
+match(entry, vector);
+}
+return vector != null;
+}
+
+/** After earlier searches, which often embed the same entries. */
+Future<Void> embedInTurn() {
+if (unknown.isEmpty()) {
+return Future.succeededFuture();
+}
+lastTurn = lastTurn.transform(_ -> {
+unknown.removeIf(this::matchKnown);
+return embed(0);
+});
+return lastTurn;
+}
+
+private Future<Void> embed(int from) {
             if (from >= unknown.size()) {
                 return Future.succeededFuture();
             }
-            if (from > 0 && clock.instant().isAfter(deadline)) {
+            if (clock.instant().isAfter(deadline)) {
                 return unavailable(unknown.size() - from + " of " + listed + " entries are still to be read");
             }
             var some = unknown.subList(from, Math.min(from + AT_ONCE, unknown.size()));

@@ -32,7 +32,7 @@ final class Batcher {
     private final int parallelism;
     private final Deque<Request> waiting = new ArrayDeque<>();
     private final Map<Thread, Run> runs = new ConcurrentHashMap<>();
-    private final Object loading = new Object();
+    
     private volatile Engine.@Nullable Session session;
     private long waitingBytes;
     private int runners;
@@ -62,8 +62,8 @@ final class Batcher {
         waiting.add(request);
         waitingBytes += request.bytes();
         lastUsed = System.nanoTime();
-        // A further thread pays only if it gets a full batch.
-        if (runners == 0 || runners < parallelism && waiting.size() * Math.max(1, request.rows()) >= maxBatch) {
+        // A further thread pays only if it gets a full batch, and need not wait for the session.
+        if (runners == 0 || session != null && runners < parallelism && waiting.size() * Math.max(1, request.rows()) >= maxBatch) {
             runners++;
             threads.execute(this::runNext);
         }
@@ -134,9 +134,7 @@ final class Batcher {
 
     private void runAlone(Request request) {
         try {
-            if (request.deadline().over()) {
-                throw request.deadline().exceeded();
-            }
+            request.deadline().check();
             request.result().complete(run(List.of(request), request.inputs()));
         } catch (RuntimeException e) {
             request.result().tryFail(request.deadline().over() ? request.deadline().exceeded() : e);
@@ -151,12 +149,11 @@ final class Batcher {
         }
     }
 
-    private Engine.Session loaded() {
-        synchronized (loading) {
-            var open = Objects.requireNonNullElseGet(session, loader);
-            session = open;
-            return open;
-        }
+    /** There is only one runner until this has returned. */
+private Engine.Session loaded() {
+        var open = Objects.requireNonNullElseGet(session, loader);
+session = open;
+return open;
     }
 
     /** Aborts the runs that nobody waits for any more. */

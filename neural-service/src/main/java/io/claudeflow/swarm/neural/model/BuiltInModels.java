@@ -2,6 +2,7 @@ package io.claudeflow.swarm.neural.model;
 
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The models that every swarm has, unless it declares others under their names. */
@@ -17,4 +18,8 @@ public final class BuiltInModels {
                     "759c3cd2b7fe7e93933ad23c4c9181b7396442a2ed746ec7c1d46192c469c46e", 0, Set.of()));
 
     private BuiltInModels() {}
+
+static Optional<DeclaredModel> named(String name) {
+return ALL.stream().filter(model -> model.name().equals(name)).findFirst();
+}
 }

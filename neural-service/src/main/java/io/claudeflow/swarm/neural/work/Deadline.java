@@ -28,7 +28,14 @@ public final class Deadline {
         return cancelled || System.nanoTime() - end >= 0;
     }
 
-    public long millis() {
+    /** Throws DeadlineExceeded if it is over. */
+public void check() {
+if (over()) {
+throw exceeded();
+}
+}
+
+public long millis() {
         return Math.max(1, length.toMillis());
     }
 

@@ -1,8 +1,11 @@
 package io.claudeflow.swarm.cli.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.CommandContext;
 import io.claudeflow.swarm.cli.ExitCode;
 import io.claudeflow.swarm.cli.console.Columns;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -50,10 +53,17 @@ public final class MemorySearchCommand implements Callable<Integer> {
         try (var memory = where.memory(context, agent)) {
             var rows = new ArrayList<>(List.of(List.of("SCORE", "KEY", "OWNER")));
             memory.list(which.namespace(), query,
-                    entry -> rows.add(List.of(String.format(Locale.ROOT, "%.2f", entry.path("score").asDouble()),
-                            entry.path("key").asText(), entry.path("owner").asText())));
+                    entry -> rows.add(row(entry)));
             Columns.print(context.terminal(), rows);
             return ExitCode.OK;
         }
     }
+
+private static List<String> row(JsonNode entry) {
+if (!entry.has("score")) {
+throw new SwarmException(ErrorCode.UNAVAILABLE, "the memory gateway is of a release that cannot search; upgrade the swarm");
+}
+return List.of(String.format(Locale.ROOT, "%.2f", entry.path("score").asDouble()),
+                            entry.path("key").asText(), entry.path("owner").asText());
+}
 }

@@ -122,7 +122,7 @@ public final class GrpcApiServer implements Handler<HttpServerRequest> {
     }
 
     private Future<ServedModel> served(Oip.ModelName asked, @Nullable String agent) {
-        return models.serve(models.find(asked.getName(), agent), version(asked.getVersion()));
+        return models.serveTensors(models.find(asked.getName(), agent), version(asked.getVersion()));
     }
 
     private static @Nullable String version(String asked) {

@@ -46,7 +46,7 @@ public final class BrowserRoutes {
     }
 
     private HttpReply download(ServedModel model) {
-        if (store.file(model.name(), model.version().digest()).toFile().length() > LARGEST_MODEL) {
+        if (store.size(model.name(), model.version().digest()) > LARGEST_MODEL) {
             throw new SwarmException(NeuralCodes.CONFLICT, "browsers get models of up to " + (LARGEST_MODEL >> 20)
                     + " MiB, and " + model.name() + " is larger");
         }

@@ -67,7 +67,7 @@ public final class InferenceRoutes {
     }
 
     private Future<ServedModel> served(Endpoint.Request request) {
-        return models.serve(models.find(request.model(), request.agent()), request.version());
+        return models.serveTensors(models.find(request.model(), request.agent()), request.version());
     }
 
     private Metadata metadata(ServedModel model) {

@@ -34,7 +34,7 @@ record ModelResponse(String name, String type, String path, Set<String> agents, 
         var progress = trainings.of(model.name())
                 .map(last -> new Progress(EnumNames.pascal(last.state()), last.epoch(), last.epochs(),
                         last.validationError(), last.comparison(), last.problem()));
-        return new ModelResponse(model.name(), ModelType.of(model.type()).word(), model.path(),
+        return new ModelResponse(model.name(), ModelType.of(model.type()).word(), model.shownPath(),
                 new TreeSet<>(model.agents()), EnumNames.pascal(status.state()), status.problem(), versions,
                 progress.orElse(null));
     }

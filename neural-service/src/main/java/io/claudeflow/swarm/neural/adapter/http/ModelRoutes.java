@@ -66,7 +66,8 @@ public final class ModelRoutes {
 
     private Endpoint change(int longestBody, Consumer<Endpoint.Request> change, String... parameters) {
         return new Endpoint(Endpoint.Access.PERSON, longestBody, Set.of(parameters), request -> workers.submit(() -> {
-            change.accept(request);
+            request.deadline().check();
+change.accept(request);
             return HttpReply.json(200, described(request));
         }));
     }
