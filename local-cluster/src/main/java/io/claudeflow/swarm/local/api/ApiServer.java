@@ -101,7 +101,7 @@ public final class ApiServer {
     private static final class ServerVerticle extends VerticleBase {
         private static final long SWEEP_MS = Duration.ofMinutes(1).toMillis();
         /** The delay before rules are compiled, so that this does not slow down the start. */
-        private static final long WARM_UP_MS = 5_000;
+        private static final long WARM_UP_MS = 15_000;
         /** Each watch of a client needs a stream, and operators have many watches. */
         private static final int MAX_STREAMS = 10_000;
         private static final int MAX_LINE = 64 << 10;

@@ -50,7 +50,7 @@ public final class Detached {
                     "the swarm does not answer; see " + request.data().log()))) {
                 int exit = new SwarmStartup(context, request.data(), api, begin).run(files, record.terms(),
                         request.limit(),
-                        "It runs in the background (process " + process.pid() + "); end it with: " + context.command()
+                        "It runs in the background (process " + process.pid() + "). To end it:\n  " + context.command()
                                 + " down"
                                 + request.data().option());
                 Runtime.getRuntime().removeShutdownHook(abandon);

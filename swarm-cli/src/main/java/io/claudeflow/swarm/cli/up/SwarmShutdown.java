@@ -35,7 +35,7 @@ public final class SwarmShutdown {
         end(process, patience);
         terminal.line("the swarm in " + data.path() + " has stopped after "
                 + Age.waited(Duration.ofNanos(System.nanoTime() - begin))
-                + "; its state is kept, start it again with: " + command + " up"
+                + ".\nIts state is kept. To start it again:\n  " + command + " up"
                 + data.option());
     }
 
