@@ -62,14 +62,14 @@ class AnalysisIT {
     }
 
     @Test
-void aSpikeInTheNewestValuesHidesNoSeason() {
-var found = patterns(138, at -> at >= 136 ? 200 : at % 7 < 5 ? 20 : 5);
-assertEquals(7, found.season());
-assertEquals(List.of(), found.changePoints());
-}
+    void aSpikeInTheNewestValuesHidesNoSeason() {
+        var found = patterns(138, at -> at >= 136 ? 200 : at % 7 < 5 ? 20 : 5);
+        assertEquals(7, found.season());
+        assertEquals(List.of(), found.changePoints());
+    }
 
-@Test
-void aStepIsAChangePointAndALineHasNothing() {
+    @Test
+    void aStepIsAChangePointAndALineHasNothing() {
         assertEquals(List.of(120), patterns(300, at -> random.nextGaussian() + (at < 120 ? 0 : 8)).changePoints());
         for (var line : List.of(patterns(500, _ -> 0.1), patterns(8, _ -> 0), patterns(500, at -> 7 + 0.3 * at))) {
             assertTrue(line.anomalies().isEmpty() && line.season() == null && line.changePoints().isEmpty(),
@@ -78,7 +78,8 @@ void aStepIsAChangePointAndALineHasNothing() {
     }
 
     @Test
-    void linesAndLongSeasonsGoOn() {
+    void levelsLinesAndLongSeasonsGoOn() {
+assertEquals(20, forecast(100, 10, at -> at < 70 ? 3 : 20).get(1)[9], 0.5);
         assertArrayEquals(new float[]{10, 11, 12}, forecast(10, 3, at -> at).get(1), 1e-3f);
         assertEquals(1_299 % 288, forecast(1_000, 300, at -> at % 288).get(1)[299], 1e-2);
     }

@@ -95,36 +95,37 @@ class ModelsIT {
     }
 
     @Test
-void aRollbackSkipsVersionsThatWereTakenBack() throws IOException {
-try (var service = new TestService(folder, file("m", times(1)))) {
-for (int factor : List.of(2, 3)) {
-service.post("/v1/models/m/versions", times(factor)).ok();
-service.post("/v1/models/m/rollback", "").ok();
-assertEquals(1, factor(service, "m"));
-}
-}
-}
+    void aRollbackSkipsVersionsThatWereTakenBack() throws IOException {
+        try (var service = new TestService(folder, file("m", times(1)))) {
+            for (int factor : List.of(2, 3)) {
+                service.post("/v1/models/m/versions", times(factor)).ok();
+                service.post("/v1/models/m/rollback", "").ok();
+                assertEquals(1, factor(service, "m"));
+            }
+        }
+    }
 
-@Test
-void anAgentGetsNeitherTheNameNorTheVersionsOfAnotherModel() throws IOException {
-try (var service = new TestService(folder, own("secret", "ada"), file("swarm-load", times(2)))) {
-service.post("/v1/models/pushed/versions", times(3)).ok();
+    @Test
+    void anAgentGetsNeitherTheNameNorTheVersionsOfAnotherModel() throws IOException {
+        try (var service = new TestService(folder, own("secret", "ada"), file("swarm-load", times(2)))) {
+            service.post("/v1/models/pushed/versions", times(3)).ok();
 
-var problems = service.declare(own("secret", "bob"), own("pushed", "bob"), own("prediction-v1", "bob"));
+            var problems = service.declare(own("secret", "bob"), own("pushed", "bob"), own("prediction-v1", "bob"));
 
-assertEquals(3, problems.lines().filter(line -> line.contains("has this name")).count(), problems);
-service.send("GET", "/v2/models/secret", TestService.agent("bob"), "").refused(404, "no model");
-assertEquals(3, factor(service, "pushed"));
-assertEquals(192, service.get("/v2/models/swarm-load").ok().at("/inputs/0/shape/1").asInt(), "the built-in one is back");
-}
-}
+            assertEquals(3, problems.lines().filter(line -> line.contains("has this name")).count(), problems);
+            service.send("GET", "/v2/models/secret", TestService.agent("bob"), "").refused(404, "no model");
+            assertEquals(3, factor(service, "pushed"));
+            assertEquals(192, service.get("/v2/models/swarm-load").ok().at("/inputs/0/shape/1").asInt(),
+                    "the built-in one is back");
+        }
+    }
 
-private DeclaredModel own(String name, String agent) throws IOException {
-return new DeclaredModel(name, "", file(name, times(2)).path(), "", 0, Set.of(agent));
-}
+    private DeclaredModel own(String name, String agent) throws IOException {
+        return new DeclaredModel(name, "", file(name, times(2)).path(), "", 0, Set.of(agent));
+    }
 
-@Test
-void tenVersionsAreKeptWithTheOneThatServes() {
+    @Test
+    void tenVersionsAreKeptWithTheOneThatServes() {
         try (var service = new TestService(folder)) {
             IntStream.rangeClosed(1, 13)
                     .forEach(factor -> service.post("/v1/models/m/versions?percent=0", times(factor)).ok());

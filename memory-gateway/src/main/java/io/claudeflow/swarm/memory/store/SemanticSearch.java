@@ -40,7 +40,7 @@ public final class SemanticSearch {
     private final InstantSource clock;
     /** The least recently used first. */
     private final LinkedHashMap<Key, float[]> vectors = new LinkedHashMap<>(16, 0.75f, true);
-private Future<Void> lastTurn = Future.succeededFuture();
+    private Future<Void> lastTurn = Future.succeededFuture();
 
     private record Key(String model, EntryId id, long version, Instant updated) {}
 
@@ -95,32 +95,33 @@ private Future<Void> lastTurn = Future.succeededFuture();
                 page.entries()
                         .stream()
                         .filter(entry -> !entry.stored().entry().labels().encryption())
-                        .filter(entry -> !matchKnown(entry)).forEach(unknown::add);
+                        .filter(entry -> !matchKnown(entry))
+                        .forEach(unknown::add);
                 return page.next() == null ? Future.succeededFuture() : list(namespace, filter, page.next());
             });
         }
 
         private boolean matchKnown(Listed entry) {
-var vector = vectors.get(key(entry));
-if (vector != null) {
-match(entry, vector);
-}
-return vector != null;
-}
+            var vector = vectors.get(key(entry));
+            if (vector != null) {
+                match(entry, vector);
+            }
+            return vector != null;
+        }
 
-/** After earlier searches, which often embed the same entries. */
-Future<Void> embedInTurn() {
-if (unknown.isEmpty()) {
-return Future.succeededFuture();
-}
-lastTurn = lastTurn.transform(_ -> {
-unknown.removeIf(this::matchKnown);
-return embed(0);
-});
-return lastTurn;
-}
+        /** After earlier searches, which often embed the same entries. */
+        Future<Void> embedInTurn() {
+            if (unknown.isEmpty()) {
+                return Future.succeededFuture();
+            }
+            lastTurn = lastTurn.transform(_ -> {
+                unknown.removeIf(this::matchKnown);
+                return embed(0);
+            });
+            return lastTurn;
+        }
 
-private Future<Void> embed(int from) {
+        private Future<Void> embed(int from) {
             if (from >= unknown.size()) {
                 return Future.succeededFuture();
             }

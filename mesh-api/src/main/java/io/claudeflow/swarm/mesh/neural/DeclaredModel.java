@@ -25,8 +25,8 @@ public record DeclaredModel(String name, String type, String path, String sha256
         return new DeclaredModel(name, type, path, "", 0, Set.of());
     }
 
-/** The path without the password or the signed query that a URL may have. */
-public String shownPath() {
-return path.startsWith("https://") ? path.replaceFirst("//[^/]*@", "//").replaceFirst("\\?.*", "") : path;
-}
+    /** The path without the password or the signed query that a URL may have. */
+    public String shownPath() {
+        return path.startsWith("https://") ? path.replaceFirst("//[^/]*@", "//").replaceFirst("\\?.*", "") : path;
+    }
 }

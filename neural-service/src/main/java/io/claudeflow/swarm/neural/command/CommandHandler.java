@@ -55,8 +55,9 @@ public final class CommandHandler {
             return switch (command) {
                 case NeuralCommand.DeclareModels(var wanted) ->
                     Future.succeededFuture(new NeuralReply.Models(models.declare(wanted)));
-                case NeuralCommand.Infer infer -> models.serveTensors(models.find(infer.model(), agent), infer.version())
-                        .compose(model -> infer(model, infer, deadline));
+                case NeuralCommand.Infer infer ->
+                    models.serveTensors(models.find(infer.model(), agent), infer.version())
+                            .compose(model -> infer(model, infer, deadline));
                 case NeuralCommand.FindPatterns(var name, var series) -> compute(ModelType.PATTERN_RECOGNITION, name,
                         agent, model -> patterns(model, values(series), deadline));
                 case NeuralCommand.Forecast forecast -> compute(ModelType.PREDICTION,
@@ -106,7 +107,7 @@ public final class CommandHandler {
     private NeuralReply patterns(ServedModel model, double[] series, Deadline deadline) {
         var anomalies = AnomalyDetector.find(inference.predictor(model, deadline), series);
         // A spike would hide the season, and look like two changes.
-var usual = AnomalyDetector.withoutSpikes(series, anomalies);
+        var usual = AnomalyDetector.withoutSpikes(series, anomalies);
         int period = Seasonality.period(usual);
         var parts = Decomposition.fit(usual, period);
         return new NeuralReply.Patterns(model.name(), model.version().number(), anomalies, parts.slope(),

@@ -32,7 +32,7 @@ final class Batcher {
     private final int parallelism;
     private final Deque<Request> waiting = new ArrayDeque<>();
     private final Map<Thread, Run> runs = new ConcurrentHashMap<>();
-    
+
     private volatile Engine.@Nullable Session session;
     private long waitingBytes;
     private int runners;
@@ -63,7 +63,8 @@ final class Batcher {
         waitingBytes += request.bytes();
         lastUsed = System.nanoTime();
         // A further thread pays only if it gets a full batch, and need not wait for the session.
-        if (runners == 0 || session != null && runners < parallelism && waiting.size() * Math.max(1, request.rows()) >= maxBatch) {
+        if (runners == 0 || session != null && runners < parallelism
+                && waiting.size() * Math.max(1, request.rows()) >= maxBatch) {
             runners++;
             threads.execute(this::runNext);
         }
@@ -150,10 +151,10 @@ final class Batcher {
     }
 
     /** There is only one runner until this has returned. */
-private Engine.Session loaded() {
+    private Engine.Session loaded() {
         var open = Objects.requireNonNullElseGet(session, loader);
-session = open;
-return open;
+        session = open;
+        return open;
     }
 
     /** Aborts the runs that nobody waits for any more. */

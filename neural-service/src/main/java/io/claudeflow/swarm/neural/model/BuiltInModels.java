@@ -19,7 +19,7 @@ public final class BuiltInModels {
 
     private BuiltInModels() {}
 
-static Optional<DeclaredModel> named(String name) {
-return ALL.stream().filter(model -> model.name().equals(name)).findFirst();
-}
+    static Optional<DeclaredModel> named(String name) {
+        return ALL.stream().filter(model -> model.name().equals(name)).findFirst();
+    }
 }

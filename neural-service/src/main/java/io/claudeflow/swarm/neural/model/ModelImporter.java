@@ -35,7 +35,8 @@ public final class ModelImporter {
         var type = ModelType.of(model.type());
         var signature = signature(model.name(), digest, type);
         var vocabulary = type == ModelType.EMBEDDING
-                ? fetch(model.name(), model.path().replaceFirst("(/onnx)?/[^/?]*(?=\\?|$)", "/vocab.txt"), LARGEST_VOCABULARY)
+                ? fetch(model.name(), model.path().replaceFirst("(/onnx)?/[^/?]*(?=\\?|$)", "/vocab.txt"),
+                        LARGEST_VOCABULARY)
                 : null;
         return new ModelVersion(number, type, digest, vocabulary, signature, model.shownPath(), clock.instant(), null);
     }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ModelRegistry {
     private static final int SHORT_IMPORT_SECONDS = 5;
-private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(10);
 
     private final ModelStore store;
@@ -82,35 +82,46 @@ private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
     /** Replaces the wanted models, and starts to import those that are new, changed, or due for another try. Does not block. */
     public Map<String, ModelStatus> declare(List<DeclaredModel> models) {
         var states = new HashMap<String, ModelStatus>();
-var all = new LinkedHashMap<String, DeclaredModel>();
-for (var model : models) {
-taken(model).ifPresentOrElse(why -> states.put(model.name(), new ModelStatus(ModelState.FAILED, "model " + model.name() + ": " + why)),
-() -> all.put(model.name(), completed(model)));
-}
-var named = Set.copyOf(all.keySet());
-BuiltInModels.ALL.forEach(builtIn -> all.putIfAbsent(builtIn.name(), builtIn));
-declared = all;
-failures.keySet().retainAll(Set.copyOf(all.values()));
-all.values().stream().filter(model -> named.contains(model.name()) || histories.containsKey(model.name())).forEach(model -> imported(model).onFailure(_ -> {}));
-list(null).forEach(model -> states.putIfAbsent(model.name(), status(model)));
-return states;
-}
+        var all = new LinkedHashMap<String, DeclaredModel>();
+        for (var model : models) {
+            taken(model).ifPresentOrElse(
+                    why -> states.put(model.name(),
+                            new ModelStatus(ModelState.FAILED, "model " + model.name() + ": " + why)),
+                    () -> all.put(model.name(), completed(model)));
+        }
+        var named = Set.copyOf(all.keySet());
+        BuiltInModels.ALL.forEach(builtIn -> all.putIfAbsent(builtIn.name(), builtIn));
+        declared = all;
+        failures.keySet().retainAll(Set.copyOf(all.values()));
+        all.values()
+                .stream()
+                .filter(model -> named.contains(model.name()) || histories.containsKey(model.name()))
+                .forEach(model -> imported(model).onFailure(_ -> {}));
+        list(null).forEach(model -> states.putIfAbsent(model.name(), status(model)));
+        return states;
+    }
 
-/** Why a declaration cannot have its name: it would take a model from others, or get the versions of theirs. */
-private Optional<String> taken(DeclaredModel model) {
-if (!model.agents().isEmpty() && BuiltInModels.named(model.name()).isPresent()) {
-return Optional.of("a built-in model has this name; choose another one");
-}
-return Optional.ofNullable(histories.get(model.name()))
-.filter(stored -> !stored.source().equals(source(model)) && !stored.agents().equals(model.agents()) && Collections.disjoint(stored.agents(), model.agents()))
-.map(_ -> "a stored model of others has this name; choose another one, or: swarm model delete " + model.name());
-}
+    /** Why a declaration cannot have its name: it would take a model from others, or get the versions of theirs. */
+    private Optional<String> taken(DeclaredModel model) {
+        if (!model.agents().isEmpty() && BuiltInModels.named(model.name()).isPresent()) {
+            return Optional.of("a built-in model has this name; choose another one");
+        }
+        return Optional.ofNullable(histories.get(model.name()))
+                .filter(stored -> !stored.source().equals(source(model)) && !stored.agents().equals(model.agents())
+                        && Collections.disjoint(stored.agents(), model.agents()))
+                .map(_ -> "a stored model of others has this name; choose another one, or: swarm model delete "
+                        + model.name());
+    }
 
-/** A declaration without a path has the type and path of the built-in or pushed model of its name. */
-private DeclaredModel completed(DeclaredModel model) {
-return BuiltInModels.named(model.name()).or(() -> pushed(model.name())).filter(_ -> model.path().isEmpty())
-.map(like -> new DeclaredModel(like.name(), like.type(), like.path(), like.sha256(), model.maxBatch(), model.agents())).orElse(model);
-}
+    /** A declaration without a path has the type and path of the built-in or pushed model of its name. */
+    private DeclaredModel completed(DeclaredModel model) {
+        return BuiltInModels.named(model.name())
+                .or(() -> pushed(model.name()))
+                .filter(_ -> model.path().isEmpty())
+                .map(like -> new DeclaredModel(like.name(), like.type(), like.path(), like.sha256(), model.maxBatch(),
+                        model.agents()))
+                .orElse(model);
+    }
 
     /** The models that an agent may use: declared, then built-in, then pushed ones. */
     public List<DeclaredModel> list(@Nullable String agent) {
@@ -132,10 +143,10 @@ return BuiltInModels.named(model.name()).or(() -> pushed(model.name())).filter(_
                     : Optional.empty();
         }
         return pushed(name);
-}
+    }
 
-private Optional<DeclaredModel> pushed(String name) {
-return Optional.ofNullable(histories.get(name))
+    private Optional<DeclaredModel> pushed(String name) {
+        return Optional.ofNullable(histories.get(name))
                 .filter(history -> history.source().isEmpty())
                 .map(history -> DeclaredModel.of(name, history.versions().getLast().type().word(), ""));
     }
@@ -193,23 +204,26 @@ return Optional.ofNullable(histories.get(name))
     }
 
     /** Like {@link #serve} for callers that send tensors: a newer version with another signature gets no share of their requests. */
-public Future<ServedModel> serveTensors(DeclaredModel model, @Nullable String version) {
-return serve(model, version).map(chosen -> {
-var usual = serving(model.name()).version();
-return version != null || chosen.version().signature().equals(usual.signature()) ? chosen : ServedModel.of(model, usual);
-});
-}
+    public Future<ServedModel> serveTensors(DeclaredModel model, @Nullable String version) {
+        return serve(model, version).map(chosen -> {
+            var usual = serving(model.name()).version();
+            return version != null || chosen.version().signature().equals(usual.signature())
+                    ? chosen
+                    : ServedModel.of(model, usual);
+        });
+    }
 
-/** Blocks for as long as the import of a small model takes. Throws Unavailable if the import is not over then. */
-public void awaitImport(DeclaredModel model) {
-try {
-imported(model).await(SHORT_IMPORT_SECONDS, TimeUnit.SECONDS);
-} catch (TimeoutException e) {
-throw new SwarmException(ErrorCode.UNAVAILABLE, "model " + model.name() + " is being fetched; try again", e);
-}
-}
+    /** Blocks for as long as the import of a small model takes. Throws Unavailable if the import is not over then. */
+    public void awaitImport(DeclaredModel model) {
+        try {
+            imported(model).await(SHORT_IMPORT_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            throw new SwarmException(ErrorCode.UNAVAILABLE, "model " + model.name() + " is being fetched; try again",
+                    e);
+        }
+    }
 
-/** The version that gets the requests that no newer one is tried on. Throws NotFound. */
+    /** The version that gets the requests that no newer one is tried on. Throws NotFound. */
     public ServedModel serving(String name) {
         var history = history(name);
         return new ServedModel(name, history.version(String.valueOf(history.serving())), 1);
@@ -265,12 +279,14 @@ throw new SwarmException(ErrorCode.UNAVAILABLE, "model " + model.name() + " is b
         }
         // Otherwise a later first import would replace the pushed version.
         known.ifPresent(this::awaitImport);
-var source = known.filter(model -> !model.path().isEmpty()).map(ModelRegistry::source).orElse("");
-update(name, history -> {
-var next = history.with(importer.accept(name, its, file, history.nextNumber(), null), percent);
-// Only a version that gets all requests stands in for a path that cannot be fetched.
-return known.isPresent() && percent < VersionHistory.ALL && !history.versions().isEmpty() ? next : next.from(source, known.map(DeclaredModel::agents).orElse(Set.of()));
-});
+        var source = known.filter(model -> !model.path().isEmpty()).map(ModelRegistry::source).orElse("");
+        update(name, history -> {
+            var next = history.with(importer.accept(name, its, file, history.nextNumber(), null), percent);
+            // Only a version that gets all requests stands in for a path that cannot be fetched.
+            return known.isPresent() && percent < VersionHistory.ALL && !history.versions().isEmpty()
+                    ? next
+                    : next.from(source, known.map(DeclaredModel::agents).orElse(Set.of()));
+        });
         changed.run();
     }
 

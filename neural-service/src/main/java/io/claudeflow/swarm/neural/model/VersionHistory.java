@@ -20,31 +20,32 @@ import org.jspecify.annotations.Nullable;
  * @param served the versions that a rollback returns to, in the order in which they served, and last the one that serves
  * @param canaryPercent the share of requests for the newest version; the rest is for the one that serves
  */
-public record VersionHistory(String source, Set<String> agents, List<ModelVersion> versions, List<Integer> served, int canaryPercent) {
+public record VersionHistory(String source, Set<String> agents, List<ModelVersion> versions, List<Integer> served,
+        int canaryPercent) {
     public static final ModelStore.Document<VersionHistory> DOCUMENT = new ModelStore.Document<>("versions",
             VersionHistory.class);
     public static final int ALL = 100;
     static final VersionHistory EMPTY = new VersionHistory("", Set.of(), List.of(), List.of(), 0);
     private static final int KEPT = 10;
-private static final long KEPT_BYTES = 1L << 30;
+    private static final long KEPT_BYTES = 1L << 30;
 
     public VersionHistory {
         agents = Set.copyOf(agents);
-versions = List.copyOf(versions);
-served = List.copyOf(served);
-}
+        versions = List.copyOf(versions);
+        served = List.copyOf(served);
+    }
 
-/** 0: there is no version. */
-int serving() {
-return served.isEmpty() ? 0 : served.getLast();
-}
+    /** 0: there is no version. */
+    int serving() {
+        return served.isEmpty() ? 0 : served.getLast();
+    }
 
     int nextNumber() {
         return versions.isEmpty() ? 1 : versions.getLast().number() + 1;
     }
 
     VersionHistory from(String other, Set<String> its) {
-return new VersionHistory(other, its, versions, served, canaryPercent);
+        return new VersionHistory(other, its, versions, served, canaryPercent);
     }
 
     /** Gives a new version that share of the requests. If the newest one has the same file, only its share changes. */
@@ -55,36 +56,40 @@ return new VersionHistory(other, its, versions, served, canaryPercent);
             all.add(version);
         }
         var next = new VersionHistory(source, agents, all, served, percent);
-int newest = all.getLast().number();
-return percent == ALL || versions.isEmpty() || newest == serving() ? next.servedBy(newest) : next;
-}
+        int newest = all.getLast().number();
+        return percent == ALL || versions.isEmpty() || newest == serving() ? next.servedBy(newest) : next;
+    }
 
-private VersionHistory servedBy(int version) {
-return new VersionHistory(source, agents, versions, Stream.concat(served.stream().takeWhile(number -> number != version), Stream.of(version)).toList(), 0);
-}
+    private VersionHistory servedBy(int version) {
+        return new VersionHistory(source, agents, versions,
+                Stream.concat(served.stream().takeWhile(number -> number != version), Stream.of(version)).toList(), 0);
+    }
 
-/** Without its oldest versions if they are too many or too large. The newest one and the last two that served stay. */
-VersionHistory trimmed(ToLongFunction<ModelVersion> bytes) {
-var kept = new ArrayList<>(versions);
-var needed = served.reversed().stream().limit(2).toList();
-for (var version : versions.subList(0, versions.size() - 1)) {
-if (!needed.contains(version.number()) && (kept.size() > KEPT || kept.stream().mapToLong(bytes).sum() > KEPT_BYTES)) {
-kept.remove(version);
-}
-}
-return new VersionHistory(source, agents, kept, served.stream().filter(kept.stream().map(ModelVersion::number).toList()::contains).toList(), canaryPercent);
-}
+    /** Without its oldest versions if they are too many or too large. The newest one and the last two that served stay. */
+    VersionHistory trimmed(ToLongFunction<ModelVersion> bytes) {
+        var kept = new ArrayList<>(versions);
+        var needed = served.reversed().stream().limit(2).toList();
+        for (var version : versions.subList(0, versions.size() - 1)) {
+            if (!needed.contains(version.number())
+                    && (kept.size() > KEPT || kept.stream().mapToLong(bytes).sum() > KEPT_BYTES)) {
+                kept.remove(version);
+            }
+        }
+        return new VersionHistory(source, agents, kept,
+                served.stream().filter(kept.stream().map(ModelVersion::number).toList()::contains).toList(),
+                canaryPercent);
+    }
 
-/** @param to gets all requests; null: the serving version if it shares them with a newer one, else the one that served before it */
-VersionHistory rolledBack(@Nullable String to) {
-if (to != null || canaryPercent > 0) {
-return servedBy(to == null ? serving() : version(to).number());
-}
-if (served.size() < 2) {
-throw new SwarmException(NeuralCodes.CONFLICT, "there is no version before " + serving());
-}
-return servedBy(served.get(served.size() - 2));
-}
+    /** @param to gets all requests; null: the serving version if it shares them with a newer one, else the one that served before it */
+    VersionHistory rolledBack(@Nullable String to) {
+        if (to != null || canaryPercent > 0) {
+            return servedBy(to == null ? serving() : version(to).number());
+        }
+        if (served.size() < 2) {
+            throw new SwarmException(NeuralCodes.CONFLICT, "there is no version before " + serving());
+        }
+        return servedBy(served.get(served.size() - 2));
+    }
 
     /** The version for a request that has drawn this number from 0 to 99. */
     ModelVersion choose(int draw) {
@@ -93,7 +98,8 @@ return servedBy(served.get(served.size() - 2));
 
     /** A version's share of the requests. */
     public int percent(ModelVersion version) {
-        return version.number() == serving() ? ALL - canaryPercent
+        return version.number() == serving()
+                ? ALL - canaryPercent
                 : version.equals(versions.getLast()) ? canaryPercent : 0;
     }
 

@@ -18,8 +18,8 @@ public interface ModelStore {
 
     byte[] content(String model, String digest);
 
-/** In bytes; 0 if the file is missing. */
-long size(String model, String digest);
+    /** In bytes; 0 if the file is missing. */
+    long size(String model, String digest);
 
     /** Deletes all other files of the model. */
     void retain(String model, Set<String> digests);

@@ -53,18 +53,18 @@ public final class AnomalyDetector {
     }
 
     /** The series with each anomaly and its successor replaced by the median of five values, which leaves steps as they are. */
-public static double[] withoutSpikes(double[] series, List<Anomaly> anomalies) {
-var usual = series.clone();
-for (var anomaly : anomalies) {
-for (int at = anomaly.index(); at <= anomaly.index() + 1 && at < series.length; at++) {
-int end = Math.min(at + 3, series.length);
-usual[at] = Arrays.stream(series, end - 5, end).sorted().toArray()[2];
-}
-}
-return usual;
-}
+    public static double[] withoutSpikes(double[] series, List<Anomaly> anomalies) {
+        var usual = series.clone();
+        for (var anomaly : anomalies) {
+            for (int at = anomaly.index(); at <= anomaly.index() + 1 && at < series.length; at++) {
+                int end = Math.min(at + 3, series.length);
+                usual[at] = Arrays.stream(series, end - 5, end).sorted().toArray()[2];
+            }
+        }
+        return usual;
+    }
 
-/** Raises each excess to that of the signal's moving mean over its earlier range, in tolerances. */
+    /** Raises each excess to that of the signal's moving mean over its earlier range, in tolerances. */
     private static void raise(double[] excess, double[] signal, int span, double[] series) {
         var means = new double[signal.length];
         double lowest = Double.POSITIVE_INFINITY;

@@ -2,6 +2,9 @@ package io.claudeflow.swarm.neural.series;
 
 import io.claudeflow.swarm.neural.inference.Predictor;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -9,7 +12,7 @@ import java.util.stream.IntStream;
 /**
  * Forecasts with quantiles, from any model that gives single values. The model also forecasts earlier parts of the same series; its errors
  * there are the width of the bands (split conformal prediction: Lei et al., 2018). They also decide whether it gets the series as it is,
- * or without trend and season.
+ * or without trend and season; and if the last value beats both, as for a random walk, that is the forecast.
  */
 public final class Forecaster {
     public static final int SHORTEST = 8;
@@ -37,9 +40,7 @@ public final class Forecaster {
 
     /** The values of each level. They are not negative if the series never was. */
     public Map<Double, float[]> quantiles(double[] levels) {
-        var plain = forecasts(false);
-        var decomposed = forecasts(true);
-        var forecasts = squaredError(decomposed) < squaredError(plain) ? decomposed : plain;
+        var forecasts = Collections.min(List.of(forecasts(false), forecasts(true), lastValues()), Comparator.comparingDouble(this::squaredError));
         double floor = Arrays.stream(series).allMatch(value -> value >= 0) ? 0 : Double.NEGATIVE_INFINITY;
         var quantiles = new TreeMap<Double, float[]>();
         var errors = errors(forecasts, 0);
@@ -87,7 +88,13 @@ public final class Forecaster {
         return forecasts;
     }
 
-    private double squaredError(float[][] forecasts) {
+    private float[][] lastValues() {
+var forecasts = new float[origins.length][horizon];
+IntStream.range(0, origins.length).forEach(n -> Arrays.fill(forecasts[n], (float) series[origins[n] - 1]));
+return forecasts;
+}
+
+private double squaredError(float[][] forecasts) {
         return IntStream.range(0, horizon)
                 .mapToDouble(step -> Arrays.stream(errors(forecasts, step)).map(error -> error * error).sum())
                 .sum();

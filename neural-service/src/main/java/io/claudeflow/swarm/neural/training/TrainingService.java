@@ -80,8 +80,8 @@ public final class TrainingService implements AutoCloseable {
     public void start(String model, Function<Signature, Dataset> data, int epochs) {
         requireEnabled();
         var declared = models.find(model, null);
-models.awaitImport(declared);
-var version = models.serveTensors(declared, null).await().version();
+        models.awaitImport(declared);
+        var version = models.serveTensors(declared, null).await().version();
         if (version.type() == ModelType.EMBEDDING || version.type() == ModelType.OTHER) {
             throw new SwarmException(NeuralCodes.CONFLICT, model + " is of type " + version.type().word()
                     + "; only pattern-recognition, prediction and optimization are trained");

@@ -29,13 +29,13 @@ public final class Deadline {
     }
 
     /** Throws DeadlineExceeded if it is over. */
-public void check() {
-if (over()) {
-throw exceeded();
-}
-}
+    public void check() {
+        if (over()) {
+            throw exceeded();
+        }
+    }
 
-public long millis() {
+    public long millis() {
         return Math.max(1, length.toMillis());
     }
 

@@ -59,11 +59,12 @@ public final class MemorySearchCommand implements Callable<Integer> {
         }
     }
 
-private static List<String> row(JsonNode entry) {
-if (!entry.has("score")) {
-throw new SwarmException(ErrorCode.UNAVAILABLE, "the memory gateway is of a release that cannot search; upgrade the swarm");
-}
-return List.of(String.format(Locale.ROOT, "%.2f", entry.path("score").asDouble()),
-                            entry.path("key").asText(), entry.path("owner").asText());
-}
+    private static List<String> row(JsonNode entry) {
+        if (!entry.has("score")) {
+            throw new SwarmException(ErrorCode.UNAVAILABLE,
+                    "the memory gateway is of a release that cannot search; upgrade the swarm");
+        }
+        return List.of(String.format(Locale.ROOT, "%.2f", entry.path("score").asDouble()),
+                entry.path("key").asText(), entry.path("owner").asText());
+    }
 }

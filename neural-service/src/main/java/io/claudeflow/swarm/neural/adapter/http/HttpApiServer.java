@@ -113,11 +113,14 @@ public final class HttpApiServer {
             var deadline = new Deadline(timeout);
             var asked = new Endpoint.Request(match.parameters(), query, body, agent, deadline);
             var context = vertx.getOrCreateContext();
-// The body counts until the work has ended, which may be after its deadline.
-return calls.run(match.endpoint().getKey(), parent == null ? null : TraceContext.parse(parent), deadline, () -> Future.succeededFuture().compose(_ -> {
-request.response().closeHandler(_ -> deadline.cancel());
-return body.length() <= SHORT_BODY ? endpoint.answer().apply(asked) : workers.submit(() -> endpoint.answer().apply(asked)).compose(reply -> reply);
-}).andThen(_ -> context.runOnContext(_ -> bodies.release(body))));
+            // The body counts until the work has ended, which may be after its deadline.
+            return calls.run(match.endpoint().getKey(), parent == null ? null : TraceContext.parse(parent), deadline,
+                    () -> Future.succeededFuture().compose(_ -> {
+                        request.response().closeHandler(_ -> deadline.cancel());
+                        return body.length() <= SHORT_BODY
+                                ? endpoint.answer().apply(asked)
+                                : workers.submit(() -> endpoint.answer().apply(asked)).compose(reply -> reply);
+                    }).andThen(_ -> context.runOnContext(_ -> bodies.release(body))));
         });
     }
 

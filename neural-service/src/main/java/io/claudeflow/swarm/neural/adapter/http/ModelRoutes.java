@@ -67,7 +67,7 @@ public final class ModelRoutes {
     private Endpoint change(int longestBody, Consumer<Endpoint.Request> change, String... parameters) {
         return new Endpoint(Endpoint.Access.PERSON, longestBody, Set.of(parameters), request -> workers.submit(() -> {
             request.deadline().check();
-change.accept(request);
+            change.accept(request);
             return HttpReply.json(200, described(request));
         }));
     }

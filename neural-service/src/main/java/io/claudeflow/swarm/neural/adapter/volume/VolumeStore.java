@@ -88,12 +88,12 @@ public final class VolumeStore implements ModelStore {
     }
 
     @Override
-public long size(String model, String digest) {
-return file(model, digest).toFile().length();
-}
+    public long size(String model, String digest) {
+        return file(model, digest).toFile().length();
+    }
 
-@Override
-public void retain(String model, Set<String> digests) {
+    @Override
+    public void retain(String model, Set<String> digests) {
         var files = folder(model).resolve(FILES);
         access(files, () -> list(files)).stream()
                 .filter(file -> !digests.contains(file.getFileName().toString()))
