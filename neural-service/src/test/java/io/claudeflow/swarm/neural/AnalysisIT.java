@@ -79,7 +79,7 @@ class AnalysisIT {
 
     @Test
     void levelsLinesAndLongSeasonsGoOn() {
-assertEquals(20, forecast(100, 10, at -> at < 70 ? 3 : 20).get(1)[9], 0.5);
+        assertEquals(20, forecast(100, 10, at -> at < 70 ? 3 : 20).get(1)[9], 0.5);
         assertArrayEquals(new float[]{10, 11, 12}, forecast(10, 3, at -> at).get(1), 1e-3f);
         assertEquals(1_299 % 288, forecast(1_000, 300, at -> at % 288).get(1)[299], 1e-2);
     }

@@ -40,7 +40,8 @@ public final class Forecaster {
 
     /** The values of each level. They are not negative if the series never was. */
     public Map<Double, float[]> quantiles(double[] levels) {
-        var forecasts = Collections.min(List.of(forecasts(false), forecasts(true), lastValues()), Comparator.comparingDouble(this::squaredError));
+        var forecasts = Collections.min(List.of(forecasts(false), forecasts(true), lastValues()),
+                Comparator.comparingDouble(this::squaredError));
         double floor = Arrays.stream(series).allMatch(value -> value >= 0) ? 0 : Double.NEGATIVE_INFINITY;
         var quantiles = new TreeMap<Double, float[]>();
         var errors = errors(forecasts, 0);
@@ -89,12 +90,12 @@ public final class Forecaster {
     }
 
     private float[][] lastValues() {
-var forecasts = new float[origins.length][horizon];
-IntStream.range(0, origins.length).forEach(n -> Arrays.fill(forecasts[n], (float) series[origins[n] - 1]));
-return forecasts;
-}
+        var forecasts = new float[origins.length][horizon];
+        IntStream.range(0, origins.length).forEach(n -> Arrays.fill(forecasts[n], (float) series[origins[n] - 1]));
+        return forecasts;
+    }
 
-private double squaredError(float[][] forecasts) {
+    private double squaredError(float[][] forecasts) {
         return IntStream.range(0, horizon)
                 .mapToDouble(step -> Arrays.stream(errors(forecasts, step)).map(error -> error * error).sum())
                 .sum();

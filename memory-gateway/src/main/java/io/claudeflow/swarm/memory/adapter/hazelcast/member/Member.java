@@ -13,6 +13,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * it sees a majority. When it was cut off and the others have gone on without it, it drops its data and joins them again.
  *
  * <p>Hazelcast has no size limit for maps without eviction, so this class measures the memory in use every {@value #LOOK_MS} ms, and
- * rejects writes while there is too much. Runs on its own virtual thread.
+ * rejects writes while there is too much. Runs on its own virtual threads.
  */
 final class Member implements MemberStatus {
     private static final Logger LOG = LoggerFactory.getLogger(Member.class);
@@ -39,7 +41,7 @@ final class Member implements MemberStatus {
     private volatile @Nullable HazelcastInstance instance;
     /** Null while the member stores no entries. */
     private volatile @Nullable IMap<String, byte[]> entries;
-    private long timer;
+    private final Thread meter = Thread.ofVirtual().name("memory-meter").unstarted(this::measure);
     private volatile boolean stopped;
     private volatile boolean full;
     private volatile boolean safe;
@@ -54,7 +56,7 @@ final class Member implements MemberStatus {
 
     /** Joins the other members, or waits for them. Fails with Unavailable, for example when the port is in use. */
     Future<Void> start() {
-        timer = vertx.setPeriodic(LOOK_MS, _ -> look());
+        meter.start();
         Thread.ofVirtual().name("memory-member").start(this::run);
         return joined.future();
     }
@@ -150,6 +152,18 @@ final class Member implements MemberStatus {
         member.getLifecycleService().terminate();
     }
 
+    /** Not on the event loop, which answers the probes: Hazelcast's statistics wait for each partition that lacks a backup. */
+    private void measure() {
+        while (!stopped) {
+            try {
+                look();
+            } catch (RuntimeException e) {
+                LOG.atDebug().setCause(e).log("the size of the entries cannot be read now");
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MS));
+        }
+    }
+
     private void look() {
         var own = entries;
         if (own != null) {
@@ -177,7 +191,7 @@ final class Member implements MemberStatus {
 
     Future<Void> stop(Duration deadline) {
         stopped = true;
-        vertx.cancelTimer(timer);
+        meter.interrupt();
         var member = instance;
         if (member == null) {
             return Future.succeededFuture();
