@@ -148,6 +148,11 @@ public final class Load {
         Awaitility.await("writes").until(() -> count > now + more);
     }
 
+    /** The number of writes so far. */
+    public int writes() {
+        return count;
+    }
+
     /** Stops the writers, and reads all entries. */
     public Report stop() {
         var report = Promise.<Report>promise();

@@ -115,7 +115,7 @@ class RedisFailoverIT {
         load.stop().check("redis, primary frozen, and back");
     }
 
-    /** Like a rollout: each copy is restarted when the previous one is ready. {@code -Dmemory.copy.micros} delays each key. */
+    /** Like a rollout: each copy is restarted when the previous one is ready. {@code -Dmemory.copy.seconds=60} makes each copy that slow. */
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void everyCopyIsMadeAnewWithoutItsVolume(int copies) throws IOException {
@@ -123,7 +123,7 @@ class RedisFailoverIT {
         for (int ordinal = copies - 1; ordinal >= 0; ordinal--) {
             members.get(ordinal).close();
             members.set(ordinal, member("second", ordinal, copies, "--rdb-key-save-delay",
-                    System.getProperty("memory.copy.micros", "500")));
+                    String.valueOf(1_000_000L * Integer.getInteger("memory.copy.seconds", 2) / load.writes())));
             awaitReady();
         }
         load.goOn(1_000);
