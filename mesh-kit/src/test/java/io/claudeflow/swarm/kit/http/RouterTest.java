@@ -47,9 +47,9 @@ class RouterTest {
 
     @Test
     void methodAndPathHaveAnEndpoint() throws Exception {
-        assertEquals("Match[endpoint=add, id=]", ask("POST", "/v1/a").body());
-        assertEquals("Match[endpoint=read, id=x+/y]", ask("GET", "/v1/a/x+%2Fy").body());
-        assertEquals("Match[endpoint=write, id=x]", ask("PUT", "/v1/a/x/b.c").body());
+        assertEquals("Match[endpoint=add, parameters=[]]", ask("POST", "/v1/a").body());
+        assertEquals("Match[endpoint=read, parameters=[x+/y]]", ask("GET", "/v1/a/x+%2Fy").body());
+        assertEquals("Match[endpoint=write, parameters=[x]]", ask("PUT", "/v1/a/x/b.c").body());
     }
 
     @Test
