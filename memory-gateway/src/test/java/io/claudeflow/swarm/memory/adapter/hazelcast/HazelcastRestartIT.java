@@ -13,11 +13,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Not with a single member, which has no backups and so loses its entries. */
-@Execution(ExecutionMode.CONCURRENT)
 class HazelcastRestartIT extends RestartContract {
     static IntStream sizes() {
         return IntStream.of(2, 3);
@@ -26,7 +23,7 @@ class HazelcastRestartIT extends RestartContract {
     @Override
     protected List<HazelcastProcess> start(Path folder, int members) {
         return HazelcastProcess.start(folder, 64 << 20,
-                IntStream.rangeClosed(1, members).mapToObj(host -> "127.48.1." + (10 * members + host)).toList());
+                IntStream.rangeClosed(1, members).mapToObj(host -> "127.48.1." + host).toList());
     }
 
     @Override
