@@ -16,8 +16,8 @@ import io.claudeflow.swarm.hivemind.port.LedgerLog;
 import io.claudeflow.swarm.kit.app.AlignedTimers;
 import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.app.Environment;
-import io.claudeflow.swarm.kit.app.Health;
 import io.claudeflow.swarm.kit.app.StartupSteps;
+import io.claudeflow.swarm.kit.app.SteppedApplication;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -34,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One replica: creates and connects its servers, log and leader, and starts and stops them in order. */
-public final class HivemindApplication implements Application {
+public final class HivemindApplication implements SteppedApplication {
     private static final Logger LOG = LoggerFactory.getLogger(HivemindApplication.class);
     /** Delay of the warm-up, because a replica has more urgent things to do right after its start. */
     private static final long WARMUP_MILLIS = 1_000;
@@ -137,17 +137,7 @@ public final class HivemindApplication implements Application {
     }
 
     @Override
-    public Future<Void> stop(Duration deadline) {
-        return steps.stop(deadline);
-    }
-
-    @Override
-    public Future<Void> ended() {
-        return steps.ended();
-    }
-
-    @Override
-    public Health health() {
-        return steps.health();
+    public StartupSteps steps() {
+        return steps;
     }
 }

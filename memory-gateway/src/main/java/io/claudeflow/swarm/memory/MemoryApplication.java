@@ -2,8 +2,8 @@ package io.claudeflow.swarm.memory;
 
 import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.app.Environment;
-import io.claudeflow.swarm.kit.app.Health;
 import io.claudeflow.swarm.kit.app.StartupSteps;
+import io.claudeflow.swarm.kit.app.SteppedApplication;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
 import io.claudeflow.swarm.memory.access.Quotas;
@@ -38,11 +38,10 @@ import io.claudeflow.swarm.mesh.token.JwtVerifier;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.time.InstantSource;
 
 /** The composition root of a memory gateway. The gateway itself stores nothing, so any number of them can serve the same entries. */
-public final class MemoryApplication implements Application {
+public final class MemoryApplication implements SteppedApplication {
     private static final long MOST_CACHED = 64L << 20;
 
     private final StartupSteps steps;
@@ -115,22 +114,7 @@ public final class MemoryApplication implements Application {
     }
 
     @Override
-    public Future<Void> start() {
-        return steps.start();
-    }
-
-    @Override
-    public Future<Void> stop(Duration deadline) {
-        return steps.stop(deadline);
-    }
-
-    @Override
-    public Future<Void> ended() {
-        return steps.ended();
-    }
-
-    @Override
-    public Health health() {
-        return steps.health();
+    public StartupSteps steps() {
+        return steps;
     }
 }

@@ -1,21 +1,18 @@
 package io.claudeflow.swarm.memory;
 
-import io.claudeflow.swarm.kit.app.Application;
-import io.claudeflow.swarm.kit.app.Health;
 import io.claudeflow.swarm.kit.app.StartupSteps;
+import io.claudeflow.swarm.kit.app.SteppedApplication;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.metrics.Metrics;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
 import io.claudeflow.swarm.memory.adapter.bus.BusLeadership;
 import io.claudeflow.swarm.memory.adapter.redis.RedisSupervision;
 import io.claudeflow.swarm.memory.adapter.redis.SupervisorConfig;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.List;
 
 /** The composition root of the supervisor that runs next to each Redis copy. */
-final class SupervisorApplication implements Application {
+final class SupervisorApplication implements SteppedApplication {
     private final StartupSteps steps;
 
     SupervisorApplication(SupervisorConfig config, Vertx vertx) {
@@ -31,22 +28,7 @@ final class SupervisorApplication implements Application {
     }
 
     @Override
-    public Future<Void> start() {
-        return steps.start();
-    }
-
-    @Override
-    public Future<Void> stop(Duration deadline) {
-        return steps.stop(deadline);
-    }
-
-    @Override
-    public Future<Void> ended() {
-        return steps.ended();
-    }
-
-    @Override
-    public Health health() {
-        return steps.health();
+    public StartupSteps steps() {
+        return steps;
     }
 }

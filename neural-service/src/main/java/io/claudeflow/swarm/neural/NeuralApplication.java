@@ -3,8 +3,8 @@ package io.claudeflow.swarm.neural;
 import io.claudeflow.swarm.kit.app.AlignedTimers;
 import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.app.Environment;
-import io.claudeflow.swarm.kit.app.Health;
 import io.claudeflow.swarm.kit.app.StartupSteps;
+import io.claudeflow.swarm.kit.app.SteppedApplication;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -36,14 +36,13 @@ import io.claudeflow.swarm.neural.training.TrainingService;
 import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The composition root of the neural service. */
-public final class NeuralApplication implements Application {
+public final class NeuralApplication implements SteppedApplication {
     private static final long TICK_MS = LoadHistory.STEP.toMillis();
 
     private final StartupSteps steps;
@@ -118,22 +117,7 @@ public final class NeuralApplication implements Application {
     }
 
     @Override
-    public Future<Void> start() {
-        return steps.start();
-    }
-
-    @Override
-    public Future<Void> stop(Duration deadline) {
-        return steps.stop(deadline);
-    }
-
-    @Override
-    public Future<Void> ended() {
-        return steps.ended();
-    }
-
-    @Override
-    public Health health() {
-        return steps.health();
+    public StartupSteps steps() {
+        return steps;
     }
 }

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.Health;
 import io.claudeflow.swarm.kit.app.StartupSteps;
+import io.claudeflow.swarm.kit.app.SteppedApplication;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.metrics.Metrics;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Composition root of both operators. Starts, in this order: health and metrics, the API server client, the bus (mesh operator), leader
  * election, the controllers. A replica without the Lease waits at that step; one that loses it ends.
  */
-public final class OperatorApplication implements Application {
+public final class OperatorApplication implements SteppedApplication {
     private final Environment environment;
     private final Vertx vertx;
     private final OperatorSettings settings;
@@ -66,11 +67,6 @@ public final class OperatorApplication implements Application {
         return new OperatorApplication(environment, vertx);
     }
 
-    @Override
-    public Future<Void> start() {
-        return steps.start();
-    }
-
     /** A replica that waits for the Lease stops at once, because it has no work to finish. */
     @Override
     public Future<Void> stop(Duration deadline) {
@@ -79,11 +75,6 @@ public final class OperatorApplication implements Application {
             contender.abandon();
         }
         return steps.stop(deadline);
-    }
-
-    @Override
-    public Future<Void> ended() {
-        return steps.ended();
     }
 
     /** A standby replica, which waits for another one's Lease, is ready. */
@@ -217,5 +208,10 @@ public final class OperatorApplication implements Application {
 
     private MeshOperator mesh() {
         return Objects.requireNonNull(meshOperator);
+    }
+
+    @Override
+    public StartupSteps steps() {
+        return steps;
     }
 }

@@ -2,17 +2,15 @@ package io.claudeflow.swarm.memory.adapter.hazelcast.member;
 
 import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.app.Environment;
-import io.claudeflow.swarm.kit.app.Health;
 import io.claudeflow.swarm.kit.app.StartupSteps;
+import io.claudeflow.swarm.kit.app.SteppedApplication;
 import io.claudeflow.swarm.kit.metrics.Metrics;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.List;
 
 /** The composition root of a member. It is ready when all entries have their backups, so that a rollout never removes the last copy. */
-public final class MemberApplication implements Application {
+public final class MemberApplication implements SteppedApplication {
     private final StartupSteps steps;
 
     /** Reads the configuration and wires the member, without starting it. */
@@ -35,22 +33,7 @@ public final class MemberApplication implements Application {
     }
 
     @Override
-    public Future<Void> start() {
-        return steps.start();
-    }
-
-    @Override
-    public Future<Void> stop(Duration deadline) {
-        return steps.stop(deadline);
-    }
-
-    @Override
-    public Future<Void> ended() {
-        return steps.ended();
-    }
-
-    @Override
-    public Health health() {
-        return steps.health();
+    public StartupSteps steps() {
+        return steps;
     }
 }
