@@ -8,14 +8,12 @@ import io.claudeflow.swarm.mesh.memory.MemoryCommand.SweepEntries;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.mesh.memory.MemoryReply.Encryption;
 import io.claudeflow.swarm.mesh.memory.MemoryReply.Kept;
+import io.claudeflow.swarm.operator.retry.SyncLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -37,10 +35,9 @@ public final class MemoryEntrySync implements AutoCloseable {
     private final MemoryGateway gateway;
     private final Supplier<List<SwarmMemory>> memories;
     private final ReadWriteLock list = new ReentrantReadWriteLock();
-    private final BlockingQueue<Boolean> wake = new ArrayBlockingQueue<>(1);
+    private final SyncLoop loop = new SyncLoop(this::round);
     private final Runnable heard;
     private volatile @Nullable Encryption encryption;
-    private @Nullable Thread thread;
 
     /**
      * @param memories all SwarmMemories of the namespace in the cache
@@ -54,9 +51,7 @@ public final class MemoryEntrySync implements AutoCloseable {
 
     /** Starts the thread; the cache must be complete. */
     public void start(ThreadFactory threads) {
-        var running = threads.newThread(this::run);
-        thread = running;
-        running.start();
+        loop.start(threads);
     }
 
     /** Writes an entry to the memory. Fails as the gateway does. */
@@ -66,7 +61,7 @@ public final class MemoryEntrySync implements AutoCloseable {
 
     /** A SwarmMemory was deleted: triggers the removal of its entry. Does not block. */
     void deleted() {
-        wake.offer(true);
+        loop.wake();
     }
 
     /** How the memory encrypts entries; empty: no gateway has answered yet. */
@@ -74,16 +69,10 @@ public final class MemoryEntrySync implements AutoCloseable {
         return Optional.ofNullable(encryption);
     }
 
-    private void run() {
-        try {
-            while (true) {
-                sweep();
-                look();
-                wake.poll(EVERY.toMillis(), TimeUnit.MILLISECONDS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private Duration round() {
+        sweep();
+        look();
+        return EVERY;
     }
 
     private void sweep() {
@@ -126,15 +115,6 @@ public final class MemoryEntrySync implements AutoCloseable {
     /** Blocks until no list is being sent. The cache must stop only after that, because an empty list would remove all entries. */
     @Override
     public void close() {
-        var running = thread;
-        if (running == null) {
-            return;
-        }
-        running.interrupt();
-        try {
-            running.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        loop.close();
     }
 }

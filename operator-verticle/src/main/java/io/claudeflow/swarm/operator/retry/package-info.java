@@ -1,4 +1,4 @@
-/** Backoff for failures that end without an event. Pure; any thread. */
+/** Backoff for failures that end without an event, and loops that repeat what may have been lost. Any thread. */
 @NullMarked
 package io.claudeflow.swarm.operator.retry;
 

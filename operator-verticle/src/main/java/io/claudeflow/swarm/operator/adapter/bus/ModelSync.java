@@ -15,6 +15,7 @@ import io.claudeflow.swarm.operator.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.ledger.SwarmId;
 import io.claudeflow.swarm.operator.neural.ModelDeclarations;
 import io.claudeflow.swarm.operator.neural.ModelReport;
+import io.claudeflow.swarm.operator.retry.SyncLoop;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -23,10 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,8 +45,7 @@ public final class ModelSync implements AutoCloseable {
     private final EventRecorder events;
     private final ThreadFactory threads;
     private final Runnable changed;
-    private final Thread thread;
-    private final BlockingQueue<Boolean> wake = new ArrayBlockingQueue<>(1);
+    private final SyncLoop loop = new SyncLoop(this::round);
     private volatile Answer last = new Answer(List.of(), Map.of());
     private Bus.@Nullable Registration subscription;
 
@@ -64,7 +61,6 @@ public final class ModelSync implements AutoCloseable {
         this.events = events;
         this.threads = threads;
         this.changed = changed;
-        thread = threads.newThread(this::run);
     }
 
     public Future<Void> listen() {
@@ -77,7 +73,7 @@ public final class ModelSync implements AutoCloseable {
 
     /** The caches must be complete. */
     public void start() {
-        thread.start();
+        loop.start(threads);
     }
 
     /** The state of the models that are wanted now; has them sent if they are others than last time. Does not block. */
@@ -86,7 +82,7 @@ public final class ModelSync implements AutoCloseable {
         var answer = last;
         var states = new HashMap<>(answer.states());
         if (!wanted.equals(answer.declared())) {
-            wake.offer(true);
+            loop.wake();
             wanted.stream()
                     .filter(model -> !answer.declared().contains(model))
                     .forEach(model -> states.put(model.name(),
@@ -96,19 +92,21 @@ public final class ModelSync implements AutoCloseable {
     }
 
     private void heard(NeuralEvent event) {
-        if (!event.clusterUid().equals(swarm.clusterUid()) || !thread.isAlive()) {
+        if (!event.clusterUid().equals(swarm.clusterUid()) || !loop.running()) {
             return;
         }
         switch (event) {
-            case NeuralEvent.ModelsChanged _ -> wake.offer(true);
-            case NeuralEvent.LoadAnomaly(_, var metric, var at, var anomaly) ->
-                threads.newThread(() -> cluster().ifPresent(cluster -> events.warning(cluster, "LoadAnomaly",
-                        String.format(Locale.ROOT,
-                                "Metric %s was %.0f at %s, where %.0f was expected (score %.2f of 1).", metric,
-                                anomaly.value(), at.truncatedTo(ChronoUnit.SECONDS), Math.max(0, anomaly.expected()),
-                                anomaly.score()))))
-                        .start();
+            case NeuralEvent.ModelsChanged _ -> loop.wake();
+            case NeuralEvent.LoadAnomaly found -> threads.newThread(() -> record(found)).start();
         }
+    }
+
+    private void record(NeuralEvent.LoadAnomaly found) {
+        var anomaly = found.anomaly();
+        var message = String.format(Locale.ROOT, "Metric %s was %.0f at %s, where %.0f was expected (score %.2f of 1).",
+                found.metric(), anomaly.value(), found.at().truncatedTo(ChronoUnit.SECONDS),
+                Math.max(0, anomaly.expected()), anomaly.score());
+        cluster().ifPresent(cluster -> events.warning(cluster, "LoadAnomaly", message));
     }
 
     private Optional<SwarmCluster> cluster() {
@@ -116,15 +114,9 @@ public final class ModelSync implements AutoCloseable {
                 .filter(cluster -> NeuralSpec.served(cluster.getSpec().neural()));
     }
 
-    private void run() {
-        try {
-            while (true) {
-                boolean answered = cluster().map(this::declare).orElse(true);
-                wake.poll((answered ? EVERY : RETRY).toMillis(), TimeUnit.MILLISECONDS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private Duration round() {
+        boolean answered = cluster().map(this::declare).orElse(true);
+        return answered ? EVERY : RETRY;
     }
 
     private boolean declare(SwarmCluster cluster) {
@@ -149,11 +141,6 @@ public final class ModelSync implements AutoCloseable {
     /** Blocks until no list is being sent: one from a stopped cache would be empty. */
     @Override
     public void close() {
-        thread.interrupt();
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        loop.close();
     }
 }
