@@ -94,14 +94,15 @@ public final class ModelTrainCommand implements Callable<Integer> {
         if (training.isMissingNode()) {
             throw new SwarmException(ErrorCode.INVALID, model + " is not being trained; give a FILE or --metric");
         }
-        for (var said = ""; training.path("state")
-                .asText()
-                .equals("Running"); training = neural.get(model).path("training")) {
-            if (!said.equals(ModelPrinter.training(training))) {
-                said = ModelPrinter.training(training);
-                context.terminal().say(said);
+        var said = "";
+        while (training.path("state").asText().equals("Running")) {
+            var progress = ModelPrinter.training(training);
+            if (!progress.equals(said)) {
+                context.terminal().say(progress);
+                said = progress;
             }
             Thread.sleep(Duration.ofMillis(300));
+            training = neural.get(model).path("training");
         }
         context.terminal().line(ModelPrinter.training(training));
         return training.isMissingNode() || training.has("problem") ? ExitCode.FAILED : ExitCode.OK;

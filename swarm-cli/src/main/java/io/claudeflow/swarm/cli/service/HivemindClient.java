@@ -2,9 +2,6 @@ package io.claudeflow.swarm.cli.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.http.Json;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
-import java.io.IOException;
 import java.util.Map;
 
 /** Client of the hive-mind's HTTP API: requests by path, answers as JSON. */
@@ -28,11 +25,7 @@ public final class HivemindClient implements AutoCloseable {
 
     private JsonNode send(String method, String path, byte[] body) throws InterruptedException {
         var answer = service.send(method, path, HEADERS, body);
-        try {
-            return Json.read(answer.body());
-        } catch (IOException e) {
-            throw new SwarmException(ErrorCode.INTERNAL, path + " answered something that is not JSON", e);
-        }
+        return ServiceClient.json(path, answer.body());
     }
 
     @Override

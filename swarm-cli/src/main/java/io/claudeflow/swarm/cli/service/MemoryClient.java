@@ -1,13 +1,9 @@
 package io.claudeflow.swarm.cli.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.adapter.http.Json;
+import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -105,16 +101,12 @@ public final class MemoryClient implements AutoCloseable {
     }
 
     private static JsonNode json(byte[] text) {
-        try {
-            return Json.read(text);
-        } catch (IOException e) {
-            throw new SwarmException(ErrorCode.INTERNAL, "the memory answered something that is not JSON", e);
-        }
+        return ServiceClient.json("the memory", text);
     }
 
     private static String path(String key) {
         return Arrays.stream(key.split("/", -1))
-                .map(part -> URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20"))
+                .map(PercentEncoding::of)
                 .collect(Collectors.joining("/", "/v1/memory/", ""));
     }
 

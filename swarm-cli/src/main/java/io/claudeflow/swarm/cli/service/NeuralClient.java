@@ -3,11 +3,7 @@ package io.claudeflow.swarm.cli.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.http.Json;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
-import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -37,11 +33,14 @@ public final class NeuralClient implements AutoCloseable {
 
     public JsonNode push(String model, byte[] file, @Nullable String type, int percent) throws InterruptedException {
         return send("POST",
-                path(1, model) + "/versions?percent=" + percent + (type == null ? "" : "&type=" + encoded(type)), file);
+                path(1, model) + "/versions?percent=" + percent
+                        + (type == null ? "" : "&type=" + PercentEncoding.of(type)),
+                file);
     }
 
     public JsonNode rollBack(String model, @Nullable String to) throws InterruptedException {
-        return send("POST", path(1, model) + "/rollback" + (to == null ? "" : "?to=" + encoded(to)), NOTHING);
+        return send("POST", path(1, model) + "/rollback" + (to == null ? "" : "?to=" + PercentEncoding.of(to)),
+                NOTHING);
     }
 
     public JsonNode train(String model, JsonNode request) throws InterruptedException {
@@ -72,19 +71,11 @@ public final class NeuralClient implements AutoCloseable {
     }
 
     private JsonNode send(String method, String path, byte[] body) throws InterruptedException {
-        try {
-            return Json.read(service.send(method, path, Map.of(), body).body());
-        } catch (IOException e) {
-            throw new SwarmException(ErrorCode.INTERNAL, "the neural service answered something that is not JSON", e);
-        }
+        return ServiceClient.json("the neural service", service.send(method, path, Map.of(), body).body());
     }
 
     private static String path(int api, String model) {
-        return "/v" + api + "/models/" + encoded(model);
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+        return "/v" + api + "/models/" + PercentEncoding.of(model);
     }
 
     @Override

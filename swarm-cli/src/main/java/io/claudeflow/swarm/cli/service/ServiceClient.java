@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.service;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.http.Exchange;
 import io.claudeflow.swarm.cli.adapter.http.Exchange.Answer;
 import io.claudeflow.swarm.cli.adapter.http.Exchange.Request;
@@ -188,5 +189,14 @@ public final class ServiceClient implements AutoCloseable {
     @Override
     public void close() {
         route.close();
+    }
+
+    /** Reads an answer; {@code from} names its sender if it is not JSON. */
+    static JsonNode json(String from, byte[] answer) {
+        try {
+            return Json.read(answer);
+        } catch (IOException e) {
+            throw new SwarmException(ErrorCode.INTERNAL, from + " answered something that is not JSON", e);
+        }
     }
 }

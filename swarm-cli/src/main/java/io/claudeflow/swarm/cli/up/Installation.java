@@ -9,9 +9,8 @@ import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
 import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -86,14 +85,10 @@ final class Installation {
     }
 
     private String digest() {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256");
-            Crds.PLURALS.forEach(plural -> digest.update(Crds.yaml(plural).getBytes(StandardCharsets.UTF_8)));
-            operator.texts().forEach((file, text) -> digest.update(text.getBytes(StandardCharsets.UTF_8)));
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        var digest = Sha256.digest();
+        Crds.PLURALS.forEach(plural -> digest.update(Crds.yaml(plural).getBytes(StandardCharsets.UTF_8)));
+        operator.texts().forEach((file, text) -> digest.update(text.getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     private static void all(Applier applier, List<Manifest> manifests) throws InterruptedException {

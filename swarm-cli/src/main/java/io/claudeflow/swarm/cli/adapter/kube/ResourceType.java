@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.adapter.kube;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -35,20 +34,16 @@ public record ResourceType(String group, String version, String plural, String s
     public String path(@Nullable String namespace) {
         var root = group.isEmpty() ? "api/" + version : "apis/" + group + "/" + version;
         return namespaced && namespace != null
-                ? root + "/namespaces/" + segment(namespace) + "/" + plural
+                ? root + "/namespaces/" + PercentEncoding.of(namespace) + "/" + plural
                 : root + "/" + plural;
     }
 
     /** Path of one object. */
     public String path(String namespace, String name) {
-        return path(namespaced ? namespace : null) + "/" + segment(name);
+        return path(namespaced ? namespace : null) + "/" + PercentEncoding.of(name);
     }
 
     /** Encodes a name without checking it: the API server says what is wrong with it. */
-    private static String segment(String name) {
-        return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
-    }
-
     /** Whether a word on the command line means this type; ignores case. */
     boolean answersTo(String word) {
         return plural.equalsIgnoreCase(word) || singular.equalsIgnoreCase(word) || kind.equalsIgnoreCase(word)
