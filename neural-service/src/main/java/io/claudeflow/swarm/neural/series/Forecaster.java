@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -44,10 +45,10 @@ public final class Forecaster {
                 Comparator.comparingDouble(this::squaredError));
         double floor = Arrays.stream(series).allMatch(value -> value >= 0) ? 0 : Double.NEGATIVE_INFINITY;
         var quantiles = new TreeMap<Double, float[]>();
-        var errors = errors(forecasts, 0);
+        var errors = errors(forecasts, 0).sorted().toArray();
         int measured = 0;
         for (int step = 0; step < horizon; step++) {
-            var own = errors(forecasts, step);
+            var own = errors(forecasts, step).sorted().toArray();
             if (own.length >= Math.max(FEWEST_ERRORS, origins.length / 4)) {
                 errors = own;
                 measured = step;
@@ -97,16 +98,14 @@ public final class Forecaster {
 
     private double squaredError(float[][] forecasts) {
         return IntStream.range(0, horizon)
-                .mapToDouble(step -> Arrays.stream(errors(forecasts, step)).map(error -> error * error).sum())
+                .mapToDouble(step -> errors(forecasts, step).map(error -> error * error).sum())
                 .sum();
     }
 
-    /** The known absolute errors at that step, ascending. */
-    private double[] errors(float[][] forecasts, int step) {
+    /** The known absolute errors at that step. */
+    private DoubleStream errors(float[][] forecasts, int step) {
         return IntStream.range(0, origins.length)
                 .filter(n -> origins[n] + step < series.length)
-                .mapToDouble(n -> Math.abs(series[origins[n] + step] - forecasts[n][step]))
-                .sorted()
-                .toArray();
+                .mapToDouble(n -> Math.abs(series[origins[n] + step] - forecasts[n][step]));
     }
 }

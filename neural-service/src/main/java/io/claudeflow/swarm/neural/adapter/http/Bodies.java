@@ -16,7 +16,7 @@ final class Bodies {
     /** Empty if it is missing, which is reported. */
     static String required(JsonFields fields, String name, String what) {
         fields.require(name, what);
-        return Objects.requireNonNullElse(fields.text(name, NAME), "");
+        return optional(fields, name);
     }
 
     static double number(JsonFields fields, String name, double otherwise) {
