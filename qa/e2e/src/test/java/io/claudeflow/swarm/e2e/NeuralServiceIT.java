@@ -1,0 +1,59 @@
+package io.claudeflow.swarm.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an administrator does to the neural service. */
+class NeuralServiceIT {
+    @Test
+    void aPushedModelOutlivesARestartAWrongImageAndBeingTurnedOff(@TempDir Path folder) {
+        try (var swarm = new LocalSwarm(new Place("embedded", "thread"), folder.resolve("data"))
+                .up("examples/minimal-cluster.yaml")) {
+            enable(swarm, true);
+            awaitOutput(swarm, "swarm model list", "prediction-v1");
+            swarm.bash(
+                    "swarm model push mine neural-service/src/main/resources/io/claudeflow/swarm/neural/adapter/download/pattern-v1.onnx")
+                    .ok();
+            var infer = "echo \"[$(seq -s , 48)]\" | swarm model infer mine -";
+            var answer = swarm.bash(infer).ok().out();
+            assertTrue(answer.contains("\"shape\":[1,12]"), answer);
+
+            swarm.bash("kubectl delete pod -l component=neural").ok();
+            awaitOutput(swarm, infer, answer);
+
+            var image = "kubectl -n swarm-system set env deployment/swarm-operator OPERATOR_NEURAL_IMAGE";
+            swarm.bash(image + "=claudeflow/missing:0").ok();
+            awaitOutput(swarm,
+                    "kubectl get swarmclusters -o 'jsonpath={.items[0].status.conditions[?(@.type==\"NeuralReady\")].message}'",
+                    "claudeflow/missing:0");
+            assertEquals("runs", swarm.bash("swarm task submit --wait -- echo runs").ok().out().strip());
+            swarm.bash(image + "-").ok();
+            awaitOutput(swarm, infer, answer);
+
+            enable(swarm, false);
+            awaitOutput(swarm, "echo \"[$(kubectl get pods -l component=neural -o name)]\"", "[]");
+            enable(swarm, true);
+            awaitOutput(swarm, infer, answer);
+        }
+    }
+
+    private static void enable(LocalSwarm swarm, boolean enabled) {
+        swarm.bash(
+                "kubectl patch -f examples/minimal-cluster.yaml --type=merge -p '{\"spec\": {\"neural\": {\"enabled\": "
+                        + enabled + "}}}'")
+                .ok();
+    }
+
+    private static void awaitOutput(LocalSwarm swarm, String command, String expected) {
+        Awaitility.await(command)
+                .atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> swarm.bash(command), answer -> answer.out().contains(expected));
+    }
+}
