@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * All processes of a step: the main process, its process group, and (on Linux, from /proc) processes that have left the group but were
@@ -21,6 +23,8 @@ final class StepProcesses {
     private static final Duration LONGEST_LOOK = Duration.ofMillis(200);
     /** How often {@link #killAll} looks for processes that were started while others were killed. */
     private static final int ROUNDS = 20;
+    private static final int VSIZE = 20;
+    private static final int STARTCODE = 23;
     /** Within this time after a step's start, the kernel cannot have used all process IDs again (there are 32,768 or more). */
     private static final Duration YOUNG = Duration.ofSeconds(5);
 
@@ -83,17 +87,17 @@ final class StepProcesses {
         if (!linux && ownGroup) {
             Posix.signalGroup(main.pid(), Posix.SIGKILL);
         }
-        int most = 0;
+        var ended = new HashSet<ProcessHandle>();
         for (int round = 0; round < ROUNDS; round++) {
             var strays = strays();
             if (strays.isEmpty()) {
                 break;
             }
             strays.forEach(ProcessHandle::destroyForcibly);
-            most = Math.max(most, strays.size());
+            ended.addAll(strays);
             Thread.sleep(LOOK);
         }
-        return most;
+        return ended.size();
     }
 
     /** The step's live processes without the main process. */
@@ -134,19 +138,37 @@ final class StepProcesses {
 
     private boolean isOfStep(Path process) {
         try {
-            var stat = Files.readString(process.resolve("stat"), StandardCharsets.ISO_8859_1);
-            // The format is "pid (name) state parent group". The name may contain any character, so fields are counted from the last
-            // parenthesis.
-            var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", 4);
+            var fields = stat(process);
             if (fields[0].equals("Z") || fields[0].equals("X")) {
                 return false;
             }
             return ownGroup && Long.parseLong(fields[2]) == main.pid()
-                    || contains(Files.readAllBytes(process.resolve("environ")));
+                    || contains(environment(process));
         } catch (IOException | RuntimeException gone) {
             // The process has ended, or belongs to another user.
             return false;
         }
+    }
+
+    /** The format is "pid (name) state parent group ...". The name may contain any character, so these fields begin with the state. */
+    private static String[] stat(Path process) throws IOException {
+        var stat = Files.readString(process.resolve("stat"), StandardCharsets.ISO_8859_1);
+        return stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+    }
+
+    /** In the middle of execve(2) a process has memory, but neither code nor an environment yet. This waits for them. */
+    private static byte[] environment(Path process) throws IOException {
+        var environment = Files.readAllBytes(process.resolve("environ"));
+        boolean loading = true;
+        for (int round = 0; environment.length == 0 && loading && round < ROUNDS; round++) {
+            var fields = stat(process);
+            loading = fields[STARTCODE].equals("0") && !fields[VSIZE].equals("0");
+            if (loading) {
+                LockSupport.parkNanos(LOOK.toNanos());
+            }
+            environment = Files.readAllBytes(process.resolve("environ"));
+        }
+        return environment;
     }
 
     private boolean contains(byte[] environment) {

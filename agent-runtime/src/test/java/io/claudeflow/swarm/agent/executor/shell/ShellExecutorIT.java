@@ -32,6 +32,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -284,7 +285,7 @@ class ShellExecutorIT {
         assertEquals(End.CANCELLED, outcome(run).end());
     }
 
-    @Test
+    @RepeatedTest(20)
     void whatAScriptLeavesBehindEndsWithIt() throws Exception {
         var outcome = run("setsid sleep 300 > /dev/null 2>&1 & echo $!; nohup sleep 300 & echo $!");
 
