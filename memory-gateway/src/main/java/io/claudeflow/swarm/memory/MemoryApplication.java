@@ -31,6 +31,7 @@ import io.claudeflow.swarm.memory.store.DeclaredEntries;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.store.SemanticSearch;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.hivemind.HivemindLeader;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
 import io.claudeflow.swarm.mesh.token.CredentialsFeed;
@@ -62,7 +63,8 @@ public final class MemoryApplication implements SteppedApplication {
         var context = vertx.getOrCreateContext();
         var keyring = new Keyring(clock);
         var keys = new KeyFeed(vertx, config.keys(), keyring);
-        var leadership = new BusLeadership(bus, config.clusterUid());
+        var hivemind = new HivemindLeader(bus, config.clusterUid());
+        var leadership = new BusLeadership(hivemind);
         var backend = backend(config.store(), vertx, context, leadership, clock);
         var probe = new WriteProbe(vertx, backend, config.store().timeoutScale());
         var store = new EncodedStore(backend, keyring, config.compressed(), metrics);
@@ -87,7 +89,7 @@ public final class MemoryApplication implements SteppedApplication {
                 .step("tracing", Future::succeededFuture, _ -> config.tracer().close())
                 .step("monitoring", monitoring::start, _ -> monitoring.stop())
                 .step("keys", keys::start, _ -> keys.stop())
-                .step("ledger", leadership::start, _ -> leadership.stop())
+                .step("ledger", hivemind::start, _ -> hivemind.stop())
                 .step("store", store::start, _ -> store.stop(), store::connected)
                 .step("writes", probe::start, _ -> probe.stop(), probe::succeeds)
                 .step("credentials", credentials::start, _ -> credentials.stop(), callers::known)

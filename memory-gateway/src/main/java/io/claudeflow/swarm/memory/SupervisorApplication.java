@@ -8,6 +8,7 @@ import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
 import io.claudeflow.swarm.memory.adapter.bus.BusLeadership;
 import io.claudeflow.swarm.memory.adapter.redis.RedisSupervision;
 import io.claudeflow.swarm.memory.adapter.redis.SupervisorConfig;
+import io.claudeflow.swarm.mesh.hivemind.HivemindLeader;
 import io.vertx.core.Vertx;
 import java.util.List;
 
@@ -16,13 +17,14 @@ final class SupervisorApplication implements SteppedApplication {
     private final StartupSteps steps;
 
     SupervisorApplication(SupervisorConfig config, Vertx vertx) {
-        var ledger = new BusLeadership(new Bus(vertx), config.clusterUid());
+        var hivemind = new HivemindLeader(new Bus(vertx), config.clusterUid());
+        var ledger = new BusLeadership(hivemind);
         var supervision = new RedisSupervision(vertx, config, ledger);
         var monitoring = new MonitoringServer(vertx, config.address(), config.monitoringPort(), this::health,
                 new Metrics(List.of()));
         steps = StartupSteps.of(vertx, "memory-supervisor")
                 .step("monitoring", monitoring::start, _ -> monitoring.stop())
-                .step("ledger", ledger::start, _ -> ledger.stop())
+                .step("ledger", hivemind::start, _ -> hivemind.stop())
                 .step("copy", supervision::start, _ -> supervision.stop(), supervision::ready)
                 .build();
     }

@@ -107,12 +107,13 @@ final class AgentRecords {
                 .setAgentName(assignment.agentName())
                 .setPodUid(assignment.podUid())
                 .setSession(assignment.session())
+                .setModel(assignment.model())
                 .build();
     }
 
     static Assignment read(AssignmentRecord assignment) {
         return new Assignment(assignment.getAgentUid(), assignment.getAgentName(), assignment.getPodUid(),
-                assignment.getSession());
+                assignment.getSession(), assignment.getModel());
     }
 
     static StepRecordKey write(StepKey key) {

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.leader;
 import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.leader.decisions.DecisionService;
 import io.claudeflow.swarm.hivemind.leader.dispatch.PlacementReport;
+import io.claudeflow.swarm.hivemind.leader.dispatch.RecentDurations;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskChangeFeed;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskSubmissions;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
@@ -13,6 +14,7 @@ import io.claudeflow.swarm.hivemind.ledger.Membership;
 import io.claudeflow.swarm.hivemind.ledger.SwarmSettings;
 import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests;
+import io.claudeflow.swarm.hivemind.scheduler.LearnedCosts;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
@@ -33,12 +35,15 @@ final class BusCommandHandler {
     private final DecisionService decisions;
     private final RegisterService registers;
     private final PlacementReport placements;
+    private final RecentDurations durations;
+    private final LearnedCosts costs;
     private final Supplier<HivemindReply> presence;
     private final BooleanSupplier certain;
 
     BusCommandHandler(LedgerView view, TermProposer log, TaskSubmissions submissions, TaskChangeFeed taskChanges,
             DecisionService decisions,
-            RegisterService registers, PlacementReport placements, Supplier<HivemindReply> presence,
+            RegisterService registers, PlacementReport placements, RecentDurations durations, LearnedCosts costs,
+            Supplier<HivemindReply> presence,
             BooleanSupplier certain) {
         this.view = view;
         this.log = log;
@@ -47,6 +52,8 @@ final class BusCommandHandler {
         this.decisions = decisions;
         this.registers = registers;
         this.placements = placements;
+        this.durations = durations;
+        this.costs = costs;
         this.presence = presence;
         this.certain = certain;
     }
@@ -84,6 +91,12 @@ final class BusCommandHandler {
             case HivemindCommand.ReadRegister(var name) -> present(() -> registers.read(name));
             case HivemindCommand.WriteRegister(var name, var expected, var value) ->
                 registers.write(new LedgerCommand.WriteRegister(name, expected, value));
+            case HivemindCommand.ReadDurations() ->
+                Future.succeededFuture(new HivemindReply.StepDurations(durations.all()));
+            case HivemindCommand.SetCosts set -> {
+                costs.set(set, now);
+                yield Future.succeededFuture(new HivemindReply.Committed(view.seq()));
+            }
             case HivemindCommand.ReadPresence() -> Future.succeededFuture(presence.get());
             case HivemindCommand.ReadCredentials() -> present(() -> Future.succeededFuture(credentials()));
         };

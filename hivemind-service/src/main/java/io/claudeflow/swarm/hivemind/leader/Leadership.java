@@ -13,6 +13,7 @@ import io.claudeflow.swarm.hivemind.leader.decisions.CandidateAnswers;
 import io.claudeflow.swarm.hivemind.leader.decisions.DecisionService;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
 import io.claudeflow.swarm.hivemind.leader.dispatch.PlacementReport;
+import io.claudeflow.swarm.hivemind.leader.dispatch.RecentDurations;
 import io.claudeflow.swarm.hivemind.leader.dispatch.StepsByAgent;
 import io.claudeflow.swarm.hivemind.leader.dispatch.SubtaskConditions;
 import io.claudeflow.swarm.hivemind.leader.dispatch.TopologyReport;
@@ -33,6 +34,7 @@ import io.claudeflow.swarm.hivemind.port.JoinGroupTransport;
 import io.claudeflow.swarm.hivemind.port.LeaderServices;
 import io.claudeflow.swarm.hivemind.port.Role;
 import io.claudeflow.swarm.hivemind.port.SessionId;
+import io.claudeflow.swarm.hivemind.scheduler.LearnedCosts;
 import io.claudeflow.swarm.hivemind.scheduler.Scheduler;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
@@ -64,6 +66,8 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
     private final StepsByAgent stepsByAgent;
     private final ProgressThrottle progress = new ProgressThrottle();
     private final Dispatcher dispatch;
+    private final RecentDurations durations;
+    private final LearnedCosts costs;
     private final AgentSessionHandler agentSessions;
     private final SubtaskConditions subtasks;
     private final TaskChangeFeed taskChanges;
@@ -99,6 +103,8 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         var frames = new AgentFrames(view.epoch());
         var scheduler = new Scheduler(config.cluster());
         dispatch = new Dispatcher(view, log, transport, sessions, scheduler, stepsByAgent, progress, frames);
+        durations = new RecentDurations(view, stepsByAgent);
+        costs = scheduler.costs();
         var placements = new PlacementReport(view, scheduler, log::now);
         var releases = new ReleaseCompatibility(view, ledger, transport);
         var submissions = new TaskSubmissions(view, log, dispatch, releases, meters);
@@ -115,7 +121,8 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
                 frames);
         states = new StatePublisher(needs, view, term, sessions, stepsByAgent, dispatch, decisions);
         commands = new BusCommandHandler(view, log, submissions, taskChanges, decisions,
-                new RegisterService(view, log, releases), placements, states::presence, ledger::certain);
+                new RegisterService(view, log, releases), placements, durations, costs, states::presence,
+                ledger::certain);
         clients = new ClientSessionHandler(config, view, log, needs.clientTransport(), callers, submissions);
         requests = new TaskService(config, view, log, callers, submissions, placements, now);
         services = new LeaderServices(requests, decisions,
@@ -214,6 +221,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
                     view.take(change);
                     count(before, task);
                     dispatch.changed(before, task);
+                    durations.changed(before, task, entry.time());
                     candidates.changed(before, task);
                     subtasks.changed(before, task);
                     ended(before, task);
@@ -312,6 +320,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         log.tick(now);
         progress.due(now).forEach(log::note);
         dispatch.retry();
+        costs.expire(now);
         taskChanges.wake(now);
         boolean open = view.nextDeadline() != Step.NEVER;
         boolean due = open && log.now() >= view.nextDeadline();

@@ -204,15 +204,24 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         var root = root();
         var agents = agents();
         var progress = progress();
-        var state = new TaskState(uid(), about.origin(), about.namespace(), about.name(), about.generation(), seq,
+        return new TaskState(uid(), about.origin(), about.namespace(), about.name(), about.generation(), seq,
                 phase(),
                 steps.stream().mapToInt(Step::begun).sum(), agents, progress == null ? null : progress.percent(),
                 progress == null ? null : progress.message(), birth.at(), startedAt(),
                 outcome == null ? null : outcome.finishedAt(), root.exitCode(),
                 outcome == null ? null : outcome.result(), outcome != null && outcome.truncated(),
                 outcome == null ? null : outcome.reason(), outcome == null ? null : outcome.message(), saved(root),
-                jobs(), new SubtaskGraph(this).states(), transitions);
-        return birth.choice() == null ? state : state.with(new ChosenStrategy(spec().strategy(), birth.choice()));
+                jobs(), new SubtaskGraph(this).states(), transitions, null,
+                birth.choice() == null ? null : new ChosenStrategy(spec().strategy(), birth.choice()), placedBy());
+    }
+
+    private @Nullable String placedBy() {
+        for (var step : steps) {
+            if (step.assignment() != null && !step.assignment().model().isEmpty()) {
+                return step.assignment().model();
+            }
+        }
+        return null;
     }
 
     /** Names of the agents that hold a step of it. */

@@ -35,6 +35,8 @@ public final class Scheduler {
     private final ReadyGroups ready = new ReadyGroups();
     private final Map<String, Submitter> submitters = new HashMap<>();
     private final Map<String, Worker> workers = new HashMap<>();
+    private final Map<String, Worker> byName = new HashMap<>();
+    private final LearnedCosts costs = new LearnedCosts();
     private final Map<String, TeamLoad> teams = new HashMap<>();
     /** The team of agents without one, and of all agents in pools of a selected name. */
     private final TeamLoad alone = TeamLoad.none();
@@ -46,7 +48,7 @@ public final class Scheduler {
 
     private record Key(String taskUid, String path) {}
 
-    private record Entry(SubmitterQueue submitterQueue, WaitingStep waiting) {}
+    private record Entry(SubmitterQueue submitterQueue, WaitingStep waiting, TaskSpec spec) {}
 
     /** @param cluster the cluster's name, with which the names of its agents begin */
     public Scheduler(String cluster) {
@@ -61,6 +63,7 @@ public final class Scheduler {
                 : teams.computeIfAbsent(place.teams().getFirst(), TeamLoad::new);
         var worker = new Worker(agent, assignment, place, team, used);
         workers.put(agent.uid(), worker);
+        byName.put(agent.name(), worker);
         for (var name : AgentRequirements.names(agent.name(), cluster, place)) {
             var group = group(name, Profile.of(agent.declaration(), place.reserve()), agent.declaration());
             group.members++;
@@ -143,6 +146,7 @@ public final class Scheduler {
         var worker = workers.remove(agentUid);
         if (worker != null) {
             ready.extract(worker);
+            byName.remove(worker.agent.name(), worker);
             boolean last = worker.team.change(-worker.used, -worker.agent.declaration().maxConcurrentTasks(), -1);
             worker.groups.forEach(member -> part(member, last));
             if (last) {
@@ -226,7 +230,7 @@ public final class Scheduler {
         idle.remove(queue);
         var entry = new WaitingStep(task.spec().priority(), task.birth().time(), task.birth().order(), task.key(step));
         ready.update(submitterQueue, entry, () -> submitterQueue.waiting.add(entry));
-        waiting.put(new Key(task.uid(), step.path()), new Entry(submitterQueue, entry));
+        waiting.put(new Key(task.uid(), step.path()), new Entry(submitterQueue, entry, task.spec()));
     }
 
     /** Removes a step that no longer waits. */
@@ -292,6 +296,10 @@ public final class Scheduler {
         return (int) Math.min(WaitReport.LAST, own + others + 1);
     }
 
+    public LearnedCosts costs() {
+        return costs;
+    }
+
     /** Number of waiting steps. */
     public int waiting() {
         return waiting.size();
@@ -310,8 +318,9 @@ public final class Scheduler {
         if (best == null) {
             return null;
         }
-        occupy(best.agent.uid());
-        return best.assignment;
+        var to = costs.assign(spec, queue, best, byName);
+        occupy(to.agentUid());
+        return to;
     }
 
     /** Places as many waiting steps as possible, the most urgent first, at most {@code max}. Takes the places and removes the steps. */
@@ -322,10 +331,12 @@ public final class Scheduler {
             var submitterQueue = queue.turns.first();
             var step = submitterQueue.waiting.first().step();
             var worker = Objects.requireNonNull(queue.best(), "a group that is ready has a free member");
+            var spec = Objects.requireNonNull(waiting.get(new Key(step.taskUid(), step.path()))).spec;
+            var to = costs.assign(spec.at(step.path()), queue, worker, byName);
             remove(step.taskUid(), step.path());
             pass(submitterQueue.submitter);
-            occupy(worker.agent.uid());
-            placed.add(new Placement(step, worker.assignment));
+            occupy(to.agentUid());
+            placed.add(new Placement(step, to));
         }
         return placed;
     }

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -201,6 +202,19 @@ public sealed interface HivemindCommand {
 
     /** Reads the current state of the swarm, with all connected agents. Answer: Presence. */
     record ReadPresence() implements HivemindCommand {}
+
+    /** Reads the durations of the last 1,000 successful steps under this leader. Answer: StepDurations. */
+    record ReadDurations() implements HivemindCommand {}
+
+    /**
+     * Tells the scheduler what steps cost at which agent. Only this leader keeps it. Key: the content. Answer: Committed.
+     *
+     * @param model names the source in the status of tasks
+     * @param seconds by {@link StepDuration#kind} and the name of an idle agent
+     * @param lifetime after which the scheduler does without them
+     */
+    record SetCosts(String model, Map<String, Map<String, Float>> seconds,
+            Duration lifetime) implements HivemindCommand {}
 
     /** Reads the credentials of agents and users. Answer: Credentials. */
     record ReadCredentials() implements HivemindCommand {}

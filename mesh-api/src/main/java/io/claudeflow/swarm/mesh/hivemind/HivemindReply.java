@@ -56,6 +56,9 @@ public sealed interface HivemindReply {
     /** The requested seq is too old: tail again from 0, and treat the answer as the complete list. */
     record Resync(long seq) implements HivemindReply {}
 
+    /** @param steps the oldest first */
+    record StepDurations(List<StepDuration> steps) implements HivemindReply {}
+
     record Decision(DecisionState state) implements HivemindReply {}
 
     /** The vote is in the ledger. Contains its index within the decision, from 1, and its hash. */

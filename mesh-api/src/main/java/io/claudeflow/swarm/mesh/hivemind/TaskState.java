@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param transitions     the last 16, oldest first
  * @param decision        of a task that several agents run; null: one agent runs it
  * @param chosen          with strategy adaptive; null: the submitter has chosen the strategy
+ * @param placedBy        the model whose costs have chosen one of its agents; null: none
  */
 public record TaskState(String taskUid, TaskOrigin origin, String namespace, String name, long generation, long seq,
         TaskPhase phase, int attempts, List<String> agents, @Nullable Integer progressPercent,
@@ -26,7 +27,7 @@ public record TaskState(String taskUid, TaskOrigin origin, String namespace, Str
         @Nullable Instant finishedAt, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
         @Nullable String reason, @Nullable String message, CheckpointInfo saved, List<JobAttempt> jobs,
         List<SubtaskState> subtasks, List<TaskTransition> transitions,
-        @Nullable DecisionState decision, @Nullable ChosenStrategy chosen) {
+        @Nullable DecisionState decision, @Nullable ChosenStrategy chosen, @Nullable String placedBy) {
     public TaskState {
         agents = List.copyOf(agents);
         jobs = List.copyOf(jobs);
@@ -44,7 +45,7 @@ public record TaskState(String taskUid, TaskOrigin origin, String namespace, Str
         this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent,
                 progressMessage,
                 submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message, saved, jobs,
-                subtasks, transitions, null, null);
+                subtasks, transitions, null, null, null);
     }
 
     /** A copy with a decision. */
@@ -52,13 +53,6 @@ public record TaskState(String taskUid, TaskOrigin origin, String namespace, Str
         return new TaskState(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents,
                 progressPercent,
                 progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
-                saved, jobs, subtasks, transitions, other, chosen);
-    }
-
-    /** A copy with the chosen strategy. */
-    public TaskState with(ChosenStrategy other) {
-        return new TaskState(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents,
-                progressPercent, progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated,
-                reason, message, saved, jobs, subtasks, transitions, decision, other);
+                saved, jobs, subtasks, transitions, other, chosen, placedBy);
     }
 }

@@ -5,9 +5,11 @@ public final class NeuralVariables {
     public static final String PREFIX = "NEURAL_";
     /** The mount path of the volume with the models. */
     public static final String DATA = "NEURAL_DATA";
-    /** {@code cpu} or {@code wasm-simd}. */
+    /** {@code cpu}, {@code gpu} or {@code wasm-simd}. */
     public static final String ACCELERATION = "NEURAL_ACCELERATION";
     public static final String TRAINING = "NEURAL_TRAINING";
+    /** Absent: replicas take no samples, and the scheduler gets no costs. */
+    public static final String SYNC_INTERVAL = "NEURAL_SYNC_INTERVAL";
     /** Absent: {@code s3://} paths name files on the volume. */
     public static final String S3_REGION = "NEURAL_S3_REGION";
     /** Absent: that of Amazon S3 in the region. */

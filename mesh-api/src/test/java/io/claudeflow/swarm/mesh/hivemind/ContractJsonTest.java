@@ -50,6 +50,8 @@ class ContractJsonTest {
                         List.of(new HivemindCommand.ProposeDecision.Option("a", "")), DecisionSettings.NONE),
                 new HivemindCommand.ReadDecision("d", Duration.ofSeconds(3)),
                 new HivemindCommand.Vote("d", "token", "b", "a", "why"), new HivemindCommand.ReadPresence(),
+                new HivemindCommand.ReadDurations(),
+                new HivemindCommand.SetCosts("m", Map.of("k", Map.of("a-0", 1.5f)), Duration.ofSeconds(90)),
                 new HivemindCommand.ReadCredentials(), new HivemindCommand.ReadRegister("r"),
                 new HivemindCommand.WriteRegister("r", Long.MAX_VALUE, "v"));
         assertEquals(HivemindCommand.class.getPermittedSubclasses().length, commands.size(), "one of each");
@@ -78,7 +80,9 @@ class ContractJsonTest {
                 new HivemindReply.Credentials(new Trust("iss", "aud", "ns", "sa", "user", "job", "{}"),
                         Map.of("p", "a-0")),
                 new HivemindReply.Decision(new DecisionState("d", "Closed", "Selected", "a", "1", "Selected.")),
-                new HivemindReply.Counted(1, "h"), new HivemindReply.Register("v", 3),
+                new HivemindReply.Counted(1, "h"),
+                new HivemindReply.StepDurations(List.of(new StepDuration("k", "a-0", "coder", 0, 1.5))),
+                new HivemindReply.Register("v", 3),
                 new HivemindReply.Presence(state, Set.of("u")));
         assertEquals(HivemindReply.class.getPermittedSubclasses().length, replies.size(), "one of each");
         for (var reply : replies) {

@@ -117,6 +117,7 @@ final class TaskStatus {
                 && state.progressPercent() != null ? Integer.valueOf(100) : state.progressPercent();
         return base(phase(state)).attempts(state.attempts())
                 .assignedAgents(state.agents())
+                .placedBy(state.placedBy())
                 .progress(progress)
                 .message(accepted.status() == ConditionState.Status.FALSE
                         ? accepted.message()

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A task as JSON. Fields that a SwarmTask's status has too have the same names. Null: unknown or none. */
 record TaskResponse(String uid, String name, String phase, int priority, int attempts, int retriesLeft,
-        List<String> assignedAgents, @Nullable Integer progress, @Nullable String message, @Nullable String reason,
+        List<String> assignedAgents, @Nullable String placedBy, @Nullable Integer progress, @Nullable String message,
+        @Nullable String reason,
         @Nullable Integer exitCode, @Nullable String result, @Nullable Boolean resultTruncated, Instant submittedAt,
         @Nullable Instant startedAt, @Nullable Instant finishedAt, @Nullable String duration, int resumeCount,
         @Nullable Checkpoint checkpoint, @Nullable String lostWork, @Nullable String traceId,
@@ -68,7 +69,7 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
         boolean ended = state.phase().terminal();
         return new TaskResponse(state.taskUid(), state.name(), EnumNames.pascal(state.phase()), task.priority(),
                 state.attempts(),
-                task.retriesLeft(), state.agents(), state.progressPercent(),
+                task.retriesLeft(), state.agents(), state.placedBy(), state.progressPercent(),
                 message(state), state.reason(), state.exitCode(),
                 whole ? state.result() : null, ended ? (Boolean) state.resultTruncated() : null, state.submittedAt(),
                 state.startedAt(), state.finishedAt(), duration(state), saved.resumeCount(), checkpoint(saved),

@@ -1056,6 +1056,7 @@ components:
         priority: {type: integer, minimum: 0, maximum: 100}
         attempts: {type: integer, minimum: 0, description: "Begun so far, of all subtasks together."}
         retriesLeft: {type: integer, minimum: 0, description: "Further attempts that failures may cost."}
+        placedBy: {type: string, description: The model whose learned costs have chosen one of its agents.}
         assignedAgents:
           type: array
           items: {type: string}

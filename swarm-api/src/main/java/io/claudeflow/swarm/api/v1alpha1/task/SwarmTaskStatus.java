@@ -25,6 +25,8 @@ public record SwarmTaskStatus(
         @Nullable Integer attempts,
         @JsonPropertyDescription("Names of the agents that do it, or did it last.") //
         List<String> assignedAgents,
+        @JsonPropertyDescription("The model whose learned costs have chosen one of these agents.") //
+        @Nullable String placedBy,
         @JsonPropertyDescription("Percent done, as the task itself reports.") //
         @Nullable Integer progress,
         @JsonPropertyDescription("Last message of the task, or why it waits or failed.") //
@@ -148,6 +150,7 @@ public record SwarmTaskStatus(
         private @Nullable String clusterUid;
         private @Nullable Integer attempts;
         private List<String> assignedAgents = List.of();
+        private @Nullable String placedBy;
         private @Nullable Integer progress;
         private @Nullable String message;
         private @Nullable Integer exitCode;
@@ -175,6 +178,7 @@ public record SwarmTaskStatus(
             clusterUid = from.clusterUid;
             attempts = from.attempts;
             assignedAgents = from.assignedAgents;
+            placedBy = from.placedBy;
             progress = from.progress;
             message = from.message;
             exitCode = from.exitCode;
@@ -217,6 +221,11 @@ public record SwarmTaskStatus(
 
         public Builder assignedAgents(List<String> value) {
             assignedAgents = value;
+            return this;
+        }
+
+        public Builder placedBy(@Nullable String value) {
+            placedBy = value;
             return this;
         }
 
@@ -311,7 +320,8 @@ public record SwarmTaskStatus(
         }
 
         public SwarmTaskStatus build() {
-            return new SwarmTaskStatus(phase, observedGeneration, clusterUid, attempts, assignedAgents, progress,
+            return new SwarmTaskStatus(phase, observedGeneration, clusterUid, attempts, assignedAgents, placedBy,
+                    progress,
                     message, exitCode, result, resultTruncated, startedAt, finishedAt, duration, resumeCount,
                     checkpoint, lostWork, decisionId, decision, strategy, traceId, jobName, subtasks, conditions);
         }
