@@ -301,6 +301,11 @@
       <modules><module>k8s/images/services</module><module>k8s/images/backends</module></modules>
     </profile>
     <profile>
+      <id>gpu-image</id>
+      <activation><property><name>images.gpu.base</name></property></activation>
+      <modules><module>k8s/images/gpu</module></modules>
+    </profile>
+    <profile>
       <!-- With the tests that take a minute and more, most of which take processes and networks away under load. -->
       <id>thorough</id>
       <activation><property><name>thorough</name></property></activation>

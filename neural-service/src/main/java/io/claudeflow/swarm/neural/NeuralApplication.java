@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.neural;
 
-import io.claudeflow.swarm.kit.app.AlignedTimers;
 import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.StartupSteps;
@@ -8,6 +7,7 @@ import io.claudeflow.swarm.kit.app.SteppedApplication;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.hivemind.HivemindLeader;
 import io.claudeflow.swarm.mesh.neural.NeuralChannels;
 import io.claudeflow.swarm.mesh.neural.NeuralEvent;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
@@ -15,7 +15,12 @@ import io.claudeflow.swarm.mesh.token.CredentialsFeed;
 import io.claudeflow.swarm.mesh.token.JwtVerifier;
 import io.claudeflow.swarm.neural.adapter.Calls;
 import io.claudeflow.swarm.neural.adapter.bus.BusApiServer;
+import io.claudeflow.swarm.neural.adapter.bus.BusReplicas;
+import io.claudeflow.swarm.neural.adapter.bus.LedgerRounds;
 import io.claudeflow.swarm.neural.adapter.bus.LoadMonitor;
+import io.claudeflow.swarm.neural.adapter.bus.ReplicaServer;
+import io.claudeflow.swarm.neural.adapter.bus.SchedulerCosts;
+import io.claudeflow.swarm.neural.adapter.bus.SyncSchedule;
 import io.claudeflow.swarm.neural.adapter.download.ModelDownloader;
 import io.claudeflow.swarm.neural.adapter.grpc.GrpcApiServer;
 import io.claudeflow.swarm.neural.adapter.http.AnalysisRoutes;
@@ -23,6 +28,8 @@ import io.claudeflow.swarm.neural.adapter.http.BrowserRoutes;
 import io.claudeflow.swarm.neural.adapter.http.HttpApiServer;
 import io.claudeflow.swarm.neural.adapter.http.InferenceRoutes;
 import io.claudeflow.swarm.neural.adapter.http.ModelRoutes;
+import io.claudeflow.swarm.neural.adapter.http.PrimaryRoutes;
+import io.claudeflow.swarm.neural.adapter.http.SyncRoutes;
 import io.claudeflow.swarm.neural.adapter.onnx.OnnxEngine;
 import io.claudeflow.swarm.neural.adapter.onnx.ResidualNetwork;
 import io.claudeflow.swarm.neural.adapter.volume.VolumeStore;
@@ -30,12 +37,18 @@ import io.claudeflow.swarm.neural.command.CommandHandler;
 import io.claudeflow.swarm.neural.inference.InferenceService;
 import io.claudeflow.swarm.neural.model.ModelImporter;
 import io.claudeflow.swarm.neural.model.ModelRegistry;
+import io.claudeflow.swarm.neural.model.StoredVersions;
+import io.claudeflow.swarm.neural.replication.Mirror;
 import io.claudeflow.swarm.neural.series.LoadHistory;
+import io.claudeflow.swarm.neural.sync.Aggregator;
+import io.claudeflow.swarm.neural.sync.Participant;
+import io.claudeflow.swarm.neural.sync.SampleStore;
 import io.claudeflow.swarm.neural.training.Trainer;
 import io.claudeflow.swarm.neural.training.TrainingService;
 import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -43,10 +56,7 @@ import java.util.Map;
 
 /** The composition root of the neural service. */
 public final class NeuralApplication implements SteppedApplication {
-    private static final long TICK_MS = LoadHistory.STEP.toMillis();
-
     private final StartupSteps steps;
-    private long timer;
 
     /** Reads the configuration and wires the service, without starting it. */
     public static Application create(Environment environment, Vertx vertx) {
@@ -61,18 +71,33 @@ public final class NeuralApplication implements SteppedApplication {
         var loaders = new WorkerPool("downloads", 8, 1_024);
         var trainers = new WorkerPool("training", 1, 64);
 
+        var peers = new WorkerPool("replicas", 6, 256);
         var bus = new Bus(vertx);
         var metrics = new NeuralMetrics(config.acceleration());
-        var engine = new OnnxEngine();
+        var engine = new OnnxEngine(config.gpu());
         var store = new VolumeStore(config.data().resolve("models"));
+        var versions = new StoredVersions(store);
+        var replicas = new BusReplicas(bus, config.clusterUid());
+        var mirror = config.primary() ? null : new Mirror(replicas, versions, store);
         var downloader = new ModelDownloader(config.data().resolve("s3"), config.storage());
-        var models = new ModelRegistry(store, new ModelImporter(downloader, store, engine, clock), loaders, clock,
+        var models = new ModelRegistry(versions, new ModelImporter(downloader, store, engine, clock),
+                mirror == null ? null : mirror::fetch, loaders, clock,
                 () -> bus.publish(NeuralChannels.EVENTS, new NeuralEvent.ModelsChanged(config.clusterUid())));
         var inference = new InferenceService(engine, store, runners, metrics);
-        var trainings = new TrainingService(config.training(), models, inference,
-                new Trainer(new ResidualNetwork(engine), engine), store, trainers);
+
+        var learner = new ResidualNetwork(engine);
+        var trainer = new Trainer(learner, engine);
+        var trainings = new TrainingService(config.training(), models, inference, trainer, store, trainers);
+        var samples = new SampleStore(store, models);
+        var hivemind = new HivemindLeader(bus, config.clusterUid());
+        var rounds = new LedgerRounds(hivemind);
+        var sync = new SyncSchedule(new Aggregator(replicas, models, store, learner, rounds, metrics),
+                new SchedulerCosts(hivemind, models, samples, inference), peers, config.syncInterval());
+        var replica = new ReplicaServer(versions, store, new Participant(models, samples, learner, trainer, inference),
+                mirror, peers);
+
         var history = new LoadHistory();
-        var commands = new CommandHandler(models, inference, store, history, workers);
+        var commands = new CommandHandler(models, inference, store, history, workers, replicas);
         var monitor = new LoadMonitor(bus, config.clusterUid(), history, commands, trainings, workers, clock);
         var calls = new Calls(vertx, config.tracer());
         var busApi = new BusApiServer(bus, config.clusterUid(), commands, calls);
@@ -81,7 +106,10 @@ public final class NeuralApplication implements SteppedApplication {
         var credentials = new CredentialsFeed(bus, config.clusterUid(), callers);
         var routes = new HashMap<>(new InferenceRoutes(commands, models).routes(() -> health().ready()));
         routes.putAll(new AnalysisRoutes(commands).routes());
-        routes.putAll(new ModelRoutes(models, trainings, history, workers).routes());
+        var primary = new PrimaryRoutes(new ModelRoutes(models, trainings, history, workers).routes(), replicas);
+        routes.putAll(primary.routes());
+        routes.putAll(new SyncRoutes(config.syncInterval().isPositive(), models, samples, replicas, rounds, workers)
+                .routes());
         routes.putAll(config.browser() ? new BrowserRoutes(models, store, workers).routes() : Map.of());
         var http = new HttpApiServer(vertx, routes, new GrpcApiServer(vertx, commands, models, callers, calls), callers,
                 workers, calls);
@@ -92,25 +120,30 @@ public final class NeuralApplication implements SteppedApplication {
                 .step("tracing", Future::succeededFuture, _ -> config.tracer().close())
                 .step("monitoring", monitoring::start, _ -> monitoring.stop())
                 .step("volume", () -> vertx.<Boolean>executeBlocking(() -> {
-                    models.open();
+                    engine.check();
+                    versions.open();
                     trainings.open();
                     return true;
                 }).mapEmpty(), _ -> vertx.<Boolean>executeBlocking(() -> {
                     trainings.close();
                     inference.close();
-                    List.of(trainers, loaders, workers, runners).forEach(WorkerPool::close);
+                    List.of(peers, trainers, loaders, workers, runners).forEach(WorkerPool::close);
                     return true;
                 }, false).mapEmpty())
                 .step("credentials", credentials::start, _ -> credentials.stop(), callers::known)
+                .step("hive-mind", hivemind::start, _ -> hivemind.stop())
+                .step("replica", () -> replica.start(replicas, config.ordinal(), primary::answer), _ -> replica.stop(),
+                        replica::ready)
                 .step("models", busApi::start, _ -> busApi.stop(), models::declared)
                 .step("load", monitor::start, _ -> monitor.stop())
-                .step("timer", () -> {
-                    timer = AlignedTimers.every(vertx, TICK_MS, () -> {
-                        inference.sweep();
+                .every("history", LoadHistory.STEP, () -> {
+                    inference.sweep();
+                    history.step();
+                    if (config.primary()) {
                         monitor.tick();
-                    });
-                    return Future.succeededFuture();
-                }, _ -> Future.succeededFuture(vertx.cancelTimer(timer)).mapEmpty())
+                    }
+                })
+                .every("synchronisation", config.primary() ? config.syncInterval() : Duration.ZERO, sync::tick)
                 .step("http", () -> http.start(config.host(), MeshPorts.NEURAL, config.certificates()),
                         _ -> http.stop())
                 .build();

@@ -9,7 +9,9 @@ import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.neural.NeuralVariables;
 import io.claudeflow.swarm.neural.adapter.download.S3Storage;
+import io.claudeflow.swarm.neural.port.Replicas;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,10 +19,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host the pod's address, to which every port is bound
  * @param data the volume
+ * @param syncInterval zero: never
  * @param storage null: {@code s3://} paths name files on the volume
  */
 record NeuralConfig(String cluster, String clusterUid, String host, int monitoringPort, Path data, String acceleration,
-        boolean training, @Nullable S3Storage storage, Certificates certificates, Tracer tracer) {
+        boolean training, int ordinal, Duration syncInterval, @Nullable S3Storage storage, Certificates certificates,
+        Tracer tracer) {
     /** Throws ConfigException, which names every problem at once. */
     static NeuralConfig from(Environment environment) {
         var settings = Settings.of(environment.variables(), NeuralVariables.PREFIX);
@@ -28,6 +32,9 @@ record NeuralConfig(String cluster, String clusterUid, String host, int monitori
                 settings.text(MeshVariables.POD_IP), settings.port(MeshVariables.MONITORING_PORT, MeshPorts.MONITORING),
                 settings.required(NeuralVariables.DATA, Path.of(""), environment::path),
                 settings.text(NeuralVariables.ACCELERATION, "cpu"), settings.flag(NeuralVariables.TRAINING, false),
+                settings.optional(MeshVariables.POD_NAME, Replicas.PRIMARY,
+                        pod -> Integer.valueOf(pod.substring(pod.lastIndexOf('-') + 1))),
+                settings.duration(NeuralVariables.SYNC_INTERVAL, Duration.ZERO),
                 storage(settings, environment), Certificates.from(settings, environment),
                 OtlpTracer.from(settings, "swarm-neural"));
         settings.check();
@@ -41,6 +48,14 @@ record NeuralConfig(String cluster, String clusterUid, String host, int monitori
         return region.isEmpty()
                 ? null
                 : new S3Storage(endpoint, region, credentials.isEmpty() ? null : environment.path(credentials));
+    }
+
+    boolean primary() {
+        return ordinal == Replicas.PRIMARY;
+    }
+
+    boolean gpu() {
+        return acceleration.equals("gpu");
     }
 
     /** Whether browsers get the models too. */

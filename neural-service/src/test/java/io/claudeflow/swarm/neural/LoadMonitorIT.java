@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.mesh.neural.NeuralChannels;
 import io.claudeflow.swarm.mesh.neural.NeuralEvent;
+import io.claudeflow.swarm.neural.adapter.bus.BusReplicas;
 import io.claudeflow.swarm.neural.adapter.bus.LoadMonitor;
 import io.claudeflow.swarm.neural.adapter.download.ModelDownloader;
 import io.claudeflow.swarm.neural.adapter.onnx.OnnxEngine;
@@ -15,6 +16,7 @@ import io.claudeflow.swarm.neural.inference.InferenceService;
 import io.claudeflow.swarm.neural.model.BuiltInModels;
 import io.claudeflow.swarm.neural.model.ModelImporter;
 import io.claudeflow.swarm.neural.model.ModelRegistry;
+import io.claudeflow.swarm.neural.model.StoredVersions;
 import io.claudeflow.swarm.neural.series.LoadHistory;
 import io.claudeflow.swarm.neural.training.Trainer;
 import io.claudeflow.swarm.neural.training.TrainingService;
@@ -40,20 +42,23 @@ class LoadMonitorIT {
         try (var workers = new WorkerPool("requests", 2, 256);
                 var runners = new WorkerPool("inference", 2, 256);
                 var inference = new InferenceService(engine, store, runners, new NeuralMetrics("cpu"))) {
-            var models = new ModelRegistry(store,
-                    new ModelImporter(new ModelDownloader(folder, null), store, engine, clock), runners, clock,
+            var models = new ModelRegistry(new StoredVersions(store),
+                    new ModelImporter(new ModelDownloader(folder, null), store, engine, clock), null, runners, clock,
                     () -> {});
             models.declare(List.of());
             var trainings = new TrainingService(true, models, inference,
                     new Trainer(new ResidualNetwork(engine), engine), store, workers);
             var history = new LoadHistory();
             var monitor = new LoadMonitor(bus, TestService.UID, history,
-                    new CommandHandler(models, inference, store, history, workers), trainings, workers, clock);
+                    new CommandHandler(models, inference, store, history, workers,
+                            new BusReplicas(bus, TestService.UID)),
+                    trainings, workers, clock);
             var events = new CopyOnWriteArrayList<NeuralEvent>();
             bus.subscribe(NeuralChannels.EVENTS, events::add).await();
 
             for (int step = 0; step < 720; step++) {
                 history.observe(TestService.state(step == 300 ? 90 : step % 9));
+                history.step();
                 monitor.tick();
             }
 

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.hivemind.HivemindChannels;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
@@ -38,7 +39,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
-/** The service with real models, and a fake hive-mind that only supplies credentials. */
+/** The service with real models, and a fake hive-mind with credentials and one register. */
 final class TestService implements AutoCloseable {
     static final String UID = "uid";
     private static final AtomicInteger HOSTS = new AtomicInteger();
@@ -46,8 +47,10 @@ final class TestService implements AutoCloseable {
     static final String PERSON = TOKENS.ofUser();
 
     final String host = "127.49.0." + HOSTS.incrementAndGet();
-    final Vertx vertx = Vertx.vertx();
-    final Bus bus = new Bus(vertx);
+    final Vertx vertx;
+    final Bus bus;
+    private final int ordinal;
+    private HivemindReply.Register register = new HivemindReply.Register("", 0);
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Application service;
 
@@ -72,17 +75,43 @@ final class TestService implements AutoCloseable {
     }
 
     TestService(Path folder, DeclaredModel... models) {
+        this(Vertx.vertx(), 0, folder, models);
+    }
+
+    /** One of the replicas on that bus; closing the first one closes the bus. */
+    TestService(Vertx vertx, int ordinal, Path folder, DeclaredModel... models) {
+        this.vertx = vertx;
+        this.ordinal = ordinal;
+        bus = new Bus(vertx);
         service = NeuralApplication.create(new Environment(Map.of(MeshVariables.CLUSTER, "demo",
                 MeshVariables.CLUSTER_UID, UID, MeshVariables.POD_IP, host,
+                MeshVariables.POD_NAME, "demo-neural-" + ordinal, NeuralVariables.SYNC_INTERVAL, "500ms",
                 NeuralVariables.DATA, "/", NeuralVariables.TRAINING, "true", NeuralVariables.ACCELERATION, "wasm-simd"),
                 folder), vertx);
-        bus.serve(HivemindChannels.replica(0), (_, _) -> Future
-                .succeededFuture(new HivemindReply.Credentials(TOKENS.trust(), Map.of("ada", "ada", "bob", "bob"))))
-                .await();
+        if (ordinal == 0) {
+            bus.serve(HivemindChannels.replica(0), (request, _) -> Future.succeededFuture(hivemind(request.command())))
+                    .await();
+        }
         service.start().await();
         bus.publish(HivemindChannels.STATE, state(0));
         declare(models);
         Awaitility.await().until(() -> service.health().ready());
+    }
+
+    private HivemindReply hivemind(HivemindCommand command) {
+        return switch (command) {
+            case HivemindCommand.ReadRegister _ -> register;
+            case HivemindCommand.WriteRegister write -> {
+                register = new HivemindReply.Register(write.value(), write.expected() + 1);
+                yield register;
+            }
+            case HivemindCommand.ReadDurations _ -> new HivemindReply.StepDurations(List.of());
+            default -> new HivemindReply.Credentials(TOKENS.trust(), Map.of("ada", "ada", "bob", "bob"));
+        };
+    }
+
+    void stop() {
+        service.stop(Duration.ofSeconds(10)).await();
     }
 
     static SwarmState state(int queued) {
@@ -159,8 +188,10 @@ final class TestService implements AutoCloseable {
 
     @Override
     public void close() {
-        service.stop(Duration.ofSeconds(10)).await();
-        vertx.close().await();
+        stop();
+        if (ordinal == 0) {
+            vertx.close().await();
+        }
         client.close();
     }
 }

@@ -30,6 +30,7 @@ import io.claudeflow.swarm.cli.command.ModelInferCommand;
 import io.claudeflow.swarm.cli.command.ModelListCommand;
 import io.claudeflow.swarm.cli.command.ModelPushCommand;
 import io.claudeflow.swarm.cli.command.ModelRollbackCommand;
+import io.claudeflow.swarm.cli.command.ModelRoundsCommand;
 import io.claudeflow.swarm.cli.command.ModelShowCommand;
 import io.claudeflow.swarm.cli.command.ModelTrainCommand;
 import io.claudeflow.swarm.cli.command.ScaleCommand;
@@ -115,6 +116,7 @@ final class SwarmCommand implements Callable<Integer> {
                 .addSubcommand(new ModelPushCommand(context))
                 .addSubcommand(new ModelInferCommand(context))
                 .addSubcommand(new ModelTrainCommand(context))
+                .addSubcommand(new ModelRoundsCommand(context))
                 .addSubcommand(new ModelRollbackCommand(context))
                 .addSubcommand(new ModelDeleteCommand(context)));
         commands.put("topology", () -> new TopologyCommand(context));

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -260,6 +261,15 @@ public final class StartupSteps implements Application {
                 BooleanSupplier ready) {
             steps.add(new Step(name, start, stop, ready));
             return this;
+        }
+
+        /** A step that repeats an action; never if the interval is zero. */
+        public Builder every(String name, Duration interval, Runnable action) {
+            var timer = new AtomicLong();
+            return interval.isZero() ? this : step(name, () -> {
+                timer.set(AlignedTimers.every(vertx, interval.toMillis(), action));
+                return Future.succeededFuture();
+            }, _ -> Future.succeededFuture(vertx.cancelTimer(timer.get())).mapEmpty());
         }
 
         public StartupSteps build() {

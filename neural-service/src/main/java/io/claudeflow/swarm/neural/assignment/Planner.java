@@ -28,14 +28,17 @@ public final class Planner {
         var seconds = new double[tasks.size()][agents.size()];
         Autoregression.forecast(model, tasks.size() * agents.size(),
                 pair -> CostFeatures.of(tasks.get(pair / agents.size()), agents.get(pair % agents.size())), 1,
-                (cost, pair) -> seconds[pair / agents.size()][pair % agents.size()] = Math
-                        .exp(Math.clamp(cost[0], -EXTREME, EXTREME)));
+                (cost, pair) -> seconds[pair / agents.size()][pair % agents.size()] = seconds(cost[0]));
         var chosen = AssignmentSolver.solve(seconds, agents.size());
         return IntStream.range(0, tasks.size())
                 .mapToObj(task -> new Assignment(tasks.get(task).name(), agents.get(chosen[task]).name(),
                         (float) seconds[task][chosen[task]]))
                 .sorted(Comparator.comparing(Assignment::agent).thenComparing(Assignment::seconds))
                 .toList();
+    }
+
+    static double seconds(float logarithm) {
+        return Math.exp(Math.clamp(logarithm, -EXTREME, EXTREME));
     }
 
     private static <T> void check(String field, List<T> all, int least, Function<T, String> name,

@@ -13,6 +13,9 @@ import io.claudeflow.swarm.neural.model.ModelType;
 import io.claudeflow.swarm.neural.model.ServedModel;
 import io.claudeflow.swarm.neural.model.Signature;
 import io.claudeflow.swarm.neural.port.ModelStore;
+import io.claudeflow.swarm.neural.port.Replicas;
+import io.claudeflow.swarm.neural.replication.ReplicaCommand;
+import io.claudeflow.swarm.neural.replication.ReplicaReply;
 import io.claudeflow.swarm.neural.series.AnomalyDetector;
 import io.claudeflow.swarm.neural.series.ChangePoints;
 import io.claudeflow.swarm.neural.series.Decomposition;
@@ -35,14 +38,16 @@ public final class CommandHandler {
     private final Embedder embedder;
     private final LoadHistory history;
     private final WorkerPool workers;
+    private final Replicas replicas;
 
     public CommandHandler(ModelRegistry models, InferenceService inference, ModelStore store, LoadHistory history,
-            WorkerPool workers) {
+            WorkerPool workers, Replicas replicas) {
         this.models = models;
         this.inference = inference;
         this.embedder = new Embedder(inference, store);
         this.history = history;
         this.workers = workers;
+        this.replicas = replicas;
     }
 
     /**
@@ -54,7 +59,8 @@ public final class CommandHandler {
         try {
             return switch (command) {
                 case NeuralCommand.DeclareModels(var wanted) ->
-                    Future.succeededFuture(new NeuralReply.Models(models.declare(wanted)));
+                    replicas.ask(Replicas.PRIMARY, new ReplicaCommand.Declare(wanted), ReplicaReply.Declared.class,
+                            Deadline.USUAL).map(declared -> new NeuralReply.Models(declared.models()));
                 case NeuralCommand.Infer infer ->
                     models.serveTensors(models.find(infer.model(), agent), infer.version())
                             .compose(model -> infer(model, infer, deadline));

@@ -9,4 +9,11 @@ public record Comparison(int samples, double error, int servingVersion, double s
     public boolean better() {
         return error < servingError;
     }
+
+    /** Over the samples of both. */
+    public Comparison plus(Comparison other) {
+        int all = samples + other.samples;
+        return new Comparison(all, (samples * error + other.samples * other.error) / all, servingVersion,
+                (samples * servingError + other.samples * other.servingError) / all);
+    }
 }

@@ -6,7 +6,6 @@ import io.claudeflow.swarm.kit.retry.Backoff;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.mesh.neural.NeuralReply.ModelState;
 import io.claudeflow.swarm.mesh.neural.NeuralReply.ModelStatus;
-import io.claudeflow.swarm.neural.port.ModelStore;
 import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -24,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,41 +37,34 @@ public final class ModelRegistry {
     private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(10);
 
-    private final ModelStore store;
+    private final StoredVersions versions;
+    private final @Nullable Consumer<DeclaredModel> primary;
     private final ModelImporter importer;
     private final WorkerPool loaders;
     private final InstantSource clock;
     private final Runnable changed;
-    private final Map<String, VersionHistory> histories = new ConcurrentHashMap<>();
-    /** Why the history of a model cannot be read. Nothing of such a model is overwritten until it is deleted. */
-    private final Map<String, String> unreadable = new ConcurrentHashMap<>();
+    private final Map<String, VersionHistory> histories;
     private final Map<DeclaredModel, Failure> failures = new ConcurrentHashMap<>();
     private final Map<String, Future<?>> imports = new HashMap<>();
-    private final Set<String> writing = ConcurrentHashMap.newKeySet();
     /** In the order of preference; empty until the mesh operator has declared them. */
     private volatile Map<String, DeclaredModel> declared = Map.of();
 
     private record Failure(String message, int count, Instant retry) {}
 
-    /** @param changed called when the status of a model has changed */
-    public ModelRegistry(ModelStore store, ModelImporter importer, WorkerPool loaders, InstantSource clock,
+    /**
+     * @param primary copies a model from the primary replica; null: this is the primary, which reads its path
+     * @param changed called when the status of a model has changed
+     */
+    public ModelRegistry(StoredVersions versions, ModelImporter importer, @Nullable Consumer<DeclaredModel> primary,
+            WorkerPool loaders, InstantSource clock,
             Runnable changed) {
-        this.store = store;
+        this.versions = versions;
+        this.histories = versions.all();
+        this.primary = primary;
         this.importer = importer;
         this.loaders = loaders;
         this.clock = clock;
         this.changed = changed;
-    }
-
-    /** Reads the volume. */
-    public void open() {
-        for (var name : store.models()) {
-            try {
-                store.read(name, VersionHistory.DOCUMENT).ifPresent(history -> histories.put(name, history));
-            } catch (SwarmException e) {
-                unreadable.put(name, e.getMessage() + "; to begin anew: swarm model delete " + name);
-            }
-        }
     }
 
     public boolean declared() {
@@ -99,6 +91,19 @@ public final class ModelRegistry {
                 .forEach(model -> imported(model).onFailure(_ -> {}));
         list(null).forEach(model -> states.putIfAbsent(model.name(), status(model)));
         return states;
+    }
+
+    /** What {@link #declare} has accepted, with the built-in models. Throws Unavailable before that. */
+    public List<DeclaredModel> declarations() {
+        requireDeclared();
+        return List.copyOf(declared.values());
+    }
+
+    /** On a secondary replica: takes the primary's {@link #declarations} as they are. */
+    public void follow(List<DeclaredModel> models) {
+        var all = new LinkedHashMap<String, DeclaredModel>();
+        models.forEach(model -> all.put(model.name(), model));
+        declared = all;
     }
 
     /** Why a declaration cannot have its name: it would take a model from others, or get the versions of theirs. */
@@ -131,11 +136,15 @@ public final class ModelRegistry {
                 .toList();
     }
 
-    private Optional<DeclaredModel> visible(String name, @Nullable String agent) {
+    private void requireDeclared() {
         if (!declared()) {
             throw new SwarmException(ErrorCode.UNAVAILABLE,
                     "the mesh operator has not named the models yet; try again");
         }
+    }
+
+    private Optional<DeclaredModel> visible(String name, @Nullable String agent) {
+        requireDeclared();
         var model = declared.get(name);
         if (model != null) {
             return agent == null || model.agents().isEmpty() || model.agents().contains(agent)
@@ -167,7 +176,7 @@ public final class ModelRegistry {
     }
 
     public VersionHistory history(String name) {
-        return histories.getOrDefault(name, VersionHistory.EMPTY);
+        return versions.of(name);
     }
 
     public synchronized ModelStatus status(DeclaredModel model) {
@@ -250,9 +259,13 @@ public final class ModelRegistry {
 
     private void fetch(DeclaredModel model, int failed) {
         try {
-            update(model.name(),
-                    history -> history.with(importer.fetch(model, history.nextNumber()), VersionHistory.ALL)
-                            .from(source(model), model.agents()));
+            if (primary == null) {
+                versions.update(model.name(),
+                        history -> history.with(importer.fetch(model, history.nextNumber()), VersionHistory.ALL)
+                                .from(source(model), model.agents()));
+            } else {
+                primary.accept(model);
+            }
             failures.remove(model);
         } catch (RuntimeException e) {
             failures.put(model, new Failure(String.valueOf(e.getMessage()), failed + 1,
@@ -280,7 +293,7 @@ public final class ModelRegistry {
         // Otherwise a later first import would replace the pushed version.
         known.ifPresent(this::awaitImport);
         var source = known.filter(model -> !model.path().isEmpty()).map(ModelRegistry::source).orElse("");
-        update(name, history -> {
+        versions.update(name, history -> {
             var next = history.with(importer.accept(name, its, file, history.nextNumber(), null), percent);
             // Only a version that gets all requests stands in for a path that cannot be fetched.
             return known.isPresent() && percent < VersionHistory.ALL && !history.versions().isEmpty()
@@ -292,7 +305,7 @@ public final class ModelRegistry {
 
     /** Lets a trained version serve. Throws Conflict if the one that it was compared with serves no longer. */
     public void promote(String name, byte[] file, Comparison comparison) {
-        update(name, history -> {
+        versions.update(name, history -> {
             if (history.serving() != comparison.servingVersion()) {
                 throw new SwarmException(NeuralCodes.CONFLICT, "another version began to serve during the comparison");
             }
@@ -300,52 +313,18 @@ public final class ModelRegistry {
                     importer.accept(name, serving(name).version().type(), file, history.nextNumber(), comparison),
                     VersionHistory.ALL);
         });
+        changed.run();
     }
 
     /** @param to the version that gets all requests; null: the previous one */
     public void rollBack(String name, @Nullable String to) {
-        update(find(name, null).name(), history -> history.rolledBack(to));
+        versions.update(find(name, null).name(), history -> history.rolledBack(to));
     }
 
     /** Deletes all versions, also of a model that is declared no longer. A declared one is imported anew. */
     public void delete(String name) {
-        if (!store.models().contains(name)) {
-            throw new SwarmException(ErrorCode.NOT_FOUND,
-                    "nothing of a model '" + name + "' is stored; stored are " + store.models());
-        }
-        exclusively(name, () -> {
-            histories.remove(name);
-            store.delete(name);
-            unreadable.remove(name);
-            failures.keySet().removeIf(model -> model.name().equals(name));
-        });
+        versions.delete(name);
+        failures.keySet().removeIf(model -> model.name().equals(name));
         changed.run();
-    }
-
-    private void update(String name, UnaryOperator<VersionHistory> change) {
-        var damage = unreadable.get(name);
-        if (damage != null) {
-            throw new SwarmException(NeuralCodes.VOLUME_FAILED, damage);
-        }
-        exclusively(name, () -> {
-            try {
-                var next = change.apply(history(name)).trimmed(version -> store.size(name, version.digest()));
-                store.write(name, VersionHistory.DOCUMENT, next);
-                histories.put(name, next);
-            } finally {
-                store.retain(name, history(name).digests());
-            }
-        });
-    }
-
-    private void exclusively(String name, Runnable write) {
-        if (!writing.add(name)) {
-            throw new SwarmException(ErrorCode.UNAVAILABLE, "model " + name + " is being changed; try again");
-        }
-        try {
-            write.run();
-        } finally {
-            writing.remove(name);
-        }
     }
 }

@@ -114,7 +114,7 @@ public record VersionHistory(String source, Set<String> agents, List<ModelVersio
                 + versions.stream().map(ModelVersion::number).toList());
     }
 
-    Set<String> digests() {
+    public Set<String> digests() {
         return versions.stream()
                 .flatMap(version -> Stream.concat(Stream.of(version.digest()), Stream.ofNullable(version.vocabulary())))
                 .collect(Collectors.toSet());

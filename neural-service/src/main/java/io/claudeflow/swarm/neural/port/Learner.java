@@ -2,6 +2,7 @@ package io.claudeflow.swarm.neural.port;
 
 import io.claudeflow.swarm.mesh.neural.Tensor;
 import io.claudeflow.swarm.neural.training.Dataset;
+import io.claudeflow.swarm.neural.training.Statistics;
 import java.util.List;
 
 /** Fits the weights of a network to the training part of a data set. */
@@ -19,4 +20,9 @@ public interface Learner {
 
     /** The network with these weights, as an ONNX file. */
     byte[] export(Dataset data, List<Tensor> state);
+
+    Statistics statistics(Dataset data, Dataset.Part part);
+
+    /** Ridge regression as an ONNX file, with the penalty that has the least validation error. */
+    byte[] regression(Statistics training, Statistics validation, boolean centred);
 }

@@ -16,7 +16,11 @@ public interface ModelStore {
 
     Path file(String model, String digest);
 
-    byte[] content(String model, String digest);
+    default byte[] content(String model, String digest) {
+        return content(model, digest, 0, Integer.MAX_VALUE);
+    }
+
+    byte[] content(String model, String digest, long offset, int most);
 
     /** In bytes; 0 if the file is missing. */
     long size(String model, String digest);

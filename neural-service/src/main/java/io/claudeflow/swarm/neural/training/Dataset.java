@@ -1,12 +1,21 @@
 package io.claudeflow.swarm.neural.training;
 
 import io.claudeflow.swarm.neural.model.ModelType;
+import io.claudeflow.swarm.neural.model.ModelVersion;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Samples in the order of time: the first 60 % are for training, the next 20 % for validation, and the last 20 % are held out. */
 public sealed interface Dataset permits SeriesDataset, OutcomeDataset {
     /** Throws Invalid if there is too little or too much, or a model of that type cannot learn from it. */
     void check(ModelType type);
+
+    /** These samples with as many of the earlier ones as a replica keeps. */
+    Dataset after(@Nullable Dataset earlier);
+
+    /** The samples from which a model like that version can learn; empty: there are too few. */
+    Optional<Dataset> fitted(ModelVersion version);
 
     int inputs();
 
@@ -28,7 +37,7 @@ public sealed interface Dataset permits SeriesDataset, OutcomeDataset {
             this.to = to;
         }
 
-        int begin(int length) {
+        public int begin(int length) {
             return length * from / 100;
         }
 

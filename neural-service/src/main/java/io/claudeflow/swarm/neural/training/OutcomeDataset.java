@@ -4,12 +4,17 @@ import io.claudeflow.swarm.mesh.neural.NeuralCommand;
 import io.claudeflow.swarm.neural.assignment.CostFeatures;
 import io.claudeflow.swarm.neural.model.Limits;
 import io.claudeflow.swarm.neural.model.ModelType;
+import io.claudeflow.swarm.neural.model.ModelVersion;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Teaches an optimization model how long tasks take at agents. */
 public record OutcomeDataset(List<Outcome> outcomes) implements Dataset {
     public static final int MOST = 100_000;
-    private static final int FEWEST = 40;
+    public static final int FEWEST = 40;
+    private static final int KEPT = 5_000;
 
     public record Outcome(NeuralCommand.Task task, NeuralCommand.Agent agent, double seconds) implements Sample {
         @Override
@@ -33,7 +38,7 @@ public record OutcomeDataset(List<Outcome> outcomes) implements Dataset {
         if (type != ModelType.OPTIMIZATION) {
             throw Limits.invalid("outcomes", "train models of type optimization, not " + type.word());
         }
-        Limits.count("outcomes", outcomes.size(), FEWEST, MOST);
+        Limits.count("outcomes", outcomes.size(), 1, MOST);
         for (int at = 0; at < outcomes.size(); at++) {
             var field = "outcomes[" + at + "]";
             CostFeatures.check(field + ".task", outcomes.get(at).task());
@@ -60,5 +65,20 @@ public record OutcomeDataset(List<Outcome> outcomes) implements Dataset {
     @Override
     public List<Sample> samples(Part part) {
         return List.copyOf(outcomes.subList(part.begin(outcomes.size()), part.end(outcomes.size())));
+    }
+
+    @Override
+    public Dataset after(@Nullable Dataset earlier) {
+        var all = earlier instanceof OutcomeDataset(var before)
+                ? Stream.concat(before.stream(), outcomes.stream()).toList()
+                : outcomes;
+        return new OutcomeDataset(all.subList(Math.max(0, all.size() - KEPT), all.size()));
+    }
+
+    @Override
+    public Optional<Dataset> fitted(ModelVersion version) {
+        return version.type() == ModelType.OPTIMIZATION && outcomes.size() >= FEWEST
+                ? Optional.of(this)
+                : Optional.empty();
     }
 }

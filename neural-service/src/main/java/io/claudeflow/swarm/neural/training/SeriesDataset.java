@@ -2,16 +2,21 @@ package io.claudeflow.swarm.neural.training;
 
 import io.claudeflow.swarm.neural.model.Limits;
 import io.claudeflow.swarm.neural.model.ModelType;
+import io.claudeflow.swarm.neural.model.ModelVersion;
 import io.claudeflow.swarm.neural.series.Autoregression;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /** Teaches a model the next {@code outputs} values of series from the last {@code inputs}. */
 public record SeriesDataset(List<double[]> series, int inputs, int outputs) implements Dataset {
     public static final int MOST_SERIES = 1_024;
     private static final int FEWEST_SAMPLES = 8;
+    private static final int KEPT_VALUES = 200_000;
     /** In each part; of more, a random choice is taken. */
     private static final double MOST_SAMPLES = 65_536;
 
@@ -22,7 +27,7 @@ public record SeriesDataset(List<double[]> series, int inputs, int outputs) impl
 
     @Override
     public void check(ModelType type) {
-        if (type != ModelType.PREDICTION && type != ModelType.PATTERN_RECOGNITION) {
+        if (!teaches(type)) {
             throw Limits.invalid("series",
                     "train models of type prediction and pattern-recognition, not " + type.word());
         }
@@ -59,6 +64,32 @@ public record SeriesDataset(List<double[]> series, int inputs, int outputs) impl
             }
         }
         return samples;
+    }
+
+    @Override
+    public Dataset after(@Nullable Dataset earlier) {
+        var all = new ArrayDeque<>(earlier instanceof SeriesDataset before ? before.series : List.of());
+        all.addAll(series);
+        int values = all.stream().mapToInt(one -> one.length).sum();
+        while (values > KEPT_VALUES) {
+            values -= all.remove().length;
+        }
+        return new SeriesDataset(List.copyOf(all), inputs, outputs);
+    }
+
+    @Override
+    public Optional<Dataset> fitted(ModelVersion version) {
+        if (!teaches(version.type())) {
+            return Optional.empty();
+        }
+        int window = version.signature().inputs().getFirst().width();
+        int horizon = version.signature().outputs().getFirst().width();
+        var usable = series.stream().filter(values -> values.length >= shortest(window, horizon)).toList();
+        return usable.isEmpty() ? Optional.empty() : Optional.of(new SeriesDataset(usable, window, horizon));
+    }
+
+    private static boolean teaches(ModelType type) {
+        return type == ModelType.PREDICTION || type == ModelType.PATTERN_RECOGNITION;
     }
 
     /** 1 for a constant series. */

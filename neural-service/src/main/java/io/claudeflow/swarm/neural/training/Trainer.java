@@ -35,7 +35,7 @@ public final class Trainer {
                 : new Checkpoint(next.epochs(), next.state(), before.best(), before.validationError());
     }
 
-    Comparison compare(Dataset data, byte[] trained, int servingVersion, Predictor serving) {
+    public Comparison compare(Dataset data, byte[] trained, int servingVersion, Predictor serving) {
         var samples = data.samples(Dataset.Part.HELD_OUT);
         return new Comparison(samples.size(), error(trained, samples, data.outputs()), servingVersion,
                 error(serving, samples, data.outputs()));

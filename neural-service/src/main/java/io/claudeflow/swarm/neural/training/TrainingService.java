@@ -3,9 +3,11 @@ package io.claudeflow.swarm.neural.training;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.neural.inference.InferenceService;
+import io.claudeflow.swarm.neural.model.Limits;
 import io.claudeflow.swarm.neural.model.ModelRegistry;
 import io.claudeflow.swarm.neural.model.ModelType;
 import io.claudeflow.swarm.neural.model.NeuralCodes;
+import io.claudeflow.swarm.neural.model.ServedModel;
 import io.claudeflow.swarm.neural.model.Signature;
 import io.claudeflow.swarm.neural.port.ModelStore;
 import io.claudeflow.swarm.neural.port.ModelStore.Document;
@@ -81,13 +83,14 @@ public final class TrainingService implements AutoCloseable {
         requireEnabled();
         var declared = models.find(model, null);
         models.awaitImport(declared);
-        var version = models.serveTensors(declared, null).await().version();
-        if (version.type() == ModelType.EMBEDDING || version.type() == ModelType.OTHER) {
-            throw new SwarmException(NeuralCodes.CONFLICT, model + " is of type " + version.type().word()
-                    + "; only pattern-recognition, prediction and optimization are trained");
-        }
+        var serving = models.serveTensors(declared, null).await();
+        requireTrainable(serving);
+        var version = serving.version();
         var dataset = data.apply(version.signature());
         dataset.check(version.type());
+        if (dataset instanceof OutcomeDataset(var outcomes)) {
+            Limits.count("outcomes", outcomes.size(), OutcomeDataset.FEWEST, OutcomeDataset.MOST);
+        }
         synchronized (this) {
             if (runs.containsKey(model)) {
                 throw new SwarmException(NeuralCodes.CONFLICT, model + " is being trained; wait, or pause that first");
@@ -122,6 +125,15 @@ public final class TrainingService implements AutoCloseable {
     @Override
     public synchronized void close() {
         runs.clear();
+    }
+
+    /** Throws Conflict. */
+    public static void requireTrainable(ServedModel model) {
+        var type = model.version().type();
+        if (type == ModelType.EMBEDDING || type == ModelType.OTHER) {
+            throw new SwarmException(NeuralCodes.CONFLICT, model.name() + " is of type " + type.word()
+                    + "; only pattern-recognition, prediction and optimization are trained");
+        }
     }
 
     private void requireEnabled() {

@@ -165,8 +165,6 @@ public final class ConditionCatalog {
             row(CLUSTER, NEURAL_READY, "False", WAITING_FOR_NEURAL, "The neural service has no ready pod."),
             row(CLUSTER, NEURAL_READY, "False", LOADING, "As for ModelsReady."),
             row(CLUSTER, NEURAL_READY, "False", MODEL_FAILED, "As for ModelsReady."),
-            row(CLUSTER, NEURAL_READY, "False", NOT_AVAILABLE,
-                    "The spec asks for a GPU, and this release runs no models on one."),
             row(CLUSTER, MODELS_READY, "True", SERVING, "Every model of the spec has loaded."),
             row(CLUSTER, MODELS_READY, "False", LOADING,
                     "Models are being fetched, or the neural service does not answer."),

@@ -108,7 +108,7 @@ public final class AgentPodParts {
                 .addToRequests("cpu", asked.cpu() == null ? new Quantity("50m") : asked.cpu())
                 .addToRequests("memory", asked.memory() == null ? new Quantity("128Mi") : asked.memory());
         if (asked.gpu() != null) {
-            builder.addToLimits("nvidia.com/gpu", asked.gpu());
+            builder.addToLimits(PodParts.GPU, asked.gpu());
         }
         return builder.build();
     }

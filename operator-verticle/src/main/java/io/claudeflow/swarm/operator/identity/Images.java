@@ -16,17 +16,20 @@ import java.util.stream.Stream;
  * @param pullPolicy of every container that the operators create
  */
 public record Images(String operator, String hivemind, String agent, String memoryGateway, String neural,
+        String neuralGpu,
         Map<MemoryBackend, String> memoryServers, String pullPolicy) {
     public static final String OPERATOR = "claudeflow/swarm-operator";
     public static final String HIVEMIND = "claudeflow/swarm-hivemind";
     public static final String AGENT = "claudeflow/swarm-agent";
     public static final String MEMORY_GATEWAY = "claudeflow/swarm-memory-gateway";
     public static final String NEURAL = "claudeflow/swarm-neural";
+    public static final String NEURAL_GPU = "claudeflow/swarm-neural-gpu";
     public static final String PULL_POLICY = "IfNotPresent";
 
     /** This project's images, tagged with the release, and the third-party images that belong to it. */
     public static Images ofRelease() {
         return new Images(tagged(OPERATOR), tagged(HIVEMIND), tagged(AGENT), tagged(MEMORY_GATEWAY), tagged(NEURAL),
+                tagged(NEURAL_GPU),
                 memoryServers((_, image) -> image), PULL_POLICY);
     }
 

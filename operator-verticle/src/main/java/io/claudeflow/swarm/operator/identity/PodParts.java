@@ -29,6 +29,7 @@ import java.util.Map;
 
 /** Parts shared by the pods that the operators create. */
 public final class PodParts {
+    public static final String GPU = "nvidia.com/gpu";
     private static final long USER = 1000;
     private static final String SCRATCH = "tmp";
 

@@ -35,7 +35,7 @@ public record ModelReport(SwarmCluster cluster, List<DeclaredModel> declared, Ma
                 ? condition(ConditionCatalog.NEURAL_READY, ModelDeclarations.own(agent))
                 : ConditionState.no(ConditionCatalog.NEURAL_READY, ConditionCatalog.NO_NEURAL_SERVICE,
                         "spec.neuralModels: SwarmCluster " + cluster.getMetadata().getName()
-                                + " serves no models; give it spec.neural with cpu or wasm-simd.");
+                                + " serves no models; give it spec.neural.");
     }
 
     private ConditionState condition(String type, List<DeclaredModel> wanted) {

@@ -39,7 +39,7 @@ final class DocumentationBlocks {
             9
             10
             11 AutoscalingReady KnowledgeReady
-            12 NeuralReady VolumesReady
+            12 VolumesReady
             13 MonitoringReady
             15
             16

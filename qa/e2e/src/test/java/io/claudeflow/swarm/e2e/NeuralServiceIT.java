@@ -15,7 +15,7 @@ class NeuralServiceIT {
     void aPushedModelOutlivesARestartAWrongImageAndBeingTurnedOff(@TempDir Path folder) {
         try (var swarm = new LocalSwarm(new Place("embedded", "thread"), folder.resolve("data"))
                 .up("examples/minimal-cluster.yaml")) {
-            enable(swarm, true);
+            patch(swarm, "{neural: {enabled: true}}");
             awaitOutput(swarm, "swarm model list", "prediction-v1");
             swarm.bash(
                     "swarm model push mine neural-service/src/main/resources/io/claudeflow/swarm/neural/adapter/download/pattern-v1.onnx")
@@ -36,18 +36,42 @@ class NeuralServiceIT {
             swarm.bash(image + "-").ok();
             awaitOutput(swarm, infer, answer);
 
-            enable(swarm, false);
+            patch(swarm, "{neural: {enabled: false}}");
             awaitOutput(swarm, "echo \"[$(kubectl get pods -l component=neural -o name)]\"", "[]");
-            enable(swarm, true);
+            patch(swarm, "{neural: {enabled: true}}");
             awaitOutput(swarm, infer, answer);
         }
     }
 
-    private static void enable(LocalSwarm swarm, boolean enabled) {
-        swarm.bash(
-                "kubectl patch -f examples/minimal-cluster.yaml --type=merge -p '{\"spec\": {\"neural\": {\"enabled\": "
-                        + enabled + "}}}'")
-                .ok();
+    @Test
+    void theSchedulerLearnsWhichAgentIsFasterAndAMissingGpuIsNamed(@TempDir Path folder) {
+        try (var swarm = new LocalSwarm(new Place("embedded", "thread"), folder.resolve("data"))
+                .up("examples/minimal-cluster.yaml")) {
+            patch(swarm, "{replicas: 2, hiveMind: {syncInterval: 2s}, neural: {replicas: 2, trainingEnabled: true}}");
+            awaitOutput(swarm, "swarm model rounds", "\n1 ");
+            var script = "case $SWARM_AGENT in *-0) sleep 0.5;; esac";
+            swarm.bash(
+                    """
+                            tasks=$(swarm endpoint)/v1/tasks token=$(swarm token)
+                            for n in $(seq 60); do curl -fsS -H "Authorization: Bearer $token" "$tasks?wait=30s" -d '{"task": "%s"}'; done
+                            """
+                            .formatted(script))
+                    .ok();
+            awaitOutput(swarm, "swarm task submit --wait -- '" + script
+                    + "'; kubectl get swarmtasks -o jsonpath='{range .items[*]}{.status.assignedAgents[0]} {.status.placedBy};{end}'",
+                    "-1 task-costs version");
+            awaitOutput(swarm, "swarm model rounds | tail -n 2 | awk '{print $2}' | uniq -c", " 2 ");
+
+            patch(swarm, "{neural: {acceleration: gpu, replicas: 1}}");
+            awaitOutput(swarm,
+                    "kubectl get swarmclusters -o 'jsonpath={.items[0].status.conditions[?(@.type==\"NeuralReady\")].message}'",
+                    "nvidia.com/gpu");
+            swarm.bash("kubectl wait --for=condition=Ready swarmclusters --all").ok();
+        }
+    }
+
+    private static void patch(LocalSwarm swarm, String spec) {
+        swarm.bash("kubectl patch -f examples/minimal-cluster.yaml --type=merge -p 'spec: " + spec + "'").ok();
     }
 
     private static void awaitOutput(LocalSwarm swarm, String command, String expected) {

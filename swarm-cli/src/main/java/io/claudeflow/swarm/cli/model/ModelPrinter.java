@@ -54,10 +54,34 @@ public final class ModelPrinter {
         model.path("versions")
                 .forEach(version -> rows.add(List.of(version.path("number").asText(),
                         version.path("percent").asText() + "%",
-                        version.path("sha256").asText().substring(0, DIGEST),
+                        digest(version.path("sha256")),
                         version.path("origin").asText()
                                 + (version.has("comparison") ? ": " + errors(version.path("comparison")) : ""))));
         Columns.print(terminal, rows);
+    }
+
+    public void rounds(JsonNode sync) {
+        var rounds = new ArrayList<>(List.of(List.of("ROUND", "MODEL", "STATE", "REPLICAS", "REFUSED", "VERSION")));
+        for (var round : sync.path("rounds")) {
+            var refused = round.path("refused")
+                    .propertyStream()
+                    .map(one -> one.getKey() + ":" + one.getValue().asText());
+            rounds.add(
+                    List.of(round.path("number").asText(), round.path("model").asText(), round.path("state").asText(),
+                            joined(round.path("contributors").valueStream().map(JsonNode::asText), "-"),
+                            joined(refused, "-"), round.path("version").asText()));
+        }
+        Columns.print(terminal, rounds);
+        terminal.line("");
+        var replicas = new ArrayList<>(List.of(List.of("REPLICA", "DIGEST OF ALL VERSIONS")));
+        for (var replica : sync.path("replicas")) {
+            replicas.add(List.of(replica.path("ordinal").asText(), digest(replica.path("digest"))));
+        }
+        Columns.print(terminal, replicas);
+    }
+
+    private static String digest(JsonNode sha256) {
+        return sha256.asText().substring(0, DIGEST);
     }
 
     public static String training(JsonNode training) {

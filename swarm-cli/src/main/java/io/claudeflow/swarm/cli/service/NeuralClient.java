@@ -23,6 +23,10 @@ public final class NeuralClient implements AutoCloseable {
         return send("GET", "/v1/models", NOTHING).path("models");
     }
 
+    public JsonNode sync() throws InterruptedException {
+        return send("GET", "/v1/sync", NOTHING);
+    }
+
     public JsonNode get(String model) throws InterruptedException {
         return send("GET", path(1, model), NOTHING);
     }

@@ -64,9 +64,8 @@ public final class LoadMonitor {
         return subscription == null ? Future.succeededFuture() : subscription.end();
     }
 
-    /** Call once per step of the history. */
+    /** Call after each step of the history, on one replica. */
     public void tick() {
-        history.step();
         if (++steps % CHECK_EVERY == 0) {
             LoadHistory.METRICS.forEach(this::check);
         }

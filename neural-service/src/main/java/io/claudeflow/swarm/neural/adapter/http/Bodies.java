@@ -3,6 +3,12 @@ package io.claudeflow.swarm.neural.adapter.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.kit.http.JsonFields;
 import io.claudeflow.swarm.mesh.neural.NeuralCommand;
+import io.claudeflow.swarm.neural.model.Limits;
+import io.claudeflow.swarm.neural.training.Dataset;
+import io.claudeflow.swarm.neural.training.OutcomeDataset;
+import io.claudeflow.swarm.neural.training.SeriesDataset;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,5 +64,37 @@ final class Bodies {
 
     private static String optional(JsonFields fields, String name) {
         return Objects.requireNonNullElse(fields.text(name, NAME), "");
+    }
+
+    /** Reads this last field, and throws the errors of all. */
+    static Dataset outcomes(JsonFields body) {
+        var outcomes = new ArrayList<OutcomeDataset.Outcome>();
+        for (var outcome : body.objects("outcomes", OutcomeDataset.MOST)) {
+            outcome.require("task", "an object with type and size");
+            outcome.require("agent", "an object with name, type and load");
+            outcome.require("seconds", "how long it took");
+            var task = outcome.object("task");
+            var agent = outcome.object("agent");
+            if (task != null && agent != null) {
+                outcomes.add(new OutcomeDataset.Outcome(task(task), agent(agent),
+                        number(outcome, "seconds", 1)));
+            }
+        }
+        body.finish();
+        return new OutcomeDataset(outcomes);
+    }
+
+    /** Reads this last field, and throws the errors of all. */
+    static List<double[]> series(JsonFields body) {
+        var given = body.value("series");
+        var series = new ArrayList<double[]>();
+        if (given != null && given.path(0).isArray()) {
+            Limits.count("series", given.size(), 1, SeriesDataset.MOST_SERIES);
+            given.forEach(one -> series.add(numbers(body, "series[" + series.size() + "]", one)));
+        } else if (given != null) {
+            series.add(numbers(body, "series", given));
+        }
+        body.finish();
+        return series;
     }
 }

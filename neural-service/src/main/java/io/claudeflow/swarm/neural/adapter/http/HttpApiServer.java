@@ -101,7 +101,8 @@ public final class HttpApiServer {
                 ? null
                 : Calls.agent(callers.of(BearerToken.require(request)));
         if (agent != null && endpoint.access() == Endpoint.Access.PERSON) {
-            throw new SwarmException(ErrorCode.FORBIDDEN, "agents use models, and only people change them");
+            throw new SwarmException(ErrorCode.FORBIDDEN,
+                    "agents use models and hand in samples; only people may do this");
         }
         var known = new TreeSet<>(endpoint.parameters());
         known.add("timeout");
@@ -125,7 +126,7 @@ public final class HttpApiServer {
     }
 
     /** Clients of the Open Inference Protocol read the member {@code error}. */
-    private static HttpReply problem(Throwable cause) {
+    static HttpReply problem(Throwable cause) {
         var problem = PROBLEMS.of(cause);
         var body = Json.MAPPER.<ObjectNode>valueToTree(problem).put("error", problem.detail());
         var reply = new HttpReply(problem.status(), HttpReply.problem(problem).headers(),

@@ -3,19 +3,16 @@ package io.claudeflow.swarm.neural.adapter.http;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.JsonFields;
 import io.claudeflow.swarm.neural.command.InferenceProtocol;
-import io.claudeflow.swarm.neural.model.Limits;
 import io.claudeflow.swarm.neural.model.ModelRegistry;
 import io.claudeflow.swarm.neural.model.ModelType;
 import io.claudeflow.swarm.neural.model.Signature;
 import io.claudeflow.swarm.neural.model.VersionHistory;
 import io.claudeflow.swarm.neural.series.LoadHistory;
 import io.claudeflow.swarm.neural.training.Dataset;
-import io.claudeflow.swarm.neural.training.OutcomeDataset;
 import io.claudeflow.swarm.neural.training.SeriesDataset;
 import io.claudeflow.swarm.neural.training.TrainingService;
 import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -96,7 +93,8 @@ public final class ModelRoutes {
         var body = JsonFields.of(request.body());
         Bodies.oneOf(body, "series", "metric", "outcomes");
         int epochs = Objects.requireNonNullElse(body.number("epochs", 0, MOST_EPOCHS), TrainingService.EPOCHS);
-        trainings.start(request.model(), serving -> body.has("outcomes") ? outcomes(body) : series(body, serving),
+        trainings.start(request.model(),
+                serving -> body.has("outcomes") ? Bodies.outcomes(body) : series(body, serving),
                 epochs);
     }
 
@@ -106,34 +104,9 @@ public final class ModelRoutes {
         int horizon = Objects.requireNonNullElse(body.number("horizon", 1, ModelType.WIDEST),
                 serving.outputs().getFirst().width());
         var metric = body.text("metric", Bodies.NAME);
-        var given = body.value("series");
-        var series = new ArrayList<double[]>();
-        if (given != null && given.path(0).isArray()) {
-            Limits.count("series", given.size(), 1, SeriesDataset.MOST_SERIES);
-            given.forEach(one -> series.add(Bodies.numbers(body, "series[" + series.size() + "]", one)));
-        } else if (given != null) {
-            series.add(Bodies.numbers(body, "series", given));
-        }
-        body.finish();
+        var series = Bodies.series(body);
         return new SeriesDataset(
                 metric == null ? series : List.of(history.series(metric, SeriesDataset.shortest(window, horizon))),
                 window, horizon);
-    }
-
-    private static Dataset outcomes(JsonFields body) {
-        var outcomes = new ArrayList<OutcomeDataset.Outcome>();
-        for (var outcome : body.objects("outcomes", OutcomeDataset.MOST)) {
-            outcome.require("task", "an object with type and size");
-            outcome.require("agent", "an object with name, type and load");
-            outcome.require("seconds", "how long it took");
-            var task = outcome.object("task");
-            var agent = outcome.object("agent");
-            if (task != null && agent != null) {
-                outcomes.add(new OutcomeDataset.Outcome(Bodies.task(task), Bodies.agent(agent),
-                        Bodies.number(outcome, "seconds", 1)));
-            }
-        }
-        body.finish();
-        return new OutcomeDataset(outcomes);
     }
 }

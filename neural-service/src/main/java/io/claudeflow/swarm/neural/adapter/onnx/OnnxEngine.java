@@ -4,13 +4,44 @@ import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtLoggingLevel;
 import ai.onnxruntime.OrtSession;
+import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.neural.Tensor;
 import io.claudeflow.swarm.neural.model.NeuralCodes;
 import io.claudeflow.swarm.neural.port.Engine;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Runs each model on the thread that asks; requests run side by side instead. The native library is loaded with the first model. */
 public final class OnnxEngine implements Engine {
+    private final boolean cuda;
+
+    /** Runs models on the processor. */
+    public OnnxEngine() {
+        this(false);
+    }
+
+    public OnnxEngine(boolean cuda) {
+        this.cuda = cuda;
+    }
+
+    /** Throws Unavailable if it is to use a GPU, and cannot run a model there. */
+    public void check() {
+        if (!cuda) {
+            return;
+        }
+        var graph = new GraphBuilder();
+        graph.output("y", graph.apply("Relu", graph.input("x", 1)), 1);
+        try (var session = open(graph.build())) {
+            session.run(List.of(Tensor.of("x", new float[1], 1)));
+        } catch (SwarmException e) {
+            throw new SwarmException(ErrorCode.UNAVAILABLE,
+                    "spec.neural.acceleration is gpu, but this pod cannot use one; choose cpu, or an image with CUDA. "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
     private interface Opening {
         OrtSession open(OrtEnvironment environment, OrtSession.SessionOptions options) throws OrtException;
     }
@@ -25,11 +56,14 @@ public final class OnnxEngine implements Engine {
         return open((environment, options) -> environment.createSession(model, options));
     }
 
-    private static Session open(Opening opening) {
+    private Session open(Opening opening) {
         var environment = environment();
         try (var options = new OrtSession.SessionOptions()) {
             environment.setTelemetry(false);
             options.setIntraOpNumThreads(1);
+            if (cuda) {
+                options.addCUDA();
+            }
             // Callers get every error; the library would also write it to standard error.
             options.setSessionLogLevel(OrtLoggingLevel.ORT_LOGGING_LEVEL_FATAL);
             // It would keep a plan for each shape that it has ever seen.

@@ -3,12 +3,15 @@ package io.claudeflow.swarm.neural.adapter.onnx;
 import static io.claudeflow.swarm.neural.model.Signature.ANY;
 
 import io.claudeflow.swarm.mesh.neural.Tensor;
+import io.claudeflow.swarm.neural.model.Limits;
 import io.claudeflow.swarm.neural.port.Engine;
 import io.claudeflow.swarm.neural.port.Learner;
 import io.claudeflow.swarm.neural.training.Dataset;
+import io.claudeflow.swarm.neural.training.Statistics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
@@ -43,9 +46,31 @@ public final class ResidualNetwork implements Learner {
 
     @Override
     public List<List<Tensor>> coldStarts(Dataset data) {
-        var samples = data.samples(Dataset.Part.TRAINING);
-        var xx = new DMatrixRMaj(data.inputs(), data.inputs());
-        var xy = new DMatrixRMaj(data.inputs(), data.outputs());
+        return ridge(statistics(data, Dataset.Part.TRAINING)).stream().map(ResidualNetwork::untrained).toList();
+    }
+
+    @Override
+    public byte[] regression(Statistics training, Statistics validation, boolean centred) {
+        var best = ridge(training).stream()
+                .min(Comparator.comparingDouble(linear -> error(linear, validation)))
+                .orElseThrow(() -> Limits.invalid("samples", "have no solution"));
+        return export(training.inputs(), training.outputs(), centred, untrained(best));
+    }
+
+    /** The squared error, less a constant: the trace of W'(X'X W - 2 X'Y). */
+    private static double error(DMatrixRMaj linear, Statistics sums) {
+        var product = CommonOps_DDRM.mult(DMatrixRMaj.wrap(sums.inputs(), sums.inputs(), sums.xx()), linear,
+                linear.createLike());
+        return IntStream.range(0, sums.xy().length)
+                .mapToDouble(at -> linear.get(at) * (product.get(at) - 2 * sums.xy()[at]))
+                .sum();
+    }
+
+    @Override
+    public Statistics statistics(Dataset data, Dataset.Part part) {
+        var samples = data.samples(part);
+        var xx = new double[data.inputs() * data.inputs()];
+        var xy = new double[data.inputs() * data.outputs()];
         var graph = new GraphBuilder();
         var transposed = graph.apply("Transpose", graph.input("x", ANY, data.inputs()));
         graph.output("xx", graph.apply("MatMul", transposed, "x"), data.inputs(), data.inputs());
@@ -60,20 +85,26 @@ public final class ResidualNetwork implements Learner {
                         add(xy, products.getLast().floats());
                     });
         }
-        var starts = new ArrayList<List<Tensor>>();
-        for (double penalty : PENALTIES) {
-            var penalised = xx.copy();
-            IntStream.range(0, data.inputs()).forEach(at -> penalised.add(at, at, penalty * samples.size()));
-            var linear = xy.createLike();
-            if (CommonOps_DDRM.solveSPD(penalised, xy, linear)) {
-                starts.add(untrained(linear));
-            }
-        }
-        return starts;
+        return new Statistics(samples.size(), xx, xy);
     }
 
-    private static void add(DMatrixRMaj sum, float[] values) {
-        Arrays.setAll(sum.data, at -> sum.data[at] + values[at]);
+    /** The weights for each penalty. */
+    private static List<DMatrixRMaj> ridge(Statistics sums) {
+        var xy = DMatrixRMaj.wrap(sums.inputs(), sums.outputs(), sums.xy());
+        var solutions = new ArrayList<DMatrixRMaj>();
+        for (double penalty : PENALTIES) {
+            var penalised = DMatrixRMaj.wrap(sums.inputs(), sums.inputs(), sums.xx().clone());
+            IntStream.range(0, sums.inputs()).forEach(at -> penalised.add(at, at, penalty * sums.samples()));
+            var linear = xy.createLike();
+            if (CommonOps_DDRM.solveSPD(penalised, xy, linear)) {
+                solutions.add(linear);
+            }
+        }
+        return solutions;
+    }
+
+    private static void add(double[] sum, float[] values) {
+        Arrays.setAll(sum, at -> sum[at] + values[at]);
     }
 
     /** The state: {@code linear}, then each layer with Adam's two moments. */
@@ -161,18 +192,22 @@ public final class ResidualNetwork implements Learner {
 
     @Override
     public byte[] export(Dataset data, List<Tensor> state) {
+        return export(data.inputs(), data.outputs(), data.centred(), state);
+    }
+
+    private static byte[] export(int inputs, int outputs, boolean centring, List<Tensor> state) {
         var graph = new GraphBuilder();
         state.stream()
                 .filter(tensor -> !tensor.name().endsWith(MEAN) && !tensor.name().endsWith(SQUARE))
                 .forEach(graph::constant);
-        var x = graph.input("x", ANY, data.inputs());
-        var centre = data.centred()
+        var x = graph.input("x", ANY, inputs);
+        var centre = centring
                 ? graph.apply("MatMul", x,
-                        graph.constant(matrix("average", data.inputs(), 1, _ -> 1.0 / data.inputs())))
+                        graph.constant(matrix("average", inputs, 1, _ -> 1.0 / inputs)))
                 : graph.constant(0);
         var centred = graph.apply("Sub", x, centre);
         graph.output("y", graph.apply("Add", forward(graph, centred, activations(graph, centred)), centre), ANY,
-                data.outputs());
+                outputs);
         return graph.build();
     }
 

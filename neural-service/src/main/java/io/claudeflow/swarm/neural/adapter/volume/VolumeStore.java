@@ -82,9 +82,14 @@ public final class VolumeStore implements ModelStore {
     }
 
     @Override
-    public byte[] content(String model, String digest) {
+    public byte[] content(String model, String digest, long offset, int most) {
         var file = file(model, digest);
-        return access(file, () -> Files.readAllBytes(file));
+        return access(file, () -> {
+            try (var in = Files.newInputStream(file)) {
+                in.skipNBytes(offset);
+                return in.readNBytes(most);
+            }
+        });
     }
 
     @Override

@@ -81,6 +81,20 @@ paths:
       responses:
         '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Model'}}}}
         default: {$ref: '#/components/responses/refused'}
+  /v1/sync:
+    get:
+      summary: The last rounds of synchronisation, and a digest of the versions of each replica that answers (people only)
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Sync'}}}}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/models/{name}/samples:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    post:
+      summary: Add samples for the next round
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Samples'}}}}
+      responses:
+        '200': {description: They are on this replica's volume}
+        default: {$ref: '#/components/responses/refused'}
   /v1/models/{name}/training:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
@@ -245,3 +259,24 @@ components:
         error: {type: number}
         servingVersion: {type: integer}
         servingError: {type: number}
+    Samples:
+      type: object
+      properties:
+        series: {$ref: '#/components/schemas/TrainingRequest/properties/series'}
+        outcomes: {type: array, minItems: 1, description: Instead of `series`., items: {$ref: '#/components/schemas/Outcome'}}
+    Sync:
+      type: object
+      properties:
+        replicas: {type: array, items: {type: object, properties: {ordinal: {type: integer}, digest: {type: string}}}}
+        rounds: {type: array, items: {$ref: '#/components/schemas/Round'}}
+    Round:
+      type: object
+      properties:
+        number: {type: integer}
+        model: {type: string}
+        state: {enum: [Open, Promoted, Rejected, Failed]}
+        contributors: {type: array, items: {type: integer}}
+        refused: {type: object, additionalProperties: {enum: [Late, Stale, Invalid, Foreign]}}
+        comparison: {$ref: '#/components/schemas/Comparison'}
+        version: {type: integer}
+        sha256: {type: string}

@@ -23,7 +23,7 @@ final class NeuralObjects {
     private static final String DATA = "/data";
     private static final String CREDENTIALS = "/etc/swarm/s3";
     private static final Quantity VOLUME = new Quantity("5Gi");
-    private static final NeuralSpec DEFAULTS = new NeuralSpec(null, null, null, List.of(), null);
+    private static final NeuralSpec DEFAULTS = new NeuralSpec(null, null, null, null, List.of(), null);
 
     private final SwarmCluster cluster;
     private final NeuralSpec spec;
@@ -43,7 +43,7 @@ final class NeuralObjects {
                 ? List.of()
                 : List.of(
                         ClusterObjects.service(cluster, names.neural(), Labels.NEURAL, "http", MeshPorts.NEURAL, false),
-                        statefulSet(wanted ? 1 : 0));
+                        statefulSet(wanted ? Objects.requireNonNullElse(spec.replicas(), 1) : 0));
     }
 
     private HasMetadata statefulSet(int replicas) {
@@ -73,7 +73,19 @@ final class NeuralObjects {
                 .withEnv(environment())
                 .addToVolumeMounts(new VolumeMountBuilder().withName("data").withMountPath(DATA).build())
                 .withResources(ResourceRequests.NEURAL.requirements());
-        var pod = PodParts.withoutApiAccess();
+        var pod = PodParts.withoutApiAccess()
+                .withAffinity(PodParts.apart(Labels.selector(names.cluster(), Labels.NEURAL)));
+        if (spec.acceleration() == NeuralSpec.Acceleration.GPU) {
+            container.withImage(images.neuralGpu())
+                    .editResources()
+                    .addToLimits(PodParts.GPU, new Quantity("1"))
+                    .endResources();
+            pod.addNewToleration()
+                    .withKey(PodParts.GPU)
+                    .withOperator("Exists")
+                    .withEffect("NoSchedule")
+                    .endToleration();
+        }
         var secret = spec.storage() == null ? null : spec.storage().secretRef();
         if (secret != null) {
             // Optional, so that models from elsewhere serve while the Secret is missing.
@@ -100,6 +112,11 @@ final class NeuralObjects {
         env.add(PodParts.env(NeuralVariables.ACCELERATION,
                 Objects.requireNonNullElse(spec.acceleration(), NeuralSpec.Acceleration.CPU).word()));
         env.add(PodParts.env(NeuralVariables.TRAINING, String.valueOf(Boolean.TRUE.equals(spec.trainingEnabled()))));
+        var hiveMind = cluster.getSpec().hiveMind();
+        if (Boolean.TRUE.equals(spec.trainingEnabled()) && (hiveMind == null || hiveMind.on())) {
+            env.add(PodParts.env(NeuralVariables.SYNC_INTERVAL,
+                    hiveMind == null || hiveMind.syncInterval() == null ? "30s" : hiveMind.syncInterval()));
+        }
         var storage = spec.storage();
         if (storage != null) {
             env.add(PodParts.env(NeuralVariables.S3_REGION, Objects.requireNonNullElse(storage.region(), "us-east-1")));

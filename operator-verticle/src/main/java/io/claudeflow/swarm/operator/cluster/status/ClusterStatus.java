@@ -113,10 +113,16 @@ public final class ClusterStatus {
         if (memory != null) {
             endpoints.put("memory", Objects.requireNonNullElse(memory.exposeUrl(), scheme + names.memoryApi()));
         }
-        if (NeuralSpec.served(cluster.getSpec().neural())) {
+        if (NeuralSpec.served(cluster.getSpec().neural()) && !awaitsGpu()) {
             endpoints.put("neural", scheme + names.neuralApi());
         }
         return endpoints;
+    }
+
+    /** A node with a free GPU may never come, so Ready does not wait for it. */
+    private boolean awaitsGpu() {
+        var neural = cluster.getSpec().neural();
+        return neural != null && neural.acceleration() == NeuralSpec.Acceleration.GPU && !observed.neuralReady();
     }
 
     /** NeuralReady: the pod as this operator sees it, then the models as the mesh operator does. */
@@ -180,7 +186,7 @@ public final class ClusterStatus {
         if (key.isPresent()) {
             return ConditionState.no(ConditionCatalog.READY, ConditionCatalog.NO_KEY, key.get().getMessage());
         }
-        var neural = neural().filter(_ -> !observed.neuralReady());
+        var neural = neural().filter(_ -> !observed.neuralReady() && !awaitsGpu());
         if (neural.isPresent()) {
             return ConditionState.no(ConditionCatalog.READY, neural.get().reason(), neural.get().message());
         }

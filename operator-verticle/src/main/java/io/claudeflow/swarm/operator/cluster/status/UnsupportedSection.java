@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.operator.cluster.status;
 
 import io.claudeflow.swarm.api.v1alpha1.cluster.HiveMindSpec;
-import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.api.v1alpha1.consensus.WeightsSpec;
 import io.claudeflow.swarm.operator.condition.ConditionCatalog;
@@ -15,9 +14,6 @@ import java.util.function.Predicate;
  * not affect Ready. A section that is absent or disabled has no condition.
  */
 enum UnsupportedSection {
-    NEURAL(ConditionCatalog.NEURAL_READY,
-            spec -> spec.neural() != null && spec.neural().on() && !NeuralSpec.served(spec.neural()),
-            "spec.neural.acceleration: this release runs no models on GPUs, and serves none instead; choose cpu or wasm-simd."), //
     AUTOSCALING(ConditionCatalog.AUTOSCALING_READY, spec -> spec.autoscaling() != null && spec.autoscaling().on(),
             "spec.autoscaling: minAgents and topologyRatios hold, but the number of agents does not follow the load;"
                     + " set it with kubectl scale."), //
@@ -25,7 +21,7 @@ enum UnsupportedSection {
             "spec.monitoring: the pods serve metrics and send traces to tracing.endpoint, but this release makes no"
                     + " dashboards or alert rules and does not change the metrics' port."), //
     KNOWLEDGE(ConditionCatalog.KNOWLEDGE_READY, spec -> spec.hiveMind() != null && synchronises(spec.hiveMind()),
-            "spec.hiveMind: the ledger of tasks and agents runs, but this release does not synchronise knowledge"
+            "spec.hiveMind: the ledger of tasks and agents runs, and models are synchronised, but no other knowledge"
                     + " (enabled, syncInterval)."), //
     BACKUP(ConditionCatalog.BACKUP_READY,
             spec -> spec.hiveMind() != null && Boolean.TRUE.equals(spec.hiveMind().backupEnabled()),

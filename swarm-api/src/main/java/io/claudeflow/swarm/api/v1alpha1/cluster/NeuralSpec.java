@@ -27,6 +27,8 @@ public record NeuralSpec(
         @Nullable Acceleration acceleration,
         @JsonPropertyDescription("Whether models learn from results. Default false.") //
         @Nullable Boolean trainingEnabled,
+        @JsonPropertyDescription("Pods that serve the models, 1 to 9. Default 1.") //
+        @Min(1) @Max(9) @Nullable Integer replicas,
         @JsonPropertyDescription("The models.") //
         @Size(max = 64) List<ModelSpec> models,
         @JsonPropertyDescription("Where s3:// paths are.") //
@@ -40,9 +42,9 @@ public record NeuralSpec(
         return !Boolean.FALSE.equals(enabled);
     }
 
-    /** Whether this release runs a neural service for that section of a spec: it has none for GPUs. */
+    /** Whether that section of a spec asks for a neural service. */
     public static boolean served(@Nullable NeuralSpec spec) {
-        return spec != null && spec.on() && spec.acceleration() != Acceleration.GPU;
+        return spec != null && spec.on();
     }
 
     /** What runs the models. */

@@ -1,0 +1,26 @@
+package io.claudeflow.swarm.neural.port;
+
+import io.claudeflow.swarm.neural.replication.ReplicaCommand;
+import io.claudeflow.swarm.neural.replication.ReplicaReply;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The pods of this service, by ordinal. */
+public interface Replicas {
+    /** The only one that changes models. */
+    int PRIMARY = 0;
+
+    /** There are no more. Asking one that is not there fails at once, so nobody needs to know their number. */
+    int MOST = 9;
+
+    <R extends ReplicaReply> Future<R> ask(int replica, ReplicaCommand command, Class<R> answer, Duration deadline);
+
+    /** Asks all of them, this one too. Completes when each has answered or failed. */
+    default <R extends ReplicaReply> Future<List<Future<R>>> askAll(ReplicaCommand command, Class<R> answer,
+            Duration deadline) {
+        var answers = IntStream.range(0, MOST).mapToObj(replica -> ask(replica, command, answer, deadline)).toList();
+        return Future.join(answers).otherwiseEmpty().map(answers);
+    }
+}

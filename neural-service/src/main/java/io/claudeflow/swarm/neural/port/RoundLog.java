@@ -1,0 +1,13 @@
+package io.claudeflow.swarm.neural.port;
+
+import io.claudeflow.swarm.neural.sync.Round;
+import java.util.List;
+
+/** The last rounds of synchronisation, in the hive-mind's ledger. Blocks. */
+public interface RoundLog {
+    /** The oldest first. */
+    List<Round> read();
+
+    /** Adds a round, or replaces the last one if it has the same number. Throws Conflict if a later one has begun. */
+    void write(Round round);
+}

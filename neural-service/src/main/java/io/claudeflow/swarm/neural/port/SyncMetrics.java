@@ -1,0 +1,10 @@
+package io.claudeflow.swarm.neural.port;
+
+import io.claudeflow.swarm.neural.sync.Round;
+
+/** Counts what happens in rounds of synchronisation. Does not block. */
+public interface SyncMetrics {
+    void ended(Round round, long nanos);
+
+    void refused(Round.Refusal why);
+}
