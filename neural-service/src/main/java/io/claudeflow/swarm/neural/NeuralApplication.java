@@ -132,9 +132,8 @@ public final class NeuralApplication implements SteppedApplication {
                 }, false).mapEmpty())
                 .step("credentials", credentials::start, _ -> credentials.stop(), callers::known)
                 .step("hive-mind", hivemind::start, _ -> hivemind.stop())
-                .step("replica", () -> replica.start(replicas, config.ordinal(), primary::answer), _ -> replica.stop(),
-                        replica::ready)
-                .step("models", busApi::start, _ -> busApi.stop(), models::declared)
+                .step("replica", () -> replica.start(replicas, config.ordinal(), primary::answer), _ -> replica.stop())
+                .step("models", () -> busApi.start(replica.caughtUp()), _ -> busApi.stop(), models::declared)
                 .step("load", monitor::start, _ -> monitor.stop())
                 .every("history", LoadHistory.STEP, () -> {
                     inference.sweep();

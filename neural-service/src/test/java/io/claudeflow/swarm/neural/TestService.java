@@ -92,7 +92,11 @@ final class TestService implements AutoCloseable {
             bus.serve(HivemindChannels.replica(0), (request, _) -> Future.succeededFuture(hivemind(request.command())))
                     .await();
         }
-        service.start().await();
+        var started = service.start();
+        if (ordinal > 0) {
+            Awaitility.await().until(() -> declare(models).isEmpty() && started.isComplete());
+        }
+        started.await();
         bus.publish(HivemindChannels.STATE, state(0));
         declare(models);
         Awaitility.await().until(() -> service.health().ready());

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.claudeflow.swarm.neural.work.Deadline;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -42,6 +43,10 @@ public final class Calls {
             }
         }));
         return answer.future();
+    }
+
+    public Context context() {
+        return vertx.getOrCreateContext();
     }
 
     /** The caller's name if it is an agent. */

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.neural.port.ModelStore;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -40,6 +41,11 @@ public record VersionHistory(String source, Set<String> agents, List<ModelVersio
         return served.isEmpty() ? 0 : served.getLast();
     }
 
+    /** False while a newer version is tried, and after a rollback. */
+    public boolean newestServes() {
+        return serving() + 1 == nextNumber();
+    }
+
     int nextNumber() {
         return versions.isEmpty() ? 1 : versions.getLast().number() + 1;
     }
@@ -65,11 +71,14 @@ public record VersionHistory(String source, Set<String> agents, List<ModelVersio
                 Stream.concat(served.stream().takeWhile(number -> number != version), Stream.of(version)).toList(), 0);
     }
 
-    /** Without its oldest versions if they are too many or too large. The newest one and the last two that served stay. */
+    /** Without its oldest versions if they are too many or too large, trained ones first. The newest one and the last two that served stay. */
     VersionHistory trimmed(ToLongFunction<ModelVersion> bytes) {
         var kept = new ArrayList<>(versions);
         var needed = served.reversed().stream().limit(2).toList();
-        for (var version : versions.subList(0, versions.size() - 1)) {
+        for (var version : versions.stream()
+                .limit(versions.size() - 1L)
+                .sorted(Comparator.comparing(one -> one.comparison() == null))
+                .toList()) {
             if (!needed.contains(version.number())
                     && (kept.size() > KEPT || kept.stream().mapToLong(bytes).sum() > KEPT_BYTES)) {
                 kept.remove(version);

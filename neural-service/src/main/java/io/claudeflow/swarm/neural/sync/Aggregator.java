@@ -15,7 +15,6 @@ import io.claudeflow.swarm.neural.replication.ReplicaCommand;
 import io.claudeflow.swarm.neural.replication.ReplicaReply;
 import io.claudeflow.swarm.neural.training.Statistics;
 import io.claudeflow.swarm.neural.work.Deadline;
-import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** The primary's part in rounds: adds up the contributions, and lets the result serve if it is better. One thread at a time. */
 public record Aggregator(Replicas replicas, ModelRegistry models, ModelStore store, Learner learner, RoundLog log,
         SyncMetrics metrics) {
-    /** On the volume, so that a restart does not repeat a round, and with it undo a rollback. */
+    /** On the volume, so that a restart does not repeat a round. */
     private static final ModelStore.Document<Learned> LEARNED = new ModelStore.Document<>("learned", Learned.class);
     private static final Duration STATUS = Duration.ofSeconds(5);
 
@@ -54,6 +54,8 @@ public record Aggregator(Replicas replicas, ModelRegistry models, ModelStore sto
                 .removeIf(model -> store.read(model.getKey(), LEARNED)
                         .filter(learned -> learned.revisions().entrySet().containsAll(model.getValue().entrySet()))
                         .isPresent());
+        // A round would end a person's trial of a version, or undo a rollback.
+        due.keySet().removeIf(model -> !models.history(model).newestServes());
         return due;
     }
 
@@ -132,8 +134,9 @@ public record Aggregator(Replicas replicas, ModelRegistry models, ModelStore sto
 
         private <R extends ReplicaReply> List<R> gather(ReplicaCommand command, Class<R> type,
                 Function<R, Optional<Round.Refusal>> check) {
-            var answers = new TreeMap<Integer, Future<R>>();
-            contributors.forEach(replica -> answers.put(replica, replicas.ask(replica, command, type, Deadline.USUAL)));
+            var answers = contributors.stream()
+                    .collect(Collectors.toMap(replica -> replica,
+                            replica -> replicas.ask(replica, command, type, Deadline.USUAL)));
             var accepted = new ArrayList<R>();
             answers.forEach((replica, answer) -> answer.map(check)
                     .otherwise(cause -> Optional.of(failure(cause)))

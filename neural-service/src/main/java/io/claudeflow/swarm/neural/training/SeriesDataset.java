@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 public record SeriesDataset(List<double[]> series, int inputs, int outputs) implements Dataset {
     public static final int MOST_SERIES = 1_024;
     private static final int FEWEST_SAMPLES = 8;
+    /** Window and horizon together; the sums that replicas exchange grow with the square. */
+    public static final int WIDEST_IN_ROUNDS = 256;
     private static final int KEPT_VALUES = 200_000;
     /** In each part; of more, a random choice is taken. */
     private static final double MOST_SAMPLES = 65_536;
@@ -85,7 +87,9 @@ public record SeriesDataset(List<double[]> series, int inputs, int outputs) impl
         int window = version.signature().inputs().getFirst().width();
         int horizon = version.signature().outputs().getFirst().width();
         var usable = series.stream().filter(values -> values.length >= shortest(window, horizon)).toList();
-        return usable.isEmpty() ? Optional.empty() : Optional.of(new SeriesDataset(usable, window, horizon));
+        return usable.isEmpty() || window + horizon > WIDEST_IN_ROUNDS
+                ? Optional.empty()
+                : Optional.of(new SeriesDataset(usable, window, horizon));
     }
 
     private static boolean teaches(ModelType type) {

@@ -29,11 +29,23 @@ public final class BusApiServer {
         this.calls = calls;
     }
 
-    public Future<Void> start() {
-        return bus.serve(NeuralChannels.SERVICE, this::answer).onSuccess(made -> {
-            registration = made;
-            bus.publish(NeuralChannels.EVENTS, new NeuralEvent.ModelsChanged(clusterUid));
-        }).mapEmpty();
+    /**
+    * Asks for the models. A secondary gets them through the primary, and takes no commands until then.
+    *
+    * @param caughtUp completes on any thread
+    */
+    public Future<Void> start(Future<Void> caughtUp) {
+        var started = new NeuralEvent.ModelsChanged(clusterUid);
+        if (!caughtUp.isComplete()) {
+            bus.publish(NeuralChannels.EVENTS, started);
+        }
+        return Future.fromCompletionStage(caughtUp.toCompletionStage(), calls.context())
+                .compose(_ -> bus.serve(NeuralChannels.SERVICE, this::answer))
+                .onSuccess(made -> {
+                    registration = made;
+                    bus.publish(NeuralChannels.EVENTS, started);
+                })
+                .mapEmpty();
     }
 
     public Future<Void> stop() {

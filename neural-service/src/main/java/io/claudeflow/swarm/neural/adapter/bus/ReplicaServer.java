@@ -13,6 +13,7 @@ import io.claudeflow.swarm.neural.sync.Participant;
 import io.claudeflow.swarm.neural.work.Deadline;
 import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -33,7 +34,7 @@ public final class ReplicaServer {
     private final WorkerPool workers;
     private final AtomicInteger copies = new AtomicInteger();
     private Bus.@Nullable Registration registration;
-    private volatile boolean copied;
+    private final Promise<Void> copied = Promise.promise();
 
     /** @param mirror null: this is the primary */
     public ReplicaServer(StoredVersions versions, ModelStore store, Participant participant, @Nullable Mirror mirror,
@@ -73,9 +74,9 @@ public final class ReplicaServer {
         return registration == null ? Future.succeededFuture() : registration.end();
     }
 
-    /** Whether it has had all the primary's models at one time. */
-    public boolean ready() {
-        return mirror == null || copied;
+    /** Completes when it first has all the primary's models. */
+    public Future<Void> caughtUp() {
+        return mirror == null ? Future.succeededFuture() : copied.future();
     }
 
     private Future<Void> catchUp() {
@@ -87,7 +88,7 @@ public final class ReplicaServer {
                 // One copy runs and one waits; that one will see this change too.
                 if (copies.incrementAndGet() <= 2) {
                     from.copy();
-                    copied = true;
+                    copied.tryComplete();
                 }
             } finally {
                 copies.decrementAndGet();

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.kit.http.JsonFields;
 import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.neural.model.BuiltInModels;
 import io.claudeflow.swarm.neural.model.Comparison;
+import io.claudeflow.swarm.neural.model.Limits;
 import io.claudeflow.swarm.neural.model.ModelRegistry;
 import io.claudeflow.swarm.neural.model.NeuralCodes;
 import io.claudeflow.swarm.neural.port.Replicas;
@@ -69,6 +70,10 @@ public record SyncRoutes(boolean enabled, ModelRegistry models, SampleStore samp
                             version.signature().inputs().getFirst().width(),
                             version.signature().outputs().getFirst().width());
             data.check(version.type());
+            if (data instanceof SeriesDataset) {
+                Limits.range("window and horizon of " + model.name(), data.inputs() + data.outputs(), 1,
+                        SeriesDataset.WIDEST_IN_ROUNDS);
+            }
             samples.add(model.name(), data);
             return Map.of("name", model.name());
         }));
