@@ -79,8 +79,10 @@ public final class Kubelet {
             endLeftovers(podFolder);
             var logs = new PodLogs(data.resolve("logs"));
             var addresses = PodAddresses.open(data.resolve("network"));
-            var server = KubeletServer.start(config.pki(), logs, (namespace, name) -> find(workers, namespace, name));
             var client = KubernetesClients.with(config.client()).build();
+            var server = KubeletServer.start(config.pki(), logs, new PodUsage(client, podFolder),
+                    (namespace, name) -> find(workers, namespace, name));
+
             var informers = new Informers(client);
             var pods = Informers.persistent(
                     client.pods().inAnyNamespace().withField("spec.nodeName", config.nodeName()).runnableInformer(0));

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The kubelet's HTTPS server on the loopback interface, for the API server: {@code /containerLogs/<namespace>/<pod>/<container>}, likewise
- * {@code /exec} and {@code /portforward}, and {@code /healthz}. Clients need a certificate of the cluster's CA. Requests are routed on the
+ * {@code /exec} and {@code /portforward}, {@code /usage/<namespace>/<pod>} and {@code /healthz}. Clients need a certificate of the cluster's CA. Requests are routed on the
  * event loop; a log is read on a virtual thread.
  */
 final class KubeletServer {
@@ -47,6 +47,7 @@ final class KubeletServer {
     private final Vertx vertx;
     private final HttpServer server;
     private final PodLogs logs;
+    private final PodUsage usage;
     private final Pods pods;
     private final ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -57,15 +58,16 @@ final class KubeletServer {
         PodWorker find(String namespace, String name);
     }
 
-    private KubeletServer(Vertx vertx, HttpServer server, PodLogs logs, Pods pods) {
+    private KubeletServer(Vertx vertx, HttpServer server, PodLogs logs, PodUsage usage, Pods pods) {
         this.vertx = vertx;
         this.server = server;
         this.logs = logs;
+        this.usage = usage;
         this.pods = pods;
     }
 
     /** Starts the server on a free port; blocks until it listens. */
-    static KubeletServer start(Path pki, PodLogs logs, Pods pods) throws IOException {
+    static KubeletServer start(Path pki, PodLogs logs, PodUsage usage, Pods pods) throws IOException {
         var authority = CertificateAuthority.loadOrCreate(pki, "swarm-local-ca");
         var own = authority.loadOrIssue(pki, "kubelet",
                 ca -> ca.server("system:node:local", List.of(NodeRegistration.ADDRESS, "localhost")));
@@ -79,7 +81,7 @@ final class KubeletServer {
                 .setWebSocketClosingTimeout(-1)
                 .setWebSocketSubProtocols(List.of(CommandStream.PROTOCOL, PortStream.PROTOCOL))
                 .setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(authority.certificatePem()))));
-        var kubelet = new KubeletServer(vertx, server, logs, pods);
+        var kubelet = new KubeletServer(vertx, server, logs, usage, pods);
         server.requestHandler(kubelet::route);
         try {
             server.listen().await(START_SECONDS, TimeUnit.SECONDS);
@@ -102,10 +104,25 @@ final class KubeletServer {
             end(request, 405, "only GET is supported here\n");
         } else if (whole.equals("/healthz")) {
             end(request, 200, "ok");
+        } else if (path.length == 4 && path[1].equals("usage")) {
+            var selector = request.getParam("labelSelector", "");
+            readers.execute(() -> usage(request, path[2], path[3], selector));
         } else if (path.length == 5 && path[1].equals("containerLogs")) {
             containerLogs(request, path[2], path[3], path[4]);
         } else {
-            end(request, 404, "this kubelet serves /containerLogs, /exec, /portforward and /healthz\n");
+            end(request, 404, "this kubelet serves /containerLogs, /exec, /portforward, /usage and /healthz\n");
+        }
+    }
+
+    private void usage(HttpServerRequest request, String namespace, String name, String selector) {
+        try {
+            usage.read(namespace, name, selector)
+                    .ifPresentOrElse(metrics -> end(request, 200, metrics.encode()),
+                            () -> end(request, 404, "pod \"" + name + "\" does not run"));
+        } catch (IOException | RuntimeException e) {
+            end(request, 500, "the usage of pods cannot be measured: " + e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

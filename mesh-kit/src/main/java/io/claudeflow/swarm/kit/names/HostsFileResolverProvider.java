@@ -50,6 +50,10 @@ public final class HostsFileResolverProvider extends InetAddressResolverProvider
                 if (!found.isEmpty()) {
                     return found.stream();
                 }
+                if (host.endsWith(".svc")) {
+                    // No DNS server knows a local Service, and asking one may take seconds.
+                    throw new UnknownHostException(host);
+                }
             }
             return builtIn.lookupByName(host, policy);
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.local.api.json.KubeJson;
 import io.claudeflow.swarm.local.api.resource.Catalog;
+import io.claudeflow.swarm.local.api.resource.GroupResource;
 import io.claudeflow.swarm.local.api.resource.ResourceType;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,13 +14,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The discovery documents: groups, versions and resources, both as separate documents and in the aggregated form. */
 public final class Discovery {
+    /** Not in the catalog, because nothing of it is stored. */
+    private static final ResourceType POD_METRICS = new ResourceType(new GroupResource("metrics.k8s.io", "pods"),
+            "v1beta1", "PodMetrics", "", true,
+            List.of(), List.of(), Set.of(), Set.of("get", "list"), Set.of(), "", () -> {
+                throw new IllegalStateException("PodMetrics has no schema");
+            }, null);
+
     private final Catalog catalog;
 
     public Discovery(Catalog catalog) {
         this.catalog = catalog;
+    }
+
+    private List<ResourceType> types() {
+        return Stream.concat(catalog.all().stream(), Stream.of(POD_METRICS)).toList();
     }
 
     /** /version: the Kubernetes release whose behaviour this server follows. */
@@ -68,7 +81,7 @@ public final class Discovery {
 
     private Map<String, Set<String>> versionsByGroup() {
         var out = new LinkedHashMap<String, Set<String>>();
-        catalog.all()
+        types()
                 .forEach(type -> out.computeIfAbsent(type.group(), _ -> new LinkedHashSet<>()).add(type.version()));
         return out;
     }
@@ -90,7 +103,7 @@ public final class Discovery {
                 .put("apiVersion", "v1")
                 .put("groupVersion", apiVersion);
         var list = out.putArray("resources");
-        for (var type : catalog.all()) {
+        for (var type : types()) {
             if (type.apiVersion().equals(apiVersion)) {
                 resource(type, list);
             }
@@ -144,7 +157,7 @@ public final class Discovery {
             for (var version : versions) {
                 var entry = list.addObject().put("version", version);
                 var resources = entry.putArray("resources");
-                for (var type : catalog.all()) {
+                for (var type : types()) {
                     if (type.group().equals(group) && type.version().equals(version)) {
                         resources.add(aggregated(type));
                     }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Forwards requests for logs and for connections to containers to the kubelet of the pod's node, authenticated by a client certificate. */
+/** Forwards requests for logs, for usage and for connections to containers to the kubelet of the pod's node, authenticated by a client certificate. */
 final class KubeletProxy {
     private static final Logger LOG = LoggerFactory.getLogger(KubeletProxy.class);
     private static final int CONNECT_MS = 5_000;
@@ -157,7 +157,21 @@ final class KubeletProxy {
         if (found.isEmpty()) {
             return response.putHeader("Content-Type", "text/plain").end();
         }
-        var source = found.get();
+        return stream(found.get(), call.namespace() + "/" + call.name(), "text/plain", response);
+    }
+
+    /** Like {@link #stream}, for the usage of pods. A local cluster has one node. */
+    Future<Void> usage(Answer.Usage usage, HttpServerResponse response) {
+        var uri = "/usage/" + usage.namespace() + "/" + usage.pod() + "?labelSelector="
+                + URLEncoder.encode(usage.selector(), StandardCharsets.UTF_8);
+        var node = store.list(BuiltInKinds.NODES, "")
+                .stream()
+                .findFirst()
+                .orElseThrow(() -> ApiException.badGateway("there is no node"));
+        return stream(kubelet(node, uri), Meta.name(node), "application/json", response);
+    }
+
+    private Future<Void> stream(Source source, String of, String type, HttpServerResponse response) {
         var options = new RequestOptions().setMethod(HttpMethod.GET)
                 .setHost(source.host)
                 .setPort(source.port)
@@ -170,14 +184,14 @@ final class KubeletProxy {
                     }));
                     return request.send().timeout(ANSWER_MS, TimeUnit.MILLISECONDS);
                 })
-                .recover(cause -> Future.failedFuture(ApiException.badGateway("the kubelet of " + call.namespace() + "/"
-                        + call.name() + " at " + source.host + ":" + source.port + " did not answer: "
-                        + cause.getMessage())))
-                .compose(answer -> answer.statusCode() == 200 ? copy(answer, response) : refused(answer));
+                .recover(cause -> Future.failedFuture(ApiException.badGateway(
+                        "the kubelet of " + of + " at " + source.host + ":" + source.port + " did not answer: "
+                                + cause.getMessage())))
+                .compose(answer -> answer.statusCode() == 200 ? copy(answer, type, response) : refused(answer));
     }
 
-    private static Future<Void> copy(HttpClientResponse answer, HttpServerResponse response) {
-        response.setChunked(true).putHeader("Content-Type", "text/plain");
+    private static Future<Void> copy(HttpClientResponse answer, String type, HttpServerResponse response) {
+        response.setChunked(true).putHeader("Content-Type", type);
         // The headers are sent at once, because a client that follows a log waits for them even when the log is still empty.
         response.writeHead().onFailure(_ -> {
             // The pipe fails with the same cause.
@@ -216,14 +230,18 @@ final class KubeletProxy {
         }
         var host = store.get(new ObjectKey(BuiltInKinds.NODES, "", node))
                 .orElseThrow(() -> ApiException.notFound("", "nodes", node));
+        return Optional.of(
+                kubelet(host, "/" + what + "/" + call.namespace() + "/" + call.name() + "/" + container + "?" + query));
+    }
+
+    private static Source kubelet(JsonNode host, String uri) {
         int port = host.path("status").path("daemonEndpoints").path("kubeletEndpoint").path("Port").asInt(0);
         var address = address(host);
         if (address.isEmpty() || port == 0) {
-            throw ApiException.badGateway("node " + node + " does not say where its kubelet listens"
+            throw ApiException.badGateway("node " + Meta.name(host) + " does not say where its kubelet listens"
                     + " (status.addresses, status.daemonEndpoints)");
         }
-        return Optional.of(new Source(address, port,
-                "/" + what + "/" + call.namespace() + "/" + call.name() + "/" + container + "?" + query));
+        return new Source(address, port, uri);
     }
 
     private static String address(JsonNode node) {

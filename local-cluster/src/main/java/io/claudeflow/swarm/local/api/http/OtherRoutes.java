@@ -7,11 +7,16 @@ import io.claudeflow.swarm.local.api.discovery.OpenApi;
 import io.claudeflow.swarm.local.api.error.ApiException;
 import io.claudeflow.swarm.local.api.json.KubeJson;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** Serves everything except resources: health, version, discovery, OpenAPI, and the keys for verifying tokens. */
+/** Serves everything except stored resources: the usage of pods, health, version, discovery, OpenAPI, and the keys for verifying tokens. */
 final class OtherRoutes {
     private static final String AGGREGATED = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
+
+    private static final Pattern USAGE = Pattern
+            .compile("/apis/metrics\\.k8s\\.io/v1beta1(?:/namespaces/([-a-z0-9]+))?/pods(?:/([-.a-z0-9]+))?");
 
     private final Discovery discovery;
     private final OpenApi openApi;
@@ -45,6 +50,11 @@ final class OtherRoutes {
     private Optional<Answer> route(String path, Request request) {
         if (open(path) && !path.equals("/version")) {
             return Optional.of(new Answer.Text(200, "ok"));
+        }
+        var usage = USAGE.matcher(path);
+        if (usage.matches()) {
+            return Optional.of(new Answer.Usage(Objects.toString(usage.group(1), ""),
+                    Objects.toString(usage.group(2), ""), request.query().getOrDefault("labelSelector", "")));
         }
         boolean aggregated = request.accept().contains("g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList");
         return switch (path) {

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -180,7 +181,8 @@ public final class RequestDispatcher {
                     text.body().getBytes(StandardCharsets.UTF_8), false);
             case Answer.Bytes(var contentType, var body) -> end(response, 200, contentType, body, false);
             case Answer.Watch watch -> watch(watch, response);
-            case Answer.Log log -> log(log, response);
+            case Answer.Log log -> proxy(() -> kubelets.stream(log.call(), response), response);
+            case Answer.Usage usage -> proxy(() -> kubelets.usage(usage, response), response);
             case Answer.Connection(var call) -> fail(response, kubelets.refusal(call));
         }
     }
@@ -240,13 +242,14 @@ public final class RequestDispatcher {
         }
     }
 
-    private void log(Answer.Log log, HttpServerResponse response) {
+    private static void proxy(Supplier<Future<Void>> forward, HttpServerResponse response) {
         try {
-            kubelets.stream(log.call(), response)
+            forward.get()
                     .onFailure(cause -> fail(response,
                             cause instanceof ApiException refused
                                     ? refused
-                                    : ApiException.badGateway("the log ended early: " + cause.getMessage())));
+                                    : ApiException
+                                            .badGateway("the kubelet's answer ended early: " + cause.getMessage())));
         } catch (ApiException refused) {
             fail(response, refused);
         }
