@@ -42,6 +42,11 @@ final class Launch {
     private static List<String> withCache() {
         var cache = FOLDER.resolve("swarm.aot");
         try {
+            // An earlier run may have made it from the same jars.
+            if (Arrays.stream(jars().split(File.pathSeparator))
+                    .allMatch(jar -> new File(jar).lastModified() < cache.toFile().lastModified())) {
+                return words(List.of("-XX:AOTCache=" + cache));
+            }
             Files.createDirectories(FOLDER);
             Files.deleteIfExists(cache);
         } catch (IOException e) {
