@@ -20,6 +20,7 @@
     <module>hivemind-service</module>
     <module>memory-gateway</module>
     <module>neural-service</module>
+    <module>autoscaler-service</module>
     <module>agent-runtime</module>
     <module>operator-verticle</module>
     <module>local-cluster</module>
@@ -95,6 +96,7 @@
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>hivemind-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>memory-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>neural-service</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>autoscaler-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>agent-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>operator-verticle</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>local-cluster</artifactId><version>${project.version}</version></dependency>

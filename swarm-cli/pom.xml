@@ -18,6 +18,7 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>hivemind-service</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>memory-gateway</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>neural-service</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>autoscaler-service</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>agent-runtime</artifactId></dependency>
     <dependency><groupId>com.github.codemonstur</groupId><artifactId>embedded-redis</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>

@@ -591,6 +591,14 @@ spec:
                           the currency of the price table.
                         minimum: 0.0
                         type: number
+                      prices:
+                        additionalProperties:
+                          minimum: 0.0
+                          type: number
+                        description: Price of an agent's hour by its type; the key
+                          default is for all other types.
+                        maxProperties: 65
+                        type: object
                       spot:
                         description: Agents on interruptible nodes.
                         properties:
@@ -598,6 +606,13 @@ spec:
                             description: Whether an agent goes to an ordinary node
                               when no interruptible one is to be had. Default true.
                             type: boolean
+                          nodeSelector:
+                            additionalProperties:
+                              type: string
+                            description: Labels of interruptible nodes; taints with
+                              these keys are tolerated.
+                            maxProperties: 8
+                            type: object
                           share:
                             description: Share of agents on interruptible nodes, 0
                               to 1. Default 0.
@@ -610,6 +625,12 @@ spec:
                     description: Whether the number of agents follows the load. Default
                       true.
                     type: boolean
+                  manualHold:
+                    description: How long a size holds that was set by hand, for example
+                      1h. Default 10m.
+                    maxLength: 32
+                    pattern: ^([0-9]{1,9}(ms|s|m|h|d)){1,5}$
+                    type: string
                   maxAgents:
                     description: Agents at most, 1 to 10000. Default 10, or minAgents
                       where that is more.
@@ -625,13 +646,19 @@ spec:
                           description: Name of a custom metric, for example task_queue_depth.
                           maxLength: 253
                           type: string
+                        query:
+                          description: PromQL with one result, for a custom metric
+                            that is read from prometheusUrl.
+                          maxLength: 2048
+                          minLength: 1
+                          type: string
                         target:
                           anyOf:
                           - type: integer
                           - type: string
                           description: 'Value to aim at: a number, percent for cpu
                             and memory, a quantity, or a duration such as 30s.'
-                          pattern: ^[0-9]+([.][0-9]+)?(ms|s|m|h|d|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
+                          pattern: ^[0-9]+([.][0-9]+)?(%|ms|s|m|h|d|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                           x-kubernetes-int-or-string: true
                         type:
                           description: 'Where the value comes from: cpu, memory, or
@@ -660,27 +687,41 @@ spec:
                     description: Scaling ahead of a forecast.
                     properties:
                       confidence:
-                        description: Share of forecasts that the real load should
-                          stay below, above 0 and below 1. Default 0.9.
+                        description: 'Share of forecasts that the real load should
+                          stay below, above 0 and below 1. Default: adapted so that
+                          1 % of the steps wait more than 2s.'
                         exclusiveMaximum: true
                         exclusiveMinimum: true
                         maximum: 1.0
                         minimum: 0.0
                         type: number
                       horizon:
-                        description: How far ahead to look, for example 5m.
+                        description: 'How far ahead to look, for example 5m; 1h at
+                          most counts. Default: the time that agents take to start,
+                          and 8s.'
                         maxLength: 32
                         pattern: ^([0-9]{1,9}(ms|s|m|h|d)){1,5}$
                         type: string
                       model:
-                        description: 'Forecasting model. Default: the one with the
-                          smallest error so far.'
+                        description: The neural service's model, which is followed
+                          while its error is the smallest.
                         maxLength: 253
                         type: string
+                      season:
+                        description: 'After how long the load repeats, for example
+                          1d; 1d at most counts. Default: it does not.'
+                        maxLength: 32
+                        pattern: ^([0-9]{1,9}(ms|s|m|h|d)){1,5}$
+                        type: string
                     type: object
+                  prometheusUrl:
+                    description: The Prometheus that answers the queries of metrics.
+                    maxLength: 1024
+                    pattern: ^https?://[^?#@ ]+$
+                    type: string
                   targetUtilization:
                     description: Share of busy agents to aim at, in percent, 1 to
-                      100. Default 80.
+                      100. Default 80, or none with prediction.
                     maximum: 100.0
                     minimum: 1.0
                     type: integer
@@ -699,6 +740,16 @@ spec:
                     - message: 'topologyRatios must be keyed by agent types: lower-case
                         letters, digits and hyphens, at most 63'
                       rule: self.all(t, t.size() <= 63 && t.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))
+                  warm:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: 'Agents that are kept connected and without work:
+                      a number, or a share of the busy ones such as 20%.'
+                    maximum: 10000.0
+                    minimum: 0.0
+                    pattern: ^[0-9]{1,4}%?$
+                    x-kubernetes-int-or-string: true
                 type: object
                 x-kubernetes-validations:
                 - message: minAgents must not be larger than maxAgents
@@ -1514,6 +1565,11 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                     x-kubernetes-list-type: map
+                  replicas:
+                    description: Pods that serve the models, 1 to 9. Default 1.
+                    maximum: 9.0
+                    minimum: 1.0
+                    type: integer
                   storage:
                     description: Where s3:// paths are.
                     properties:
@@ -1670,6 +1726,47 @@ spec:
                   wanted:
                     description: Agents that the spec asks for.
                     type: integer
+                type: object
+              autoscaling:
+                description: What the autoscaler has decided.
+                properties:
+                  costThisMonth:
+                    description: What the agents have cost in the month of updatedAt
+                      (UTC), by cost.prices.
+                    type: number
+                  desired:
+                    description: Agents that the autoscaler wants.
+                    type: integer
+                  message:
+                    description: Why.
+                    type: string
+                  problems:
+                    description: What keeps it from following all of spec.autoscaling.
+                    items:
+                      type: string
+                    type: array
+                  scale:
+                    description: The last change of spec.replicas.
+                    properties:
+                      generation:
+                        description: The first generation of the spec with that value.
+                        type: integer
+                      manualAt:
+                        description: When it was seen (RFC 3339), if somebody else
+                          has made it.
+                        type: string
+                      replicas:
+                        description: Its new value.
+                        type: integer
+                      retiring:
+                        description: Idle agents that are deleted for it.
+                        items:
+                          type: string
+                        type: array
+                    type: object
+                  updatedAt:
+                    description: When this was written (RFC 3339).
+                    type: string
                 type: object
               conditions:
                 description: What holds, by type.

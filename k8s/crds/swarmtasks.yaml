@@ -911,6 +911,10 @@ spec:
                 - Running
                 - Suspended
                 type: string
+              placedBy:
+                description: The model whose learned costs have chosen one of these
+                  agents.
+                type: string
               progress:
                 description: Percent done, as the task itself reports.
                 type: integer

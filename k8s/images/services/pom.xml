@@ -16,6 +16,7 @@
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version><classifier>linux_amd64</classifier></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version><classifier>linux_aarch64</classifier></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>neural-service</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>autoscaler-service</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>agent-runtime</artifactId></dependency>
     <dependency>
       <groupId>io.claudeflow.swarm</groupId><artifactId>swarm-cli</artifactId>
@@ -106,6 +107,15 @@
               <to><image>claudeflow/swarm-neural:${project.version}</image></to>
               <container><entrypoint>java,@/app/jvm.args,@/app/aot.args,-cp,@/app/classpath,io.claudeflow.swarm.neural.Main</entrypoint></container>
               <outputPaths><tar>${project.basedir}/../../../neural-service/target/jib-image.tar</tar></outputPaths>
+            </configuration>
+          </execution>
+          <execution>
+            <id>autoscaler</id><phase>package</phase><goals><goal>buildTar</goal></goals>
+            <configuration>
+              <extraDirectories><paths combine.children="append"><path><from>${project.build.directory}/caches/memory</from><into>/app</into></path></paths></extraDirectories>
+              <to><image>claudeflow/swarm-autoscaler:${project.version}</image></to>
+              <container><entrypoint>java,@/app/jvm.args,@/app/aot.args,-cp,@/app/classpath,io.claudeflow.swarm.autoscaler.Main</entrypoint></container>
+              <outputPaths><tar>${project.basedir}/../../../autoscaler-service/target/jib-image.tar</tar></outputPaths>
             </configuration>
           </execution>
           <execution>

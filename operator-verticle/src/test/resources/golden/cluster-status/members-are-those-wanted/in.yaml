@@ -100,3 +100,8 @@ metadata:
   ownerReferences: [{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, name: research-swarm, uid: 11111111-1111-1111-1111-111111111111, controller: true}]
 spec: {type: researcher}
 status: {running: 0}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: research-swarm-autoscaler, namespace: lab}
+status: {readyReplicas: 1}

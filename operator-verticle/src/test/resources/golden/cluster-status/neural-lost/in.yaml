@@ -107,3 +107,8 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: research-swarm-neural, namespace: lab}
 status: {readyReplicas: 0}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: research-swarm-autoscaler, namespace: lab}
+status: {readyReplicas: 1}

@@ -9,6 +9,7 @@ agents:
   connected: 3
   joined: 0
 endpoints:
+  autoscaler: "research-swarm-autoscaler.lab.svc:7448"
   hivemind: "research-swarm-hivemind.lab.svc:7443"
   memory: "research-swarm-memory-gateway.lab.svc:7446"
 conditions:
@@ -38,11 +39,10 @@ conditions:
   status: "True"
   type: "MemoryReady"
 - lastTransitionTime: "2026-01-02T03:04:05Z"
-  message: "spec.autoscaling: minAgents and topologyRatios hold, but the number of\
-    \ agents does not follow the load; set it with kubectl scale."
+  message: "The number of agents follows the load."
   observedGeneration: 1
-  reason: "NotAvailable"
-  status: "False"
+  reason: "Serving"
+  status: "True"
   type: "AutoscalingReady"
 - lastTransitionTime: "2026-01-02T03:04:05Z"
   message: "spec.monitoring: the pods serve metrics and send traces to tracing.endpoint,\
@@ -53,8 +53,8 @@ conditions:
   status: "False"
   type: "MonitoringReady"
 - lastTransitionTime: "2026-01-02T03:04:05Z"
-  message: "spec.hiveMind: the ledger of tasks and agents runs, but this release does\
-    \ not synchronise knowledge (enabled, syncInterval)."
+  message: "spec.hiveMind: the ledger of tasks and agents runs, and models are synchronised,\
+    \ but no other knowledge (enabled, syncInterval)."
   observedGeneration: 1
   reason: "NotAvailable"
   status: "False"

@@ -228,6 +228,38 @@ rules:
   - "create"
   - "patch"
 - apiGroups:
+  - "swarm.claudeflow.io"
+  resourceNames:
+  - "research-swarm"
+  resources:
+  - "swarmclusters/scale"
+  verbs:
+  - "update"
+- apiGroups:
+  - "metrics.k8s.io"
+  resources:
+  - "pods"
+  verbs:
+  - "list"
+- apiGroups:
+  - "autoscaling"
+  resourceNames:
+  - "research-swarm-autoscaler"
+  resources:
+  - "horizontalpodautoscalers/status"
+  verbs:
+  - "patch"
+- apiGroups:
+  - "autoscaling"
+  resourceNames:
+  - "research-swarm-autoscaler"
+  resources:
+  - "horizontalpodautoscalers"
+  verbs:
+  - "create"
+  - "patch"
+  - "delete"
+- apiGroups:
   - "coordination.k8s.io"
   resources:
   - "leases"
@@ -1264,6 +1296,16 @@ spec:
         swarm.claudeflow.io/cluster: "research-swarm"
         swarm.claudeflow.io/mesh: "research-swarm"
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  component: "neural"
+                  swarm.claudeflow.io/cluster: "research-swarm"
+              topologyKey: "kubernetes.io/hostname"
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - env:
@@ -1301,6 +1343,8 @@ spec:
           value: "wasm-simd"
         - name: "NEURAL_TRAINING"
           value: "true"
+        - name: "NEURAL_SYNC_INTERVAL"
+          value: "30s"
         image: "neural:1"
         imagePullPolicy: "IfNotPresent"
         livenessProbe:
@@ -1372,6 +1416,157 @@ spec:
       resources:
         requests:
           storage: "5Gi"
+---
+apiVersion: "v1"
+kind: "Service"
+metadata:
+  labels:
+    app.kubernetes.io/name: "swarm-autoscaler"
+    app.kubernetes.io/instance: "research-swarm"
+    app.kubernetes.io/component: "autoscaler"
+    app.kubernetes.io/part-of: "swarm"
+    app.kubernetes.io/managed-by: "swarm-operator"
+    component: "autoscaler"
+    swarm.claudeflow.io/cluster: "research-swarm"
+  name: "research-swarm-autoscaler"
+  namespace: "lab"
+  ownerReferences:
+  - apiVersion: "swarm.claudeflow.io/v1alpha1"
+    kind: "SwarmCluster"
+    blockOwnerDeletion: true
+    controller: true
+    name: "research-swarm"
+    uid: "11111111-1111-1111-1111-111111111111"
+spec:
+  clusterIP: "None"
+  ports:
+  - name: "http"
+    port: 7448
+    protocol: "TCP"
+    targetPort: 7448
+  selector:
+    component: "autoscaler"
+    swarm.claudeflow.io/cluster: "research-swarm"
+---
+apiVersion: "apps/v1"
+kind: "Deployment"
+metadata:
+  labels:
+    app.kubernetes.io/name: "swarm-autoscaler"
+    app.kubernetes.io/instance: "research-swarm"
+    app.kubernetes.io/component: "autoscaler"
+    app.kubernetes.io/part-of: "swarm"
+    app.kubernetes.io/managed-by: "swarm-operator"
+    component: "autoscaler"
+    swarm.claudeflow.io/cluster: "research-swarm"
+  name: "research-swarm-autoscaler"
+  namespace: "lab"
+  ownerReferences:
+  - apiVersion: "swarm.claudeflow.io/v1alpha1"
+    kind: "SwarmCluster"
+    blockOwnerDeletion: true
+    controller: true
+    name: "research-swarm"
+    uid: "11111111-1111-1111-1111-111111111111"
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      component: "autoscaler"
+      swarm.claudeflow.io/cluster: "research-swarm"
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: "swarm-autoscaler"
+        app.kubernetes.io/instance: "research-swarm"
+        app.kubernetes.io/component: "autoscaler"
+        app.kubernetes.io/part-of: "swarm"
+        app.kubernetes.io/managed-by: "swarm-operator"
+        component: "autoscaler"
+        swarm.claudeflow.io/cluster: "research-swarm"
+        swarm.claudeflow.io/mesh: "research-swarm"
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - env:
+        - name: "POD_NAME"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.name"
+        - name: "POD_NAMESPACE"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.namespace"
+        - name: "POD_UID"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.uid"
+        - name: "POD_IP"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "status.podIP"
+        - name: "SWARM_CLUSTER"
+          value: "research-swarm"
+        - name: "SWARM_CLUSTER_UID"
+          value: "11111111-1111-1111-1111-111111111111"
+        - name: "SWARM_MESH"
+          value: "lab/research-swarm"
+        - name: "SWARM_MESH_SERVICE"
+          value: "research-swarm-mesh.lab.svc"
+        image: "autoscaler:1"
+        imagePullPolicy: "IfNotPresent"
+        livenessProbe:
+          failureThreshold: 6
+          httpGet:
+            path: "/healthz"
+            port: 9090
+          initialDelaySeconds: 60
+          periodSeconds: 10
+          timeoutSeconds: 10
+        name: "autoscaler"
+        ports:
+        - containerPort: 7448
+          name: "http"
+          protocol: "TCP"
+        - containerPort: 9090
+          name: "metrics"
+          protocol: "TCP"
+        readinessProbe:
+          failureThreshold: 3
+          httpGet:
+            path: "/readyz"
+            port: 9090
+          periodSeconds: 2
+          timeoutSeconds: 2
+        resources:
+          requests:
+            cpu: "20m"
+            memory: "128Mi"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - "ALL"
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - mountPath: "/tmp"
+          name: "tmp"
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 1000
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: "RuntimeDefault"
+      terminationGracePeriodSeconds: 30
+      volumes:
+      - emptyDir: {}
+        name: "tmp"
 ---
 apiVersion: "networking.k8s.io/v1"
 kind: "NetworkPolicy"
@@ -1725,6 +1920,62 @@ spec:
   podSelector:
     matchLabels:
       component: "neural"
+      swarm.claudeflow.io/cluster: "research-swarm"
+  policyTypes:
+  - "Ingress"
+---
+apiVersion: "networking.k8s.io/v1"
+kind: "NetworkPolicy"
+metadata:
+  labels:
+    app.kubernetes.io/name: "swarm-autoscaler"
+    app.kubernetes.io/instance: "research-swarm"
+    app.kubernetes.io/component: "autoscaler"
+    app.kubernetes.io/part-of: "swarm"
+    app.kubernetes.io/managed-by: "swarm-operator"
+    component: "autoscaler"
+    swarm.claudeflow.io/cluster: "research-swarm"
+  name: "research-swarm-autoscaler"
+  namespace: "lab"
+  ownerReferences:
+  - apiVersion: "swarm.claudeflow.io/v1alpha1"
+    kind: "SwarmCluster"
+    blockOwnerDeletion: true
+    controller: true
+    name: "research-swarm"
+    uid: "11111111-1111-1111-1111-111111111111"
+spec:
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          swarm.claudeflow.io/mesh: "research-swarm"
+    ports:
+    - port: 15701
+      protocol: "TCP"
+    - port: 5701
+      protocol: "TCP"
+  - from:
+    - podSelector:
+        matchLabels:
+          component: "agent"
+          swarm.claudeflow.io/cluster: "research-swarm"
+    - podSelector:
+        matchLabels:
+          component: "job"
+          swarm.claudeflow.io/cluster: "research-swarm"
+    - podSelector: {}
+    ports:
+    - port: 7448
+      protocol: "TCP"
+  - from:
+    - namespaceSelector: {}
+    ports:
+    - port: 9090
+      protocol: "TCP"
+  podSelector:
+    matchLabels:
+      component: "autoscaler"
       swarm.claudeflow.io/cluster: "research-swarm"
   policyTypes:
   - "Ingress"

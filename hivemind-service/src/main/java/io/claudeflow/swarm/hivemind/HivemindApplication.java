@@ -72,7 +72,7 @@ public final class HivemindApplication implements SteppedApplication {
         coordinator = new Coordinator(new LeaderDependencies(
                 new LeaderConfig(uid, config.cluster(), config.ordinal(), config.lease()), log, transport,
                 clientTransport, new JwtVerifier(InstantSource.system()), new CelConditions(vertx),
-                new CanonicalAnswers(), metrics, bus::publish, this::clock,
+                new CanonicalAnswers(), metrics, bus::publish, bus::publishLoad, this::clock,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), InstantSource.system()), this::cannotGoOn);
         transport.joinRequests(request -> coordinator.role().join(request));
         http.leader(() -> coordinator.role().services(), () -> coordinator.role().leader());

@@ -10,11 +10,14 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.TrustUpdate;
 import io.claudeflow.swarm.operator.adapter.bus.BusHivemind;
 import io.claudeflow.swarm.operator.adapter.bus.BusMemoryGateway;
 import io.claudeflow.swarm.operator.adapter.bus.ModelSync;
+import io.claudeflow.swarm.operator.adapter.bus.ScalingLoop;
+import io.claudeflow.swarm.operator.adapter.kube.AgentUsage;
 import io.claudeflow.swarm.operator.adapter.kube.ApiServer;
 import io.claudeflow.swarm.operator.adapter.kube.Controllers;
 import io.claudeflow.swarm.operator.adapter.kube.EventRecorder;
 import io.claudeflow.swarm.operator.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.adapter.kube.ReconcileTriggers;
+import io.claudeflow.swarm.operator.adapter.kube.ScaleWriter;
 import io.claudeflow.swarm.operator.adapter.kube.TokenKeys;
 import io.claudeflow.swarm.operator.agent.SwarmAgentReconciler;
 import io.claudeflow.swarm.operator.agent.SwarmAgentReconciler.SwarmAgentParts;
@@ -81,6 +84,7 @@ final class MeshOperator {
     private final EventRecorder eventRecorder;
     private final MemoryEntrySync entrySync;
     private final ModelSync modelSync;
+    private final ScalingLoop scaling;
     private final Controllers controllers;
     private final SwarmAgentReconciler agentReconciler;
     private final TaskJobs jobs;
@@ -102,6 +106,8 @@ final class MeshOperator {
         this.acknowledgements = new Acknowledgements(hivemind, states, threads);
         this.eventRecorder = new EventRecorder(api.client(), Labels.MESH_OPERATOR, settings.podName(), threads);
         this.modelSync = new ModelSync(bus, swarm, clusters, agents, eventRecorder, threads, this::modelsChanged);
+        this.scaling = new ScalingLoop(bus, swarm, clusters, agents, ledgerState, new AgentUsage(api.client(), swarm),
+                new ScaleWriter(api.client(), swarm, eventRecorder));
         var declarations = new DeclaredAgents(hivemind);
         var counters = new StatusWriteThrottle(Duration.ZERO, COUNTERS, System::nanoTime);
         var ends = new PodTerminations(declarations, gate, threads);
@@ -132,11 +138,11 @@ final class MeshOperator {
 
     /** Subscribes to the bus. */
     Future<Void> listen() {
-        return hivemind.start().compose(_ -> modelSync.listen());
+        return hivemind.start().compose(_ -> modelSync.listen()).compose(_ -> scaling.listen());
     }
 
     Future<Void> silence() {
-        return modelSync.silence().eventually(hivemind::stop);
+        return scaling.silence().eventually(modelSync::silence).eventually(hivemind::stop);
     }
 
     /** Blocks until all caches are synced, then starts to synchronise the ledger. */
@@ -146,10 +152,12 @@ final class MeshOperator {
         tail.start(threads);
         entrySync.start(threads);
         modelSync.start();
+        scaling.start(threads);
     }
 
     /** Blocks until the running reconciliations are done. */
     void stop() {
+        scaling.close();
         modelSync.close();
         entrySync.close();
         tail.close();

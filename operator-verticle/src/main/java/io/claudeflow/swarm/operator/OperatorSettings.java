@@ -59,6 +59,7 @@ record OperatorSettings(String podName, String podNamespace, String address, int
                 settings.text(OperatorVariables.MEMORY_GATEWAY_IMAGE, Images.tagged(Images.MEMORY_GATEWAY)),
                 settings.text(OperatorVariables.NEURAL_IMAGE, Images.tagged(Images.NEURAL)),
                 settings.text(OperatorVariables.NEURAL_GPU_IMAGE, Images.tagged(Images.NEURAL_GPU)),
+                settings.text(OperatorVariables.AUTOSCALER_IMAGE, Images.tagged(Images.AUTOSCALER)),
                 Images.memoryServers(settings::text),
                 settings.text(OperatorVariables.PULL_POLICY, Images.PULL_POLICY));
         var namespace = settings.text(OperatorVariables.NAMESPACE, "");

@@ -353,6 +353,7 @@ class ClusterOperatorIT {
         kube.runs(namespace, SWARM + "-operator", 1);
         kube.runs(namespace, SWARM + "-memory-gateway", 1);
         kube.runsSet(namespace, SWARM + "-neural");
+        kube.runs(namespace, SWARM + "-autoscaler", 1);
     }
 
     /** Writes the mesh operator's part of the status. */

@@ -69,6 +69,7 @@ final class SwarmFixture implements AutoCloseable {
         kube.runs(namespace, NAME + "-operator", 1);
         kube.runs(namespace, NAME + "-memory-gateway", 1);
         kube.runsSet(namespace, NAME + "-neural");
+        kube.runs(namespace, NAME + "-autoscaler", 1);
         await().until(() -> said(cluster().getStatus().conditions(), "Ready").equals("True/AllReady"));
         await()
                 .until(() -> agents().stream()

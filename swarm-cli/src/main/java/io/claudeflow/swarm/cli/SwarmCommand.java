@@ -2,6 +2,10 @@ package io.claudeflow.swarm.cli;
 
 import io.claudeflow.swarm.cli.command.AotTrainingCommand;
 import io.claudeflow.swarm.cli.command.ApplyCommand;
+import io.claudeflow.swarm.cli.command.AutoscaleCommand;
+import io.claudeflow.swarm.cli.command.AutoscaleExplainCommand;
+import io.claudeflow.swarm.cli.command.AutoscaleSimulateCommand;
+import io.claudeflow.swarm.cli.command.AutoscaleTraceCommand;
 import io.claudeflow.swarm.cli.command.CompletionCommand;
 import io.claudeflow.swarm.cli.command.DecisionCommand;
 import io.claudeflow.swarm.cli.command.DecisionExplainCommand;
@@ -88,6 +92,10 @@ final class SwarmCommand implements Callable<Integer> {
         commands.put("apply", () -> new ApplyCommand(context));
         commands.put("delete", () -> new DeleteCommand(context));
         commands.put("scale", () -> new ScaleCommand(context));
+        commands.put("autoscale", () -> new CommandLine(new AutoscaleCommand())
+                .addSubcommand(new AutoscaleExplainCommand(context))
+                .addSubcommand(new AutoscaleTraceCommand(context))
+                .addSubcommand(new AutoscaleSimulateCommand(context)));
         commands.put("logs", () -> new LogsCommand(context));
         commands.put("task", () -> new CommandLine(new TaskCommand())
                 .addSubcommand(new TaskSubmitCommand(context))

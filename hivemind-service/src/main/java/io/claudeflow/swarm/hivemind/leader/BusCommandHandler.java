@@ -2,8 +2,8 @@ package io.claudeflow.swarm.hivemind.leader;
 
 import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.leader.decisions.DecisionService;
+import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
 import io.claudeflow.swarm.hivemind.leader.dispatch.PlacementReport;
-import io.claudeflow.swarm.hivemind.leader.dispatch.RecentDurations;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskChangeFeed;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskSubmissions;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
@@ -35,14 +35,15 @@ final class BusCommandHandler {
     private final DecisionService decisions;
     private final RegisterService registers;
     private final PlacementReport placements;
-    private final RecentDurations durations;
     private final LearnedCosts costs;
+    private final Dispatcher dispatch;
     private final Supplier<HivemindReply> presence;
     private final BooleanSupplier certain;
 
     BusCommandHandler(LedgerView view, TermProposer log, TaskSubmissions submissions, TaskChangeFeed taskChanges,
             DecisionService decisions,
-            RegisterService registers, PlacementReport placements, RecentDurations durations, LearnedCosts costs,
+            RegisterService registers, PlacementReport placements, LearnedCosts costs,
+            Dispatcher dispatch,
             Supplier<HivemindReply> presence,
             BooleanSupplier certain) {
         this.view = view;
@@ -52,8 +53,8 @@ final class BusCommandHandler {
         this.decisions = decisions;
         this.registers = registers;
         this.placements = placements;
-        this.durations = durations;
         this.costs = costs;
+        this.dispatch = dispatch;
         this.presence = presence;
         this.certain = certain;
     }
@@ -92,11 +93,13 @@ final class BusCommandHandler {
             case HivemindCommand.WriteRegister(var name, var expected, var value) ->
                 registers.write(new LedgerCommand.WriteRegister(name, expected, value));
             case HivemindCommand.ReadDurations() ->
-                Future.succeededFuture(new HivemindReply.StepDurations(durations.all()));
+                Future.succeededFuture(new HivemindReply.StepDurations(dispatch.durations()));
             case HivemindCommand.SetCosts set -> {
                 costs.set(set, now);
                 yield Future.succeededFuture(new HivemindReply.Committed(view.seq()));
             }
+            case HivemindCommand.CordonAgents(var agents, var lifetime) -> present(() -> Future
+                    .succeededFuture(new HivemindReply.BusyAgents(dispatch.cordon(agents, now + lifetime.toMillis()))));
             case HivemindCommand.ReadPresence() -> Future.succeededFuture(presence.get());
             case HivemindCommand.ReadCredentials() -> present(() -> Future.succeededFuture(credentials()));
         };

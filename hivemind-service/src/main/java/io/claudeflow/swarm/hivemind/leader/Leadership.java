@@ -13,7 +13,6 @@ import io.claudeflow.swarm.hivemind.leader.decisions.CandidateAnswers;
 import io.claudeflow.swarm.hivemind.leader.decisions.DecisionService;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
 import io.claudeflow.swarm.hivemind.leader.dispatch.PlacementReport;
-import io.claudeflow.swarm.hivemind.leader.dispatch.RecentDurations;
 import io.claudeflow.swarm.hivemind.leader.dispatch.StepsByAgent;
 import io.claudeflow.swarm.hivemind.leader.dispatch.SubtaskConditions;
 import io.claudeflow.swarm.hivemind.leader.dispatch.TopologyReport;
@@ -39,7 +38,6 @@ import io.claudeflow.swarm.hivemind.scheduler.Scheduler;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
-import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.task.v1.ClientFrame;
 import io.vertx.core.Future;
 import java.util.List;
@@ -66,7 +64,6 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
     private final StepsByAgent stepsByAgent;
     private final ProgressThrottle progress = new ProgressThrottle();
     private final Dispatcher dispatch;
-    private final RecentDurations durations;
     private final LearnedCosts costs;
     private final AgentSessionHandler agentSessions;
     private final SubtaskConditions subtasks;
@@ -80,10 +77,10 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
     private final BallotTasks polls;
     private final LeaderServices services;
     private final StatePublisher states;
+    private final LoadPublisher load;
     private long lastLoggedTick;
     private long lastActive;
     private long tickInterval;
-    private int pending;
 
     Leadership(LeaderDependencies needs, LedgerView view, long term) {
         this.needs = needs;
@@ -103,7 +100,6 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         var frames = new AgentFrames(view.epoch());
         var scheduler = new Scheduler(config.cluster());
         dispatch = new Dispatcher(view, log, transport, sessions, scheduler, stepsByAgent, progress, frames);
-        durations = new RecentDurations(view, stepsByAgent);
         costs = scheduler.costs();
         var placements = new PlacementReport(view, scheduler, log::now);
         var releases = new ReleaseCompatibility(view, ledger, transport);
@@ -121,12 +117,13 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
                 frames);
         states = new StatePublisher(needs, view, term, sessions, stepsByAgent, dispatch, decisions);
         commands = new BusCommandHandler(view, log, submissions, taskChanges, decisions,
-                new RegisterService(view, log, releases), placements, durations, costs, states::presence,
+                new RegisterService(view, log, releases), placements, costs, dispatch, states::presence,
                 ledger::certain);
         clients = new ClientSessionHandler(config, view, log, needs.clientTransport(), callers, submissions);
         requests = new TaskService(config, view, log, callers, submissions, placements, now);
         services = new LeaderServices(requests, decisions,
                 new TopologyReport(view, dispatch::positions, sessions, stepsByAgent)::get);
+        load = new LoadPublisher(needs, view);
         lastLoggedTick = now;
     }
 
@@ -137,7 +134,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
     /** Takes over: queues or tracks every step in the ledger, and writes the lease into the log. */
     void begin() {
         view.tasks().forEach(task -> {
-            count(null, task);
+            load.changed(null, task);
             dispatch.changed(null, task);
             candidates.changed(null, task);
             subtasks.changed(null, task);
@@ -219,9 +216,8 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
                 case LedgerChange.TaskChanged(var task) -> {
                     var before = view.task(task.uid());
                     view.take(change);
-                    count(before, task);
+                    load.changed(before, task);
                     dispatch.changed(before, task);
-                    durations.changed(before, task, entry.time());
                     candidates.changed(before, task);
                     subtasks.changed(before, task);
                     ended(before, task);
@@ -229,13 +225,13 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
                 case LedgerChange.TaskGone(var tombstone) -> {
                     var before = view.task(tombstone.taskUid());
                     view.take(change);
-                    count(before, null);
+                    load.changed(before, null);
                     dispatch.changed(before, null);
                 }
                 case LedgerChange.TaskSettled(var uid) -> {
                     var before = view.task(uid);
                     view.take(change);
-                    count(before, null);
+                    load.changed(before, null);
                     dispatch.changed(before, null);
                 }
                 case LedgerChange.AgentDeclared(var agent) -> {
@@ -291,14 +287,6 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         publishIfDue(false);
     }
 
-    private void count(@Nullable Task before, @Nullable Task after) {
-        pending += (waits(after) ? 1 : 0) - (waits(before) ? 1 : 0);
-    }
-
-    private static boolean waits(@Nullable Task task) {
-        return task != null && task.phase() == TaskPhase.PENDING;
-    }
-
     private void ended(@Nullable Task before, Task task) {
         if (task.terminal() && (before == null || !before.terminal())) {
             meters.ended(task);
@@ -320,7 +308,9 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         log.tick(now);
         progress.due(now).forEach(log::note);
         dispatch.retry();
+        dispatch.uncordon(now);
         costs.expire(now);
+        load.tick();
         taskChanges.wake(now);
         boolean open = view.nextDeadline() != Step.NEVER;
         boolean due = open && log.now() >= view.nextDeadline();
@@ -362,7 +352,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
     /** Publishes the state of the swarm. */
     void publish() {
         states.publish();
-        meters.observed(clients.connected(), view.tasks().size(), pending);
+        meters.observed(clients.connected(), view.tasks().size(), load.pendingTasks());
     }
 
     void end() {

@@ -21,6 +21,7 @@ import io.claudeflow.swarm.hivemind.sim.TestClientTransport;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Register;
+import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
@@ -46,12 +47,13 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
     protected final List<Proposal> proposals = new ArrayList<>();
     protected final List<GatewayFrame> sent = new ArrayList<>();
     public final Map<SessionId, List<GatewayFrame>> told = new HashMap<>();
+    protected final List<LoadSample> loads = new ArrayList<>();
     public final Coordinator leader = new Coordinator(new LeaderDependencies(
             new LeaderConfig("uid", "c", 0, new AgentLease(Duration.ofSeconds(5), Duration.ofSeconds(1))), this, this,
             new TestClientTransport(),
             (token, _) -> new Verification.Agent(token, token, Instant.MAX.minusSeconds(100)),
             (_, _, _) -> Future.succeededFuture(true), new PlainAnswers(answer -> answer), new NoMeters(), _ -> {},
-            every -> pace = every, this::now, () -> Instant.EPOCH), _ -> {});
+            loads::add, every -> pace = every, this::now, () -> Instant.EPOCH), _ -> {});
     /** What the leader has registered for the agents' streams; null: it does not lead any more. */
     protected @Nullable AgentSessions registered;
     /** The feature level that each replica can read. */

@@ -76,7 +76,7 @@ final class Replica implements RaftNode.Machine {
                 new AgentLease(Duration.ofSeconds(5), Duration.ofSeconds(1)));
         var needs = new LeaderDependencies(config, log, gateway, swarm.watched == null ? door : swarm.watched,
                 new PodTokens(clocks), (when, _, _) -> holds(when), new PlainAnswers(Graphs::digest), new NoMeters(),
-                state -> swarm.heard(this, state), _ -> {}, clocks::millis,
+                state -> swarm.heard(this, state), _ -> {}, _ -> {}, clocks::millis,
                 () -> Instant.ofEpochMilli(clocks.wallMillis()));
         var coordinator = new Coordinator(needs, cause -> {
             throw new IllegalStateException(cause);

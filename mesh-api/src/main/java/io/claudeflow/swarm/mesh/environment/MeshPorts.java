@@ -23,6 +23,8 @@ public final class MeshPorts {
     public static final int MEMORY = 7_446;
     /** The neural service's HTTP and gRPC APIs. */
     public static final int NEURAL = 7_447;
+    /** The autoscaler's HTTP API. */
+    public static final int AUTOSCALER = 7_448;
     /** The Sentinels of a replicated Redis in the previous release. */
     public static final int SENTINEL = 26_379;
     /** etcd's traffic between members. */

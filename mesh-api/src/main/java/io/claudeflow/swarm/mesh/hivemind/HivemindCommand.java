@@ -216,6 +216,12 @@ public sealed interface HivemindCommand {
     record SetCosts(String model, Map<String, Map<String, Float>> seconds,
             Duration lifetime) implements HivemindCommand {}
 
+    /**
+     * Gives these agents no new steps for a while, so that they can be deleted once they are idle. Only this leader
+     * keeps it. Key: the agents. Answer: BusyAgents.
+     */
+    record CordonAgents(Set<String> agentUids, Duration lifetime) implements HivemindCommand {}
+
     /** Reads the credentials of agents and users. Answer: Credentials. */
     record ReadCredentials() implements HivemindCommand {}
 

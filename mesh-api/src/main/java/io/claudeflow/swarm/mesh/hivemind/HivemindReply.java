@@ -59,6 +59,9 @@ public sealed interface HivemindReply {
     /** @param steps the oldest first */
     record StepDurations(List<StepDuration> steps) implements HivemindReply {}
 
+    /** The agents that hold a step, or are about to. */
+    record BusyAgents(Set<String> agentUids) implements HivemindReply {}
+
     record Decision(DecisionState state) implements HivemindReply {}
 
     /** The vote is in the ledger. Contains its index within the decision, from 1, and its hash. */

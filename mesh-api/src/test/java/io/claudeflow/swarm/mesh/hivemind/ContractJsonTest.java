@@ -50,6 +50,7 @@ class ContractJsonTest {
                         List.of(new HivemindCommand.ProposeDecision.Option("a", "")), DecisionSettings.NONE),
                 new HivemindCommand.ReadDecision("d", Duration.ofSeconds(3)),
                 new HivemindCommand.Vote("d", "token", "b", "a", "why"), new HivemindCommand.ReadPresence(),
+                new HivemindCommand.CordonAgents(Set.of("u"), Duration.ofSeconds(30)),
                 new HivemindCommand.ReadDurations(),
                 new HivemindCommand.SetCosts("m", Map.of("k", Map.of("a-0", 1.5f)), Duration.ofSeconds(90)),
                 new HivemindCommand.ReadCredentials(), new HivemindCommand.ReadRegister("r"),
@@ -80,7 +81,7 @@ class ContractJsonTest {
                 new HivemindReply.Credentials(new Trust("iss", "aud", "ns", "sa", "user", "job", "{}"),
                         Map.of("p", "a-0")),
                 new HivemindReply.Decision(new DecisionState("d", "Closed", "Selected", "a", "1", "Selected.")),
-                new HivemindReply.Counted(1, "h"),
+                new HivemindReply.Counted(1, "h"), new HivemindReply.BusyAgents(Set.of("u")),
                 new HivemindReply.StepDurations(List.of(new StepDuration("k", "a-0", "coder", 0, 1.5))),
                 new HivemindReply.Register("v", 3),
                 new HivemindReply.Presence(state, Set.of("u")));

@@ -86,7 +86,8 @@ final class ClusterCaches {
                 own(cluster, get(Deployment.class, namespace, names.operator())),
                 own(cluster, get(StatefulSet.class, namespace, names.memory())),
                 own(cluster, get(Deployment.class, namespace, names.memoryGateway())),
-                own(cluster, get(StatefulSet.class, namespace, names.neural())), certificate, agents);
+                own(cluster, get(StatefulSet.class, namespace, names.neural())),
+                own(cluster, get(Deployment.class, namespace, names.autoscaler())), certificate, agents);
     }
 
     /** Pods of the swarm's own services; the mesh operator watches those of agents and Jobs. */

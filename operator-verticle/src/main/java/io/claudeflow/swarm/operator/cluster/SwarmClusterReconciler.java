@@ -9,6 +9,7 @@ import io.claudeflow.swarm.operator.adapter.kube.EventRecorder;
 import io.claudeflow.swarm.operator.adapter.kube.PodDiagnosis;
 import io.claudeflow.swarm.operator.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.adapter.kube.ReadAfterWriteCache;
+import io.claudeflow.swarm.operator.adapter.kube.Scale;
 import io.claudeflow.swarm.operator.adapter.kube.StatusWriter;
 import io.claudeflow.swarm.operator.certificate.Issuance;
 import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
@@ -254,7 +255,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
      */
     private static void writeReplicas(SwarmCluster cluster, ClusterObjects objects, Context<SwarmCluster> context) {
         if (cluster.getSpec().replicas() == null) {
-            Scale.write(context.getClient(), cluster, objects.agentsWanted());
+            Scale.write(context.getClient(), cluster, objects.agentsWanted(), Labels.CLUSTER_OPERATOR);
         }
     }
 
@@ -276,7 +277,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
         var client = context.getClient();
         var sets = observed.statefulSets()
                 .map(set -> PodDiagnosis.problem(set, client));
-        var deployments = Stream.of(observed.operator(), observed.memoryGateway())
+        var deployments = Stream.of(observed.operator(), observed.memoryGateway(), observed.autoscaler())
                 .filter(Objects::nonNull)
                 .map(PodProblem::of);
         var pods = cache.pods(cluster).stream().map(pod -> PodDiagnosis.problem(pod, client));

@@ -45,6 +45,8 @@ public final class ConditionCatalog {
     public static final String WAITING_FOR_HIVEMIND = "WaitingForHiveMind";
     public static final String WAITING_FOR_AGENTS = "WaitingForAgents";
     public static final String WAITING_FOR_NEURAL = "WaitingForNeuralService";
+    public static final String WAITING_FOR_AUTOSCALER = "WaitingForAutoscaler";
+    public static final String SCALING_IMPAIRED = "ScalingImpaired";
     public static final String LOADING = "Loading";
     public static final String MODEL_FAILED = "ModelFailed";
     public static final String NO_NEURAL_SERVICE = "NoNeuralService";
@@ -115,6 +117,8 @@ public final class ConditionCatalog {
             row(CLUSTER, READY, "False", WAITING_FOR_AGENTS, "Fewer agents are registered than wanted."),
             row(CLUSTER, READY, "Unknown", MESH_OPERATOR_UNAVAILABLE,
                     "The mesh operator's Deployment has no ready replica, so nobody knows how the mesh is."),
+            row(CLUSTER, READY, "False", WAITING_FOR_AUTOSCALER,
+                    "The autoscaler has no ready pod. The number of agents stays as it is."),
             row(CLUSTER, READY, "False", WAITING_FOR_NEURAL,
                     "The neural service has no ready pod. Tasks run all the same."),
             row(CLUSTER, READY, "False", WAITING_FOR_MEMORY, "The shared memory has taken no write yet."),
@@ -170,8 +174,11 @@ public final class ConditionCatalog {
                     "Models are being fetched, or the neural service does not answer."),
             row(CLUSTER, MODELS_READY, "False", MODEL_FAILED,
                     "The message has name, path and cause. The other models serve."),
-            row(CLUSTER, AUTOSCALING_READY, "False", NOT_AVAILABLE,
-                    SECTION + " topologyRatios and minAgents hold; kubectl scale sets the number of agents."),
+            row(CLUSTER, AUTOSCALING_READY, "True", SERVING,
+                    "The autoscaler is ready; status.autoscaling has its last decision."),
+            row(CLUSTER, AUTOSCALING_READY, "False", WAITING_FOR_AUTOSCALER, "The autoscaler has no ready pod."),
+            row(CLUSTER, AUTOSCALING_READY, "False", SCALING_IMPAIRED,
+                    "A metric is missing, a setting is wrong, or no decision arrives; the message says which."),
             row(CLUSTER, MONITORING_READY, "False", NOT_AVAILABLE, SECTION),
             row(CLUSTER, KNOWLEDGE_READY, "False", NOT_AVAILABLE, SECTION),
             row(CLUSTER, BACKUP_READY, "False", NOT_AVAILABLE, SECTION),

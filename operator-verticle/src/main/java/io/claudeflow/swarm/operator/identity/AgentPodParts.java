@@ -50,11 +50,16 @@ public final class AgentPodParts {
     /** Variables that are the same for all agents of a swarm: the tracing endpoint and the addresses of its services. */
     public static List<EnvVar> shared(ClusterNames names, SwarmClusterSpec cluster, boolean secured) {
         var env = new ArrayList<>(PodParts.tracing(cluster));
+        var scheme = secured ? "https://" : "http://";
         if (cluster.memory() != null) {
-            env.add(PodParts.env(AgentVariables.MEMORY_URL, (secured ? "https://" : "http://") + names.memoryApi()));
+            env.add(PodParts.env(AgentVariables.MEMORY_URL, scheme + names.memoryApi()));
         }
         if (NeuralSpec.served(cluster.neural())) {
-            env.add(PodParts.env(AgentVariables.NEURAL_URL, (secured ? "https://" : "http://") + names.neuralApi()));
+            env.add(PodParts.env(AgentVariables.NEURAL_URL, scheme + names.neuralApi()));
+        }
+        // Also while it is turned off: another variable would replace all agents.
+        if (cluster.autoscaling() != null) {
+            env.add(PodParts.env(AgentVariables.AUTOSCALER_URL, scheme + names.autoscalerApi()));
         }
         return env;
     }

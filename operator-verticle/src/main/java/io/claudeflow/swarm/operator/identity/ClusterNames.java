@@ -86,6 +86,16 @@ public record ClusterNames(String namespace, String cluster) {
         return host(neural()) + ":" + MeshPorts.NEURAL;
     }
 
+    /** The autoscaler's Deployment, Service and HorizontalPodAutoscaler. */
+    public String autoscaler() {
+        return cluster + "-autoscaler";
+    }
+
+    /** {@code host:port} of the autoscaler's API. */
+    public String autoscalerApi() {
+        return host(autoscaler()) + ":" + MeshPorts.AUTOSCALER;
+    }
+
     /** The mesh operator's Deployment. */
     public String operator() {
         return cluster + "-operator";

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param pullPolicy of every container that the operators create
  */
 public record Images(String operator, String hivemind, String agent, String memoryGateway, String neural,
-        String neuralGpu,
+        String neuralGpu, String autoscaler,
         Map<MemoryBackend, String> memoryServers, String pullPolicy) {
     public static final String OPERATOR = "claudeflow/swarm-operator";
     public static final String HIVEMIND = "claudeflow/swarm-hivemind";
@@ -24,12 +24,13 @@ public record Images(String operator, String hivemind, String agent, String memo
     public static final String MEMORY_GATEWAY = "claudeflow/swarm-memory-gateway";
     public static final String NEURAL = "claudeflow/swarm-neural";
     public static final String NEURAL_GPU = "claudeflow/swarm-neural-gpu";
+    public static final String AUTOSCALER = "claudeflow/swarm-autoscaler";
     public static final String PULL_POLICY = "IfNotPresent";
 
     /** This project's images, tagged with the release, and the third-party images that belong to it. */
     public static Images ofRelease() {
         return new Images(tagged(OPERATOR), tagged(HIVEMIND), tagged(AGENT), tagged(MEMORY_GATEWAY), tagged(NEURAL),
-                tagged(NEURAL_GPU),
+                tagged(NEURAL_GPU), tagged(AUTOSCALER),
                 memoryServers((_, image) -> image), PULL_POLICY);
     }
 

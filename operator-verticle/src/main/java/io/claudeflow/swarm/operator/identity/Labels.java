@@ -51,6 +51,7 @@ public final class Labels {
     public static final String MEMORY = "memory";
     public static final String MEMORY_GATEWAY = "memory-gateway";
     public static final String NEURAL = "neural";
+    public static final String AUTOSCALER = "autoscaler";
     public static final String OPERATOR = "operator";
     public static final String AGENT = "agent";
     public static final String JOB = "job";

@@ -38,13 +38,17 @@ final class House {
             new Module("hivemind-service", "hivemind", Set.of("kit", "mesh"), 60),
             new Module("memory-gateway", "memory", Set.of("kit", "mesh"), 30),
             new Module("neural-service", "neural", Set.of("kit", "mesh"), 30),
+            new Module("autoscaler-service", "autoscaler", Set.of("kit", "mesh"), 20),
             new Module("agent-runtime", "agent", Set.of("kit", "mesh"), 30),
             new Module("operator-verticle", "operator", Set.of("kit", "mesh", "api"), 50),
             new Module("local-cluster", "local", Set.of("kit"), 100),
             // The one module that depends on every service: it hands the table of images to the kubelet.
             new Module("swarm-cli", "cli",
-                    Set.of("api", "kit", "mesh", "hivemind", "memory", "neural", "agent", "operator", "local"), 50),
-            new Module("benchmarks", "benchmarks", Set.of("kit", "mesh", "hivemind", "memory", "neural"), 8));
+                    Set.of("api", "kit", "mesh", "hivemind", "memory", "neural", "autoscaler", "agent", "operator",
+                            "local"),
+                    50),
+            new Module("benchmarks", "benchmarks", Set.of("kit", "mesh", "hivemind", "memory", "neural", "autoscaler"),
+                    8));
 
     static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class PureFeaturesTest {
     private static final List<String> SERVICES = List.of("hivemind-service", "memory-gateway", "neural-service",
+            "autoscaler-service",
             "agent-runtime",
             "operator-verticle");
 
@@ -59,9 +60,9 @@ class PureFeaturesTest {
             new Acting("operator\\..*Reconciler.*", Set.of(Means.KUBERNETES, Means.LOG),
                     "reconcilers carry out what was decided"),
             new Acting(
-                    "operator\\.cluster\\.(ResourceApplier|ClusterCaches|RetiredVolumes|IssuedAuthority|MemorySecrets|RandomSecret|Scale|SecretFiles|SwarmCertificates).*",
+                    "operator\\.cluster\\.(ResourceApplier|ClusterCaches|RetiredVolumes|IssuedAuthority|MemorySecrets|RandomSecret|SecretFiles|SwarmCertificates).*",
                     Set.of(Means.KUBERNETES, Means.LOG),
-                    "parts of the reconciler: caches, /scale, Secrets, volumes of removed replicas"),
+                    "parts of the reconciler: caches, Secrets, volumes of removed replicas"),
             new Acting("operator\\.job\\.(JobCaches|TaskJobs).*", Set.of(Means.KUBERNETES),
                     "parts of the tasks' reconciler: Jobs, claims and their pods"),
             new Acting("operator\\.lease\\..*", Set.of(Means.KUBERNETES, Means.LOG),

@@ -22,7 +22,7 @@ class ContainersIT {
                         apiVersion: swarm.claudeflow.io/v1alpha1
                         kind: SwarmCluster
                         metadata: {name: minimal}
-                        spec: {topology: mesh, hiveMind: {replicas: 1}, replicas: 1, autoscaling: {topologyRatios: {coder: 100}}}
+                        spec: {topology: mesh, hiveMind: {replicas: 1}, replicas: 1, autoscaling: {enabled: false, topologyRatios: {coder: 100}}}
                         """);
         swarm = new LocalSwarm(new Place("embedded", "thread"), folder.resolve("data")).up(cluster.toString());
     }

@@ -28,17 +28,17 @@ final class DocumentationBlocks {
 
     /** By the numbers of the blocks that have resources of ours: what this release does not have of them, as their conditions say. */
     private static final String LACKING = """
-            1 AutoscalingReady BackupReady KnowledgeReady MonitoringReady
+            1 BackupReady KnowledgeReady MonitoringReady
             2
             3
             4 KnowledgeReady
-            5 AutoscalingReady
+            5
             6
             7
             8
             9
             10
-            11 AutoscalingReady KnowledgeReady
+            11 KnowledgeReady
             12 VolumesReady
             13 MonitoringReady
             15

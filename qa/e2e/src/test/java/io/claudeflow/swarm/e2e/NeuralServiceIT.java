@@ -49,7 +49,7 @@ class NeuralServiceIT {
                 .up("examples/minimal-cluster.yaml")) {
             patch(swarm, "{replicas: 2, hiveMind: {syncInterval: 2s}, neural: {replicas: 2, trainingEnabled: true}}");
             awaitOutput(swarm, "swarm model rounds", "\n1 ");
-            var script = "case $SWARM_AGENT in *-0) sleep 0.5;; esac";
+            var script = "case $SWARM_AGENT in *-0) sleep 0.3;; esac";
             swarm.bash(
                     """
                             tasks=$(swarm endpoint)/v1/tasks token=$(swarm token)
@@ -57,8 +57,8 @@ class NeuralServiceIT {
                             """
                             .formatted(script))
                     .ok();
-            awaitOutput(swarm, "swarm task submit --wait -- '" + script
-                    + "'; kubectl get swarmtasks -o jsonpath='{range .items[*]}{.status.assignedAgents[0]} {.status.placedBy};{end}'",
+            awaitOutput(swarm, "printf %s '" + script
+                    + "' | swarm task submit --wait -; kubectl get swarmtasks -o jsonpath='{range .items[*]}{.status.assignedAgents[0]} {.status.placedBy};{end}'",
                     "-1 task-costs version");
             awaitOutput(swarm, "swarm model rounds | tail -n 2 | awk '{print $2}' | uniq -c", " 2 ");
 

@@ -54,8 +54,7 @@ class RealClusterIT {
         answers.put("kubectl get swarmclusters,swarmagents -w", "you may only specify a single resource type");
         answers.put("kubectl get pods -l component=hivemind", "research-swarm-hivemind-2 +1/1 +Running");
         answers.put("kubectl logs <agent-pod> | grep -i hivemind", "connected to the hivemind");
-        // There is no autoscaler yet.
-        answers.put("kubectl describe hpa", "No resources found");
+        answers.put("kubectl describe hpa", "task_queue_depth: 0, target 10 per agent");
         answers.put("kubectl top nodes", "[0-9]+%");
         answers.put("kubectl top pods", "research-swarm-hivemind-0 +[0-9]+m");
         answers.put("kubectl get pods -l component=memory", "research-swarm-memory-0 +2/2 +Running");
@@ -184,11 +183,11 @@ class RealClusterIT {
     @Test
     @Order(6)
     void everyDoorIsOpenToThoseAloneForWhomItIs() {
-        var anybody = "agent:9090 hivemind:9090 memory:9090 memory-gateway:9090 neural:9090 operator:8080 ";
-        var neighbour = anybody + "hivemind:7443 memory-gateway:7446 neural:7447 ";
+        var anybody = "agent:9090 hivemind:9090 memory:9090 memory-gateway:9090 neural:9090 autoscaler:9090 operator:8080 ";
+        var neighbour = anybody + "hivemind:7443 memory-gateway:7446 neural:7447 autoscaler:7448 ";
         var bus = neighbour
                 + "hivemind:15701 hivemind:5701 memory:15701 memory:5701 memory-gateway:15701 memory-gateway:5701"
-                + " neural:15701 neural:5701 operator:15701 operator:5701 ";
+                + " neural:15701 neural:5701 autoscaler:15701 autoscaler:5701 operator:15701 operator:5701 ";
         var doors = Map.of("outsider", anybody, "neighbour", neighbour, "job", neighbour, "agent",
                 neighbour + "memory:6379", "hivemind",
                 bus + "hivemind:7444 hivemind:7445", "memory-gateway", bus + "memory:6379", "memory",
@@ -220,7 +219,7 @@ class RealClusterIT {
         var answer = bash(
                 """
                         of="-n %1$s get pods -l swarm.claudeflow.io/cluster=%2$s,component"
-                        targets=$(for to in agent hivemind memory memory-gateway neural operator; do
+                        targets=$(for to in agent hivemind memory memory-gateway neural autoscaler operator; do
                           kubectl $of=$to --no-headers -o custom-columns=:metadata.labels.component,:status.podIP | tail -n 1
                         done)
                         pod=$(kubectl $of=%3$s -o name | head -n 1)
@@ -228,7 +227,7 @@ class RealClusterIT {
                         if [ %3$s = outsider ]; then where=elsewhere; fi
                         kubectl exec -n $where "${pod:-pod/%3$s}" -- bash -c '
                           while read -r to ip; do
-                            for port in 2379 2380 5701 5702 6379 7443 7444 7445 7446 7447 8080 9090 15701 26379; do
+                            for port in 2379 2380 5701 5702 6379 7443 7444 7445 7446 7447 7448 8080 9090 15701 26379; do
                               { timeout 2 bash -c "</dev/tcp/$ip/$port" 2>/dev/null; [ $? = 124 ] || echo "$to:$port"; } &
                             done
                           done <<< "$1"
@@ -241,6 +240,14 @@ class RealClusterIT {
 
     @Test
     @Order(7)
+    void theSwarmFollowsItsLoad() {
+        var wave = new LoadWave(RealCluster::bash);
+        wave.riseAndFall(Integer.getInteger("autoscaling.agents", 5));
+        wave.measure();
+    }
+
+    @Test
+    @Order(8)
     void everythingGoesThatWasInstalled() {
         var gone = bash("./deploy/deploy-hivemind-operator.sh --uninstall --purge").ok();
         assertTrue(gone.out().matches("(?s).*default +research-swarm.*"), gone::toString);
@@ -250,7 +257,7 @@ class RealClusterIT {
 
     /** As when a node is drained. */
     @Test
-    @Order(8)
+    @Order(9)
     void anotherOfThreeOperatorsTakesOverWithinSeconds() {
         bash("./deploy/deploy-hivemind-operator.sh --ha").ok();
         assertEquals("3",
@@ -272,7 +279,7 @@ class RealClusterIT {
 
     /** It has no right anywhere else. */
     @Test
-    @Order(9)
+    @Order(10)
     void anOperatorOfOneNamespaceLeavesSwarmsThatGoOnWithoutIt() {
         bash("./deploy/deploy-hivemind-operator.sh --namespace team").ok();
         var checked = bash("./deploy/deploy-hivemind-operator.sh --namespace team --dry-run").ok();

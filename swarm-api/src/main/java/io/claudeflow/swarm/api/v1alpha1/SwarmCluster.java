@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.api.v1alpha1;
 
+import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingStatus;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus;
 import io.claudeflow.swarm.api.v1alpha1.schema.KindSchema;
@@ -16,6 +17,7 @@ import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.Optional;
 
 /** A whole swarm: its hive-mind, memory, models, scaling and agents. */
 @Group(SwarmApi.GROUP)
@@ -47,4 +49,9 @@ import io.fabric8.kubernetes.model.annotation.Version;
                 + " together, because agents are named <cluster>-<type>-<n>")
 public final class SwarmCluster extends CustomResource<SwarmClusterSpec, SwarmClusterStatus> implements Namespaced {
     private static final long serialVersionUID = 1L;
+
+    /** Empty until the autoscaler's first decision. */
+    public Optional<AutoscalingStatus> autoscaling() {
+        return Optional.ofNullable(getStatus()).map(SwarmClusterStatus::autoscaling);
+    }
 }

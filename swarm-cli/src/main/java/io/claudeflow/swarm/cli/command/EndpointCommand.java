@@ -20,7 +20,7 @@ public final class EndpointCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
-    @Parameters(index = "0", arity = "0..1", paramLabel = "SERVICE", defaultValue = "hivemind", description = "Which one: hivemind, which serves /v1/tasks, memory or neural. Default: hivemind.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "SERVICE", defaultValue = "hivemind", description = "Which one: hivemind, which serves /v1/tasks, memory, neural or autoscaler. Default: hivemind.")
     private String service = "hivemind";
     @Option(names = "--cluster", paramLabel = "NAME", description = "SwarmCluster. Default: the namespace's only one.")
     private @Nullable String cluster;

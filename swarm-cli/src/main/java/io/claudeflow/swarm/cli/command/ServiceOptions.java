@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.command;
 import io.claudeflow.swarm.cli.CommandContext;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.service.AutoscalerClient;
 import io.claudeflow.swarm.cli.service.Endpoints;
 import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.cli.service.MemoryClient;
@@ -37,6 +38,10 @@ final class ServiceOptions {
     /** @param agent whose token is used; null: that of a person */
     MemoryClient memory(CommandContext context, @Nullable String agent) {
         return new MemoryClient(open(context, "memory", agent));
+    }
+
+    AutoscalerClient autoscaler(CommandContext context) {
+        return new AutoscalerClient(open(context, "autoscaler", null));
     }
 
     NeuralClient neural(CommandContext context) {

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Present state of a swarm's clusters, pods and agents, for display while it starts. Thread-safe. */
 public final class Board {
@@ -90,7 +91,9 @@ public final class Board {
     /** The conditions of services may still be those of the previous run; a pod that has become ready in this one serves. */
     private boolean ready(KubeObject cluster) {
         return readiness.ready(cluster) && (!cluster.holds("MemoryReady") || serves(cluster, "memory-gateway"))
-                && (!cluster.map("status.endpoints").containsKey("neural") || serves(cluster, "neural"));
+                && Stream.of("neural", "autoscaler")
+                        .filter(cluster.map("status.endpoints")::containsKey)
+                        .allMatch(service -> serves(cluster, service));
     }
 
     private boolean serves(KubeObject cluster, String component) {

@@ -44,7 +44,7 @@ public final class AotTraining {
             apiVersion: swarm.claudeflow.io/v1alpha1
             kind: SwarmCluster
             metadata: {name: training}
-            spec: {topology: hierarchical, replicas: 2, hiveMind: {replicas: 3}, memory: {replication: 3, persistence: true}, neural: {}}
+            spec: {topology: hierarchical, replicas: 2, hiveMind: {replicas: 3}, memory: {replication: 3, persistence: true}, neural: {}, autoscaling: {minAgents: 2}}
             """;
     private static final List<List<String>> COMMANDS = List.of(
             List.of("task", "submit", "--name", "one", "--wait", "--", "echo", "x"),

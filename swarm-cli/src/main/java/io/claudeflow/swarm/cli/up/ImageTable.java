@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.up;
 
+import io.claudeflow.swarm.autoscaler.AutoscalerApplication;
 import io.claudeflow.swarm.cli.agent.LocalAgent;
 import io.claudeflow.swarm.hivemind.HivemindApplication;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -59,6 +60,9 @@ final class ImageTable {
                         io.claudeflow.swarm.memory.adapter.hazelcast.member.Main.class.getName(), jvm),
                 "claudeflow/swarm-neural",
                 new Image.Service(NeuralApplication::create, io.claudeflow.swarm.neural.Main.class.getName(), jvm),
+                "claudeflow/swarm-autoscaler",
+                new Image.Service(AutoscalerApplication::create, io.claudeflow.swarm.autoscaler.Main.class.getName(),
+                        jvm),
                 "claudeflow/swarm-agent",
                 new Image.Service(agent.factory(), io.claudeflow.swarm.cli.agent.Main.class.getName(), agents)));
         for (var backend : MemoryBackend.values()) {

@@ -6,6 +6,8 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.kit.trace.Tracer;
+import io.claudeflow.swarm.mesh.autoscaler.AutoscalerChannels;
+import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import io.claudeflow.swarm.mesh.hivemind.HivemindChannels;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
@@ -71,5 +73,9 @@ public final class HivemindBus {
                 span.fail(String.valueOf(answered.cause().getMessage()));
             }
         });
+    }
+
+    public void publishLoad(LoadSample sample) {
+        bus.publish(AutoscalerChannels.LOAD, new AutoscalerChannels.Load(clusterUid, sample));
     }
 }

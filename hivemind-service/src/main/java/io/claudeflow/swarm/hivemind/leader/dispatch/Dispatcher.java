@@ -18,6 +18,7 @@ import io.claudeflow.swarm.hivemind.scheduler.Placement;
 import io.claudeflow.swarm.hivemind.scheduler.PlacementPreference;
 import io.claudeflow.swarm.hivemind.scheduler.Scheduler;
 import io.claudeflow.swarm.hivemind.topology.Positions;
+import io.claudeflow.swarm.mesh.hivemind.StepDuration;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,7 +56,10 @@ public final class Dispatcher {
     private final Set<StepKey> untold = new HashSet<>();
     /** Steps that the topology restricts to one agent or team. */
     private final Set<StepKey> bound = new LinkedHashSet<>();
+    /** Agents that are about to be deleted, and until when they get no steps, in monotonic milliseconds. */
+    private final Map<String, Long> cordoned = new HashMap<>();
     private final TopologyPlacement topology;
+    private final RecentDurations durations = new RecentDurations();
     private int proposed;
     private int ticks;
 
@@ -153,7 +157,12 @@ public final class Dispatcher {
             return;
         }
         var key = before.key(was);
-        stepsByAgent.remove(holder.agentUid(), before.uid(), was.path());
+        var since = stepsByAgent.remove(holder.agentUid(), before.uid(), was.path());
+        var agent = view.agent(holder.agentUid());
+        if (after != null && since != null && agent != null) {
+            durations.ended(after, was, agent, stepsByAgent.load(agent.uid()),
+                    log.now() - Math.min(since, was.work().since()));
+        }
         scheduler.release(holder.agentUid());
         progress.forget(key);
         untold.remove(key);
@@ -191,7 +200,7 @@ public final class Dispatcher {
             return;
         }
         if (!sameAttempt(was, step)) {
-            stepsByAgent.add(holder.agentUid(), task.uid(), step.path());
+            stepsByAgent.add(holder.agentUid(), task.uid(), step.path(), log.now());
             scheduler.occupy(holder.agentUid());
             if (step.phase() != StepPhase.CANCELLING) {
                 push(task, step);
@@ -243,7 +252,7 @@ public final class Dispatcher {
     /** An agent may get steps from now on. */
     public void join(Agent agent, AgentSession session) {
         var who = session.registered;
-        if (who == null || session.draining || view.drain() != null) {
+        if (who == null || session.draining || cordoned.containsKey(agent.uid()) || view.drain() != null) {
             return;
         }
         var job = agent.declaration().job();
@@ -268,6 +277,39 @@ public final class Dispatcher {
 
     public void leave(String agentUid) {
         scheduler.leave(agentUid);
+    }
+
+    /** Gives these agents no new steps until then. Returns all busy agents. */
+    public Set<String> cordon(Set<String> agentUids, long until) {
+        var busy = new HashSet<>(stepsByAgent.agents());
+        busy.addAll(reserved.keySet());
+
+        for (var uid : agentUids) {
+            cordoned.put(uid, until);
+            scheduler.leave(uid);
+        }
+        return busy;
+    }
+
+    /** Lets agents work again that are still there when their cordon ends. */
+    public void uncordon(long now) {
+        for (var uid : cordoned.entrySet()
+                .stream()
+                .filter(one -> one.getValue() <= now)
+                .map(Map.Entry::getKey)
+                .toList()) {
+            cordoned.remove(uid);
+            var agent = view.agent(uid);
+            var session = sessions.of(uid);
+            if (agent != null && session != null) {
+                join(agent, session);
+                schedule();
+            }
+        }
+    }
+
+    public List<StepDuration> durations() {
+        return durations.all();
     }
 
     public int waiting() {

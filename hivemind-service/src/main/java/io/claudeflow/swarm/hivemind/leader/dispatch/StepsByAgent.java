@@ -5,15 +5,17 @@ import io.claudeflow.swarm.hivemind.ledger.Step;
 import io.claudeflow.swarm.hivemind.ledger.Task;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The steps that each agent holds, according to the ledger. */
 public final class StepsByAgent {
     private final LedgerView view;
-    private final Map<String, Set<Place>> byAgent = new HashMap<>();
+    /** With the logged milliseconds at which this leader has seen each assignment. */
+    private final Map<String, Map<Place, Long>> byAgent = new HashMap<>();
     private int steps;
 
     private record Place(String taskUid, String path) {}
@@ -25,20 +27,24 @@ public final class StepsByAgent {
         this.view = view;
     }
 
-    void add(String agentUid, String taskUid, String path) {
-        if (byAgent.computeIfAbsent(agentUid, _ -> new LinkedHashSet<>()).add(new Place(taskUid, path))) {
+    void add(String agentUid, String taskUid, String path, long time) {
+        if (byAgent.computeIfAbsent(agentUid, _ -> new LinkedHashMap<>()).put(new Place(taskUid, path), time) == null) {
             steps++;
         }
     }
 
-    void remove(String agentUid, String taskUid, String path) {
+    /** Returns the time of its assignment; null: the agent did not hold it. */
+    @Nullable
+    Long remove(String agentUid, String taskUid, String path) {
         var places = byAgent.get(agentUid);
-        if (places != null && places.remove(new Place(taskUid, path))) {
+        var since = places == null ? null : places.remove(new Place(taskUid, path));
+        if (places != null && since != null) {
             steps--;
             if (places.isEmpty()) {
                 byAgent.remove(agentUid);
             }
         }
+        return since;
     }
 
     public int load(String agentUid) {
@@ -48,7 +54,7 @@ public final class StepsByAgent {
 
     public List<Held> of(String agentUid) {
         var held = new ArrayList<Held>();
-        for (var place : byAgent.getOrDefault(agentUid, Set.of())) {
+        for (var place : byAgent.getOrDefault(agentUid, Map.of()).keySet()) {
             var task = view.task(place.taskUid());
             var step = task == null ? null : task.step(place.path());
             if (task != null && step != null) {

@@ -73,7 +73,11 @@ public final class AccessObjects {
                 rule("", "pods", "get", "list", "watch", "create", "delete"),
                 rule("batch", "jobs", "get", "list", "watch", "create", "delete"),
                 rule("", "persistentvolumeclaims", "get", "create"),
-                rule("", "events", "get", "create", "patch")));
+                rule("", "events", "get", "create", "patch"),
+                named(SwarmApi.GROUP, "swarmclusters/scale", names.cluster(), "update"),
+                rule("metrics.k8s.io", "pods", "list"),
+                named("autoscaling", "horizontalpodautoscalers/status", names.autoscaler(), "patch"),
+                named("autoscaling", "horizontalpodautoscalers", names.autoscaler(), "create", "patch", "delete")));
         if (leaseRole == null) {
             rules.add(rule("coordination.k8s.io", "leases", "create"));
             rules.add(named("coordination.k8s.io", "leases", names.operatorAccount(), "get", "update"));

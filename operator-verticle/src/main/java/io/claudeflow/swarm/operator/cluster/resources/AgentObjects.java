@@ -31,7 +31,8 @@ final class AgentObjects {
                 .withLabels(labels)
                 .withOwnerReferences(Owner.controlledBy(cluster))
                 .build());
-        object.setSpec(spec(cluster, agent.type()));
+        object.setSpec(SpotPlacement.of(spec(cluster, agent.type()), AgentPlan.number(agent.name()),
+                cluster.getSpec().autoscaling()));
         return object;
     }
 

@@ -25,7 +25,7 @@ public record AgentPlan(List<Agent> keep, List<String> remove) {
     /**
      * An agent that the cluster operator created.
      *
-     * @param running number of tasks that it runs now
+     * @param running number of tasks that it runs now; -1: the autoscaler has drained it
      */
     public record Agent(String name, String type, int running) {}
 
@@ -64,7 +64,8 @@ public record AgentPlan(List<Agent> keep, List<String> remove) {
         return new AgentPlan(keep, remove);
     }
 
-    private static int number(String name) {
+    /** The number at the end of an agent's name; -1: it has none. */
+    public static int number(String name) {
         var digits = name.substring(name.lastIndexOf('-') + 1);
         return digits.chars().allMatch(Character::isDigit) && digits.length() < 9 ? Integer.parseInt(digits) : -1;
     }

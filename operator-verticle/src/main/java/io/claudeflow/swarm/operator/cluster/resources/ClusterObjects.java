@@ -12,11 +12,14 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -49,6 +52,7 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
         mesh.addAll(new HivemindObjects(cluster, names, images, group).desired(observed));
         mesh.addAll(new MemoryObjects(cluster, names, images).desired(observed));
         mesh.addAll(new NeuralObjects(cluster, names, images).desired(observed));
+        mesh.addAll(AutoscalerObjects.desired(cluster, names, images, observed));
         mesh.addAll(new NetworkObjects(cluster, names).desired(observed));
         var certificate = observed.certificate();
         int wanted = wanted(cluster);
@@ -81,11 +85,12 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
 
     /** The cluster's own agents that are not being deleted. */
     public static List<AgentPlan.Agent> made(SwarmCluster cluster, ObservedResources observed) {
+        var retiring = cluster.autoscaling().map(status -> Set.copyOf(status.scale().retiring())).orElse(Set.of());
         return observed.agents()
                 .stream()
                 .filter(agent -> Owner.controls(cluster, agent) && !agent.isMarkedForDeletion())
                 .map(agent -> new AgentPlan.Agent(agent.getMetadata().getName(), agent.getSpec().type(),
-                        running(agent)))
+                        retiring.contains(agent.getMetadata().getName()) ? -1 : running(agent)))
                 .toList();
     }
 
@@ -99,6 +104,25 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
                 .withNamespace(cluster.getMetadata().getNamespace())
                 .withLabels(Labels.of(cluster.getMetadata().getName(), component, Labels.CLUSTER_OPERATOR))
                 .withOwnerReferences(Owner.controlledBy(cluster))
+                .build();
+    }
+
+    /** A Deployment of members of the bus. */
+    static HasMetadata deployment(SwarmCluster cluster, String name, String component, int replicas, PodSpec pod) {
+        var swarm = cluster.getMetadata().getName();
+        return new DeploymentBuilder().withMetadata(meta(cluster, name, component))
+                .withNewSpec()
+                .withReplicas(replicas)
+                .withNewSelector()
+                .withMatchLabels(Labels.selector(swarm, component))
+                .endSelector()
+                .withNewTemplate()
+                .withNewMetadata()
+                .withLabels(Labels.member(swarm, component))
+                .endMetadata()
+                .withSpec(pod)
+                .endTemplate()
+                .endSpec()
                 .build();
     }
 

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import java.util.List;
 
 /**
@@ -33,28 +33,14 @@ final class MeshOperatorObjects {
     }
 
     List<HasMetadata> desired() {
-        return List.of(new DeploymentBuilder()
-                .withMetadata(ClusterObjects.meta(cluster, names.operator(), Labels.OPERATOR))
-                .withNewSpec()
-                .withReplicas(replicas)
-                .withNewSelector()
-                .withMatchLabels(Labels.selector(names.cluster(), Labels.OPERATOR))
-                .endSelector()
-                .withNewTemplate()
-                .withNewMetadata()
-                .withLabels(Labels.member(names.cluster(), Labels.OPERATOR))
-                .endMetadata()
-                .withNewSpec()
-                .withServiceAccountName(names.operatorAccount())
+        var pod = new PodSpecBuilder().withServiceAccountName(names.operatorAccount())
                 .withEnableServiceLinks(false)
                 .withTerminationGracePeriodSeconds(30L)
                 .withSecurityContext(PodParts.podSecurity())
                 .withContainers(container())
                 .withVolumes(PodParts.scratch())
-                .endSpec()
-                .endTemplate()
-                .endSpec()
-                .build());
+                .build();
+        return List.of(ClusterObjects.deployment(cluster, names.operator(), Labels.OPERATOR, replicas, pod));
     }
 
     private Container container() {

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.EgressSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -56,6 +57,11 @@ final class NetworkObjects {
             bus(Labels.NEURAL);
             openToClients(Labels.NEURAL, MeshPorts.NEURAL);
             components.add(Labels.NEURAL);
+        }
+        if (AutoscalingSpec.served(cluster.getSpec().autoscaling()) || observed.autoscaler() != null) {
+            bus(Labels.AUTOSCALER);
+            openToClients(Labels.AUTOSCALER, MeshPorts.AUTOSCALER);
+            components.add(Labels.AUTOSCALER);
         }
         metrics(components);
         return components.stream().map(this::policy).toList();

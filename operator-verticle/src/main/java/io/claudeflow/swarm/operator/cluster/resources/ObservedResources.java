@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
 public record ObservedResources(@Nullable StatefulSet hivemind, @Nullable ConfigMap group,
         @Nullable Deployment operator,
         @Nullable StatefulSet memory, @Nullable Deployment memoryGateway, @Nullable StatefulSet neural,
+        @Nullable Deployment autoscaler,
         @Nullable PodCertificate certificate, List<SwarmAgent> agents) {
     public static final ObservedResources NOTHING = new ObservedResources(null, null, null, null, null, null, null,
+            null,
             List.of());
 
     public ObservedResources {
@@ -41,6 +43,10 @@ public record ObservedResources(@Nullable StatefulSet hivemind, @Nullable Config
     public boolean neuralReady() {
         return neural != null && neural.getStatus() != null
                 && Objects.requireNonNullElse(neural.getStatus().getReadyReplicas(), 0) > 0;
+    }
+
+    public boolean autoscalerReady() {
+        return ready(autoscaler);
     }
 
     /** Those that exist. */

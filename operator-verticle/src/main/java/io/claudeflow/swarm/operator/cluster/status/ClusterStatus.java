@@ -1,11 +1,14 @@
 package io.claudeflow.swarm.operator.cluster.status;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
+import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingStatus;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MeshStatus;
 import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus.AgentCounts;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus.Phase;
+import io.claudeflow.swarm.operator.cluster.resources.AgentTypeAllocation;
 import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
 import io.claudeflow.swarm.operator.cluster.resources.HivemindObjects;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
@@ -75,6 +78,7 @@ public final class ClusterStatus {
     public static SwarmClusterStatus ownPart(SwarmClusterStatus status) {
         return status.toBuilder()
                 .mesh(null)
+                .autoscaling(null)
                 .conditions(status.conditions()
                         .stream()
                         .filter(condition -> !MESH_CONDITIONS.contains(condition.getType()))
@@ -89,6 +93,7 @@ public final class ClusterStatus {
         var facts = new ArrayList<ConditionState>(List.of(ready, progressing(ready, degraded), degraded));
         facts.addAll(memory);
         neural().ifPresent(facts::add);
+        autoscaling().ifPresent(facts::add);
         facts.addAll(UnsupportedSection.notAvailable(cluster.getSpec()));
         facts.addAll(unchangeable());
         if (!cluster.isMarkedForDeletion()) {
@@ -116,7 +121,36 @@ public final class ClusterStatus {
         if (NeuralSpec.served(cluster.getSpec().neural()) && !awaitsGpu()) {
             endpoints.put("neural", scheme + names.neuralApi());
         }
+        if (AutoscalingSpec.served(cluster.getSpec().autoscaling())) {
+            endpoints.put("autoscaler", scheme + names.autoscalerApi());
+        }
         return endpoints;
+    }
+
+    private Optional<ConditionState> autoscaling() {
+        if (!AutoscalingSpec.served(cluster.getSpec().autoscaling())) {
+            return Optional.empty();
+        }
+        var type = ConditionCatalog.AUTOSCALING_READY;
+        if (!observed.autoscalerReady()) {
+            return Optional.of(ConditionState.no(type, ConditionCatalog.WAITING_FOR_AUTOSCALER,
+                    PodProblem.explained("The autoscaler has no ready pod (component=autoscaler).", problems,
+                            Labels.AUTOSCALER)));
+        }
+        var reported = cluster.autoscaling().map(AutoscalingStatus::problems).orElse(List.of());
+        return Optional.of(reported.isEmpty()
+                ? ConditionState.yes(type, ConditionCatalog.SERVING, "The number of agents follows the load.")
+                : ConditionState.no(type, ConditionCatalog.SCALING_IMPAIRED, String.join("; ", reported)));
+    }
+
+    /** Whether the autoscaler has made the last change of the spec. Ready does not wait for the agents that it adds to minAgents. */
+    private boolean autoscaled() {
+        return cluster.autoscaling()
+                .map(AutoscalingStatus::scale)
+                .filter(scale -> scale.generation() >= generation && scale.manualAt() == null)
+                .isPresent()
+                && Conditions.holds(current, ConditionCatalog.READY)
+                && connected() >= AgentTypeAllocation.defaultSize(cluster.getSpec());
     }
 
     /** A node with a free GPU may never come, so Ready does not wait for it. */
@@ -136,7 +170,7 @@ public final class ClusterStatus {
                     .explained("The neural service has no ready pod (component=neural).", problems, Labels.NEURAL)));
         }
         return Conditions.find(current, ConditionCatalog.MODELS_READY)
-                .filter(models -> !stale(models))
+                .filter(models -> !stale(models) || autoscaled())
                 .map(models -> models.getStatus().equals("True")
                         ? ConditionState.yes(type, models.getReason(), models.getMessage())
                         : ConditionState.no(type, models.getReason(), models.getMessage()))
@@ -170,7 +204,7 @@ public final class ClusterStatus {
                     PodProblem.explained(hiveMind.getMessage(), problems, Labels.HIVEMIND));
         }
         var agents = Conditions.find(current, ConditionCatalog.AGENTS_READY).orElse(null);
-        if (agents == null || !agents.getStatus().equals("True") || stale(agents)) {
+        if (!autoscaled() && (agents == null || !agents.getStatus().equals("True") || stale(agents))) {
             return ConditionState.no(ConditionCatalog.READY, ConditionCatalog.WAITING_FOR_AGENTS,
                     agents == null || stale(agents) ? "The agents have not been counted yet." : agents.getMessage());
         }
@@ -186,9 +220,10 @@ public final class ClusterStatus {
         if (key.isPresent()) {
             return ConditionState.no(ConditionCatalog.READY, ConditionCatalog.NO_KEY, key.get().getMessage());
         }
-        var neural = neural().filter(_ -> !observed.neuralReady() && !awaitsGpu());
-        if (neural.isPresent()) {
-            return ConditionState.no(ConditionCatalog.READY, neural.get().reason(), neural.get().message());
+        var service = neural().filter(_ -> !observed.neuralReady() && !awaitsGpu())
+                .or(() -> autoscaling().filter(_ -> !observed.autoscalerReady()));
+        if (service.isPresent()) {
+            return ConditionState.no(ConditionCatalog.READY, service.get().reason(), service.get().message());
         }
         return ConditionState.yes(ConditionCatalog.READY, ConditionCatalog.ALL_READY, cluster.getSpec().memory() == null
                 ? "The hive-mind has a quorum and every wanted agent is registered."
@@ -244,7 +279,7 @@ public final class ClusterStatus {
     private ConditionState degraded(String reason, String sentence) {
         return ConditionState.yes(ConditionCatalog.DEGRADED, reason,
                 PodProblem.explained(sentence, problems, Labels.OPERATOR,
-                        Labels.HIVEMIND, Labels.MEMORY, Labels.MEMORY_GATEWAY, Labels.NEURAL));
+                        Labels.HIVEMIND, Labels.MEMORY, Labels.MEMORY_GATEWAY, Labels.NEURAL, Labels.AUTOSCALER));
     }
 
     private ConditionState progressing(ConditionState ready, ConditionState degraded) {

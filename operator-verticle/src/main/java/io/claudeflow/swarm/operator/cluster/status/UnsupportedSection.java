@@ -14,9 +14,6 @@ import java.util.function.Predicate;
  * not affect Ready. A section that is absent or disabled has no condition.
  */
 enum UnsupportedSection {
-    AUTOSCALING(ConditionCatalog.AUTOSCALING_READY, spec -> spec.autoscaling() != null && spec.autoscaling().on(),
-            "spec.autoscaling: minAgents and topologyRatios hold, but the number of agents does not follow the load;"
-                    + " set it with kubectl scale."), //
     MONITORING(ConditionCatalog.MONITORING_READY, spec -> spec.monitoring() != null && spec.monitoring().on(),
             "spec.monitoring: the pods serve metrics and send traces to tracing.endpoint, but this release makes no"
                     + " dashboards or alert rules and does not change the metrics' port."), //

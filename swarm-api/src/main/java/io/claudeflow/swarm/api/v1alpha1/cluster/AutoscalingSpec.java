@@ -4,10 +4,15 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.claudeflow.swarm.api.v1alpha1.schema.Absent;
+import io.claudeflow.swarm.api.v1alpha1.schema.Patterns;
+import io.claudeflow.swarm.api.v1alpha1.schema.PropertyValues;
+import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBehavior;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The number of agents, in total and by type. */
 @ValidationRule(value = "!has(self.minAgents) || !has(self.maxAgents) || self.minAgents <= self.maxAgents", //
         message = "minAgents must not be larger than maxAgents")
+@SchemaCustomizer(value = PropertyValues.class, input = "{warm: {pattern: '^[0-9]{1,4}%?$', minimum: 0, maximum: 10000}}")
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AutoscalingSpec(
@@ -25,7 +31,7 @@ public record AutoscalingSpec(
         @Min(0) @Max(10_000) @Nullable Integer minAgents,
         @JsonPropertyDescription("Agents at most, 1 to 10000. Default 10, or minAgents where that is more.") //
         @Min(1) @Max(10_000) @Nullable Integer maxAgents,
-        @JsonPropertyDescription("Share of busy agents to aim at, in percent, 1 to 100. Default 80.") //
+        @JsonPropertyDescription("Share of busy agents to aim at, in percent, 1 to 100. Default 80, or none with prediction.") //
         @Min(1) @Max(100) @Nullable Integer targetUtilization,
         @JsonPropertyDescription("Percent of agents by type; the numbers sum to 100.") //
         @Size(max = 64) //
@@ -44,7 +50,13 @@ public record AutoscalingSpec(
         @JsonPropertyDescription("How fast to scale, as in a HorizontalPodAutoscaler (autoscaling/v2).") //
         @Nullable HorizontalPodAutoscalerBehavior behavior,
         @JsonPropertyDescription("What agents may cost.") //
-        @Nullable CostSpec cost) {
+        @Nullable CostSpec cost,
+        @JsonPropertyDescription("Agents that are kept connected and without work: a number, or a share of the busy ones such as 20%.") //
+        @Nullable IntOrString warm,
+        @JsonPropertyDescription("How long a size holds that was set by hand, for example 1h. Default 10m.") //
+        @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String manualHold,
+        @JsonPropertyDescription("The Prometheus that answers the queries of metrics.") //
+        @Size(max = 1024) @Pattern("^https?://[^?#@ ]+$") @Nullable String prometheusUrl) {
     /** The minimum number of agents if the spec has none. */
     public static final int DEFAULT_MIN_AGENTS = 3;
     /** The maximum number of agents if the spec has none. */
@@ -58,5 +70,10 @@ public record AutoscalingSpec(
     /** Whether the number of agents follows the load; the default is true. */
     public boolean on() {
         return !Boolean.FALSE.equals(enabled);
+    }
+
+    /** Whether that section of a spec asks for an autoscaler. */
+    public static boolean served(@Nullable AutoscalingSpec spec) {
+        return spec != null && spec.on();
     }
 }

@@ -27,7 +27,9 @@ public record MetricSpec(
         @Size(max = 253) @Nullable String name,
         @JsonPropertyDescription("Value to aim at: a number, percent for cpu and memory, a quantity, or a duration"
                 + " such as 30s.") //
-        @Required IntOrString target) {
+        @Required IntOrString target,
+        @JsonPropertyDescription("PromQL with one result, for a custom metric that is read from prometheusUrl.") //
+        @Size(min = 1, max = 2048) @Nullable String query) {
     /** The source of the values. */
     public enum Type {
         CPU, MEMORY, CUSTOM;

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status of a swarm. The mesh operator writes {@code mesh}, and the cluster operator the rest; each owns the conditions of the types
+ * The status of a swarm. The mesh operator writes {@code mesh} and {@code autoscaling}, and the cluster operator the rest; each owns the conditions of the types
  * that it writes.
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -32,6 +32,8 @@ public record SwarmClusterStatus(
         @Nullable AgentCounts agents,
         @JsonPropertyDescription("What the mesh operator reports.") //
         @Nullable MeshStatus mesh,
+        @JsonPropertyDescription("What the autoscaler has decided.") //
+        @Nullable AutoscalingStatus autoscaling,
         @JsonPropertyDescription("Addresses by service, for example hivemind, memory, metrics.") //
         Map<String, String> endpoints,
         @JsonPropertyDescription("What holds, by type.") //
@@ -81,6 +83,7 @@ public record SwarmClusterStatus(
         private @Nullable String selector;
         private @Nullable AgentCounts agents;
         private @Nullable MeshStatus mesh;
+        private @Nullable AutoscalingStatus autoscaling;
         private Map<String, String> endpoints = Map.of();
         private List<Condition> conditions = List.of();
 
@@ -93,6 +96,7 @@ public record SwarmClusterStatus(
             selector = from.selector;
             agents = from.agents;
             mesh = from.mesh;
+            autoscaling = from.autoscaling;
             endpoints = from.endpoints;
             conditions = from.conditions;
         }
@@ -127,6 +131,11 @@ public record SwarmClusterStatus(
             return this;
         }
 
+        public Builder autoscaling(@Nullable AutoscalingStatus value) {
+            autoscaling = value;
+            return this;
+        }
+
         public Builder endpoints(Map<String, String> value) {
             endpoints = value;
             return this;
@@ -138,7 +147,8 @@ public record SwarmClusterStatus(
         }
 
         public SwarmClusterStatus build() {
-            return new SwarmClusterStatus(phase, observedGeneration, replicas, selector, agents, mesh, endpoints,
+            return new SwarmClusterStatus(phase, observedGeneration, replicas, selector, agents, mesh, autoscaling,
+                    endpoints,
                     conditions);
         }
     }

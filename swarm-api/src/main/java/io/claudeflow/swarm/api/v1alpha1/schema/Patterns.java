@@ -9,7 +9,7 @@ public final class Patterns {
     /** {@code 250m}, {@code 0.5}, {@code 2Gi}. */
     public static final String QUANTITY = "^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$";
     /** A quantity or a duration. */
-    public static final String TARGET = "^[0-9]+([.][0-9]+)?(ms|s|m|h|d|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$";
+    public static final String TARGET = "^[0-9]+([.][0-9]+)?(%|ms|s|m|h|d|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$";
     /** Agent types, names of subtasks, models, volumes and alerts. */
     public static final String NAME = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$";
     public static final String PATH = "^/[^:]*$";

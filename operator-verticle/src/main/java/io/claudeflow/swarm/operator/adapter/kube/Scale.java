@@ -1,8 +1,7 @@
-package io.claudeflow.swarm.operator.cluster;
+package io.claudeflow.swarm.operator.adapter.kube;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmApi;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
-import io.claudeflow.swarm.operator.identity.Labels;
 import io.fabric8.kubernetes.api.model.autoscaling.v1.ScaleBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -11,12 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes the scale subresource without reading it first: a GET returns 500 while {@code spec.replicas} is unset. */
-final class Scale {
+public final class Scale {
     private static final Logger LOG = LoggerFactory.getLogger(Scale.class);
 
     private Scale() {}
 
-    static void write(KubernetesClient client, SwarmCluster cluster, int replicas) {
+    /** False if the object has another version by now, or is gone. */
+    public static boolean write(KubernetesClient client, SwarmCluster cluster, int replicas, String fieldManager) {
         var meta = cluster.getMetadata();
         var scale = new ScaleBuilder().withNewMetadata()
                 .withName(meta.getName())
@@ -28,9 +28,10 @@ final class Scale {
                 .endSpec()
                 .build();
         var path = "/apis/" + SwarmApi.GROUP + "/" + SwarmApi.VERSION + "/namespaces/" + meta.getNamespace()
-                + "/swarmclusters/" + meta.getName() + "/scale?fieldManager=" + Labels.CLUSTER_OPERATOR;
+                + "/swarmclusters/" + meta.getName() + "/scale?fieldManager=" + fieldManager;
         try {
             client.raw(path, "PUT", scale);
+            return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw e;
@@ -38,6 +39,7 @@ final class Scale {
             LOG.atDebug()
                     .addKeyValue("cluster", meta.getName())
                     .log("replicas not written: the object has another version by now");
+            return false;
         }
     }
 }

@@ -1,0 +1,81 @@
+package io.claudeflow.swarm.autoscaler;
+
+import io.claudeflow.swarm.autoscaler.adapter.BusApiServer;
+import io.claudeflow.swarm.autoscaler.adapter.HttpApiServer;
+import io.claudeflow.swarm.autoscaler.adapter.NeuralForecasts;
+import io.claudeflow.swarm.autoscaler.adapter.PrometheusQueries;
+import io.claudeflow.swarm.autoscaler.decision.Autoscaler;
+import io.claudeflow.swarm.autoscaler.decision.DecisionLog;
+import io.claudeflow.swarm.autoscaler.forecast.Forecaster;
+import io.claudeflow.swarm.autoscaler.simulation.TraceRecorder;
+import io.claudeflow.swarm.kit.app.Application;
+import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.app.StartupSteps;
+import io.claudeflow.swarm.kit.app.SteppedApplication;
+import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.kit.config.Settings;
+import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
+import io.claudeflow.swarm.kit.tls.Certificates;
+import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.environment.MeshVariables;
+import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
+import io.claudeflow.swarm.mesh.token.CredentialsFeed;
+import io.claudeflow.swarm.mesh.token.JwtVerifier;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.function.DoubleSupplier;
+
+/** The composition root of the autoscaler. */
+public final class AutoscalerApplication implements SteppedApplication {
+    private final StartupSteps steps;
+
+    /** Reads the configuration and wires the service, without starting it. */
+    public static Application create(Environment environment, Vertx vertx) {
+        return new AutoscalerApplication(environment, vertx);
+    }
+
+    private AutoscalerApplication(Environment environment, Vertx vertx) {
+        var settings = Settings.of(environment.variables());
+        var cluster = settings.text(MeshVariables.CLUSTER);
+        var clusterUid = settings.text(MeshVariables.CLUSTER_UID);
+        var host = settings.text(MeshVariables.POD_IP);
+        var certificates = Certificates.from(settings, environment);
+        settings.check();
+
+        var clock = InstantSource.system();
+        long begin = System.nanoTime();
+        DoubleSupplier seconds = () -> (System.nanoTime() - begin) / 1e9;
+        var log = new DecisionLog();
+        var trace = new TraceRecorder();
+        var autoscaler = new Autoscaler(log, seconds, clock);
+        var bus = new Bus(vertx);
+        var busApi = new BusApiServer(vertx, clusterUid, autoscaler,
+                sample -> trace.observe(seconds.getAsDouble(), sample));
+        var prometheus = new PrometheusQueries(vertx, autoscaler::report);
+        var neural = new NeuralForecasts(vertx, bus, clusterUid, autoscaler, log);
+        var callers = new CallerAuthenticator(cluster, new JwtVerifier(clock), clock);
+        var credentials = new CredentialsFeed(bus, clusterUid, callers);
+        var http = new HttpApiServer(vertx, callers, autoscaler, log, trace);
+        var monitoring = new MonitoringServer(vertx, host, MeshPorts.MONITORING, this::health,
+                AutoscalerMetrics.of(log));
+
+        steps = StartupSteps.of(vertx, "autoscaler")
+                .step("monitoring", monitoring::start, _ -> monitoring.stop())
+                .step("credentials", credentials::start, _ -> credentials.stop(), callers::known)
+                .step("bus", busApi::start, _ -> busApi.stop())
+                .step("prometheus", Future::succeededFuture, _ -> prometheus.close())
+                .every("sources", Duration.ofSeconds(Forecaster.STEP), () -> busApi.policy().ifPresent(policy -> {
+                    prometheus.poll(policy);
+                    neural.poll(policy);
+                }))
+                .step("http", () -> http.start(host, certificates), _ -> http.stop())
+                .build();
+    }
+
+    @Override
+    public StartupSteps steps() {
+        return steps;
+    }
+}

@@ -1,0 +1,13 @@
+package io.claudeflow.swarm.autoscaler;
+
+import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.app.ServiceRunner;
+
+/** Runs the autoscaler as a process. */
+public final class Main {
+    private Main() {}
+
+    public static void main(String[] args) {
+        System.exit(ServiceRunner.run("autoscaler", Environment.of(System.getenv()), AutoscalerApplication::create));
+    }
+}

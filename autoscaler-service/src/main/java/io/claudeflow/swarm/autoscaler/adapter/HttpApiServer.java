@@ -1,0 +1,110 @@
+package io.claudeflow.swarm.autoscaler.adapter;
+
+import io.claudeflow.swarm.autoscaler.decision.Autoscaler;
+import io.claudeflow.swarm.autoscaler.decision.DecisionLog;
+import io.claudeflow.swarm.autoscaler.simulation.TraceRecorder;
+import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.http.BearerToken;
+import io.claudeflow.swarm.kit.http.BodyReader;
+import io.claudeflow.swarm.kit.http.HttpReply;
+import io.claudeflow.swarm.kit.http.ProblemMapper;
+import io.claudeflow.swarm.kit.http.QueryParameters;
+import io.claudeflow.swarm.kit.http.Router;
+import io.claudeflow.swarm.kit.names.ServerAddress;
+import io.claudeflow.swarm.kit.tls.Certificates;
+import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Takes custom metrics, and shows decisions and the trace, to the swarm's agents and people. */
+public final class HttpApiServer {
+    private static final ProblemMapper PROBLEMS = new ProblemMapper("the autoscaler", Map.of());
+    private static final int LONGEST_BODY = 64;
+    private static final Pattern NUMBER = Pattern.compile("([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][-+]?[0-9]{1,2})?");
+
+    private final Vertx vertx;
+    private final CallerAuthenticator callers;
+    private final BodyReader bodies;
+    private final Router<Function<Call, HttpReply>> router;
+    private @Nullable HttpServer server;
+
+    private record Call(List<String> path, MultiMap query, String body) {}
+
+    public HttpApiServer(Vertx vertx, CallerAuthenticator callers, Autoscaler autoscaler, DecisionLog log,
+            TraceRecorder trace) {
+        this.vertx = vertx;
+        this.callers = callers;
+        bodies = new BodyReader(vertx, 1 << 16, Duration.ofSeconds(10));
+        router = new Router<>(Map.of( //
+                "PUT /v1/metrics/{name}", call -> push(autoscaler, call), //
+                "GET /v1/decision", call -> explain(log, call), //
+                "GET /v1/trace", _ -> HttpReply.of(200, "text/csv", Buffer.buffer(trace.csv()))),
+                "there are /v1/metrics/{name}, /v1/decision and /v1/trace");
+    }
+
+    public Future<Void> start(String pod, Certificates certificates) {
+        var options = new HttpServerOptions().setHost(ServerAddress.of(pod))
+                .setPort(MeshPorts.AUTOSCALER)
+                .setIdleTimeout(60);
+        server = vertx.createHttpServer(certificates.shownOn(options));
+        return server.requestHandler(request -> Future.succeededFuture(request)
+                .compose(this::answer)
+                .otherwise(cause -> HttpReply.problem(PROBLEMS.of(cause)))
+                .onComplete(reply -> reply.result().send(request))).listen().mapEmpty();
+    }
+
+    public Future<Void> stop() {
+        return server == null ? Future.succeededFuture() : server.close();
+    }
+
+    private Future<HttpReply> answer(HttpServerRequest request) {
+        var match = router.match(request);
+        callers.of(BearerToken.require(request));
+        var query = QueryParameters.of(request);
+        return bodies.read(request, LONGEST_BODY)
+                .compose(body -> vertx.executeBlocking(
+                        () -> match.endpoint().apply(new Call(match.parameters(), query, body.toString().strip())))
+                        .andThen(_ -> bodies.release(body)));
+    }
+
+    private static HttpReply push(Autoscaler autoscaler, Call call) {
+        if (!NUMBER.matcher(call.body()).matches()) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "the value is '" + call.body() + "', and has to be a number from 0, for example 12.5");
+        }
+        autoscaler.push(call.path().getFirst(), Double.parseDouble(call.body()));
+        return new HttpReply(204, Map.of(), Buffer.buffer());
+    }
+
+    private static HttpReply explain(DecisionLog log, Call call) {
+        var query = new QueryParameters(call.query(), Set.of("at"));
+        var at = query.value("at", "times such as 2030-01-31T14:05:00Z, and ages such as 10m", HttpApiServer::time);
+        query.finish();
+        return HttpReply.json(200, log.at(at == null ? Instant.MAX : at));
+    }
+
+    private static Instant time(String text) {
+        try {
+            return Instant.parse(text);
+        } catch (DateTimeParseException e) {
+            return Instant.now().minus(Durations.parse(text));
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.claudeflow.swarm.autoscaler.decision;
+
+import io.claudeflow.swarm.autoscaler.forecast.Forecaster;
+import io.claudeflow.swarm.autoscaler.hpa.ReplicaCalculator;
+import io.claudeflow.swarm.autoscaler.metric.MetricStore;
+import io.claudeflow.swarm.autoscaler.metric.Reading;
+import io.claudeflow.swarm.mesh.autoscaler.Fleet;
+import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
+import io.claudeflow.swarm.mesh.autoscaler.ScalingDecision;
+import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The number of agents that each part of a policy asks for at one moment. */
+record Proposals(MetricStore metrics, double now, ScalingPolicy policy, Fleet fleet) {
+    ScalingDecision.Proposal of(ScalingPolicy.Metric metric) {
+        if (metric.target() <= 0) {
+            return missing(metric.name(), "its target has to be above 0");
+        }
+        return switch (metric.kind()) {
+            case UTILIZATION,
+                    USAGE ->
+                metric.name().equals(ScalingPolicy.UTILIZATION)
+                        ? utilization(metric)
+                        : resource(metric, fleet.usage().get(metric.name()));
+            case AVERAGE_VALUE, VALUE -> switch (metrics.read(now, metric)) {
+                case Reading.Missing(var why) -> missing(metric.name(), why);
+                case Reading.Value(double value) when metric.kind() == ScalingPolicy.Target.VALUE ->
+                    proposal(metric, calculator().value(value, metric.target(), fleet.ready()), number(value), "");
+                case Reading.Value(double value) ->
+                    proposal(metric, calculator().averageValue(value, metric.target()), number(value), " per agent");
+            };
+        };
+    }
+
+    ScalingDecision.Proposal warm() {
+        return fromLoad("warm", load -> {
+            int busy = Math.ceilDiv(load.running(), fleet.slots());
+            int idle = policy.warm().agents() + Math.ceilDiv(busy * policy.warm().percent(), 100);
+            return new ScalingDecision.Proposal("warm", withReserves(busy + idle),
+                    busy + " busy, and " + idle + " without work");
+        });
+    }
+
+    ScalingDecision.Proposal forecast(Forecaster forecaster, ScalingDecision.Forecast forecast) {
+        return fromLoad("forecast",
+                load -> new ScalingDecision.Proposal("forecast", withReserves(forecaster.agents(forecast, load, fleet)),
+                        Math.round(forecast.low()) + " to " + Math.round(forecast.high()) + " steps within "
+                                + forecast.horizonSeconds() + "s, " + load.queued() + " queued"));
+    }
+
+    /** A small swarm lacks some types, and a single step for one of them moves no metric. */
+    Optional<ScalingDecision.Proposal> agentType() {
+        return metrics.load(now)
+                .flatMap(load -> fleet.firstSizes()
+                        .entrySet()
+                        .stream()
+                        .filter(type -> type.getValue() > policy.min() && load.agentTypes().contains(type.getKey()))
+                        .max(Map.Entry.comparingByValue()))
+                .map(type -> new ScalingDecision.Proposal("agentType", type.getValue(),
+                        "fewer have no " + type.getKey()));
+    }
+
+    /** It ends at 100 %, which may be within the tolerance; so a full swarm with a queue gets at least one more agent. */
+    private ScalingDecision.Proposal utilization(ScalingPolicy.Metric metric) {
+        return fromLoad(metric.name(), load -> {
+            var ready = slots(fleet.ready());
+            double used = metrics.wantedSlots(fleet.ready() * fleet.slots());
+            int least = load.queued() > 0 && used >= ready.requested() ? Math.max(fleet.size(), fleet.ready() + 1) : 0;
+            if (fleet.ready() == 0) {
+                return new ScalingDecision.Proposal(metric.name(), least,
+                        "no agent is ready, " + load.queued() + " queued");
+            }
+            var usual = resource(metric, new Fleet.Usage(used, ready, slots(fleet.starting()), slots(0)));
+            return new ScalingDecision.Proposal(metric.name(), Math.max(least, Objects.requireNonNull(usual.agents())),
+                    usual.detail());
+        });
+    }
+
+    private int withReserves(int working) {
+        return working == 0 ? 0 : working + fleet.reserves();
+    }
+
+    private Fleet.Group slots(int agents) {
+        return new Fleet.Group(agents, (double) agents * fleet.slots());
+    }
+
+    private ScalingDecision.Proposal resource(ScalingPolicy.Metric metric, Fleet.@Nullable Usage usage) {
+        if (usage == null || usage.measured().agents() == 0) {
+            return missing(metric.name(), "metrics.k8s.io has no ready agent; see kubectl top pods");
+        }
+        if (metric.kind() == ScalingPolicy.Target.USAGE) {
+            return proposal(metric, calculator().usage(usage, metric.target()), number(usage.used()), " per agent");
+        }
+        return usage.measured().requested() <= 0
+                ? missing(metric.name(), "agents request none; set agentTemplate.resources")
+                : proposal(metric, calculator().utilization(usage, metric.target()),
+                        number(ReplicaCalculator.percent(usage.used(), usage.measured())) + "%", "%");
+    }
+
+    private ReplicaCalculator calculator() {
+        var behavior = Objects.requireNonNullElse(policy.behavior(), ScalingPolicy.Behavior.DEFAULT);
+        return new ReplicaCalculator(fleet.size(), behavior.down().tolerance(), behavior.up().tolerance());
+    }
+
+    private ScalingDecision.Proposal fromLoad(String name, Function<LoadSample, ScalingDecision.Proposal> proposal) {
+        return metrics.load(now).map(proposal).orElseGet(() -> missing(name, "the hive-mind is silent"));
+    }
+
+    private static ScalingDecision.Proposal proposal(ScalingPolicy.Metric metric, int agents, String value,
+            String unit) {
+        return new ScalingDecision.Proposal(metric.name(), agents,
+                value + ", target " + number(metric.target()) + unit);
+    }
+
+    private static ScalingDecision.Proposal missing(String name, String why) {
+        return new ScalingDecision.Proposal(name, null, why);
+    }
+
+    private static String number(double value) {
+        return value == Math.rint(value) || value >= 100
+                ? String.valueOf(Math.round(value))
+                : String.valueOf(Math.round(value * 1e3) / 1e3);
+    }
+}

@@ -1,0 +1,37 @@
+package io.claudeflow.swarm.autoscaler.forecast;
+
+import io.claudeflow.swarm.mesh.autoscaler.Fleet;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** Measures the time from the order of an agent until it is ready. Agents start in order, and scale-in cancels the last orders. */
+final class StartupDelay {
+    /** Until an agent has started. */
+    private static final int ASSUMED = 20;
+    private static final int KEPT = 15;
+
+    private final Deque<Integer> orders = new ArrayDeque<>();
+    private final Deque<Integer> measured = new ArrayDeque<>();
+    private int size = Integer.MAX_VALUE;
+
+    void observe(int now, Fleet fleet) {
+        for (int added = size; added < fleet.size(); added++) {
+            orders.add(now - 1);
+        }
+        for (int removed = fleet.size(); removed < size && !orders.isEmpty(); removed++) {
+            orders.removeLast();
+        }
+        size = fleet.size();
+        while (orders.size() > fleet.starting()) {
+            measured.add(now - orders.remove());
+            if (measured.size() > KEPT) {
+                measured.remove();
+            }
+        }
+    }
+
+    /** The median. */
+    int seconds() {
+        return measured.stream().sorted().skip(measured.size() / 2).findFirst().orElse(ASSUMED);
+    }
+}

@@ -1,0 +1,154 @@
+package io.claudeflow.swarm.autoscaler.simulation;
+
+import io.claudeflow.swarm.mesh.autoscaler.Fleet;
+import io.claudeflow.swarm.mesh.autoscaler.LoadMeter;
+import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+
+/** One queue, first in first out. A step goes to the emptiest ready agent; scale-in cancels starting agents, then drains the emptiest. */
+final class SimulatedSwarm {
+    private final List<Trace.Arrival> steps;
+    private final int slots;
+    private final double[] waits;
+    private final List<Pod> ready = new ArrayList<>();
+    private final Deque<Pod> starting = new ArrayDeque<>();
+    private final PriorityQueue<Run> runs = new PriorityQueue<>(Comparator.comparingDouble(Run::end));
+    private final LoadMeter<Integer> meter = new LoadMeter<>(0);
+    private double now;
+    private double paid;
+    private int draining;
+    private int arrived;
+    private int started;
+
+    private static final class Pod {
+        final double readyAt;
+        boolean drains;
+        int busy;
+        double changed;
+        /** Seconds of all its slots since the last {@link #usage}. */
+        double worked;
+
+        Pod(double readyAt) {
+            this.readyAt = readyAt;
+        }
+
+        void add(int steps, double now) {
+            worked += busy * (now - changed);
+            changed = now;
+            busy += steps;
+        }
+    }
+
+    private record Run(double end, int step, Pod pod) {}
+
+    SimulatedSwarm(Trace trace, int slots) {
+        this.steps = trace.steps();
+        this.slots = slots;
+        waits = new double[steps.size()];
+        Arrays.fill(waits, Double.POSITIVE_INFINITY);
+    }
+
+    Fleet fleet() {
+        return new Fleet(size(), ready.size(), 0, slots, Map.of(), Map.of(), false, null);
+    }
+
+    int size() {
+        return ready.size() + starting.size();
+    }
+
+    /** Seconds of all agents, from their order to the end of their last step. */
+    double paid() {
+        return paid;
+    }
+
+    /** Infinite if the step has not begun. */
+    double waited(int step) {
+        return waits[step];
+    }
+
+    boolean done() {
+        return started == steps.size() && runs.isEmpty();
+    }
+
+    void scale(int size, double delay) {
+        while (size() < size) {
+            starting.add(new Pod(now + delay));
+        }
+        while (size() > size) {
+            if (starting.pollLast() == null) {
+                var pod = emptiest(ready.reversed());
+                ready.remove(pod);
+                pod.drains = true;
+                draining += Math.min(1, pod.busy);
+            }
+        }
+    }
+
+    LoadSample runUntil(double end) {
+        while (true) {
+            double arrival = arrived < steps.size() ? steps.get(arrived).time() : Double.POSITIVE_INFINITY;
+            double finish = runs.isEmpty() ? Double.POSITIVE_INFINITY : runs.element().end();
+            double start = starting.isEmpty() ? Double.POSITIVE_INFINITY : starting.element().readyAt;
+            double next = Math.min(Math.min(arrival, finish), Math.min(start, end));
+            paid += (size() + draining) * (next - now);
+            now = next;
+            if (now == start) {
+                ready.add(starting.remove());
+            } else if (now == finish) {
+                var run = runs.remove();
+                run.pod().add(-1, now);
+                draining -= run.pod().drains && run.pod().busy == 0 ? 1 : 0;
+                meter.close(run.step(), false, now);
+            } else if (now == arrival) {
+                meter.open(arrived++, "", false, now);
+            } else {
+                return meter.sample(now, arrived - started);
+            }
+            dispatch();
+        }
+    }
+
+    private void dispatch() {
+        for (; started < arrived && !ready.isEmpty(); started++) {
+            var pod = emptiest(ready);
+            if (pod.busy == slots) {
+                return;
+            }
+            pod.add(1, now);
+            waits[started] = now - steps.get(started).time();
+            runs.add(new Run(now + steps.get(started).duration(), started, pod));
+            meter.open(started, "", true, now);
+        }
+    }
+
+    private static Pod emptiest(List<Pod> pods) {
+        var best = pods.getFirst();
+        for (int at = 1; at < pods.size() && best.busy > 0; at++) {
+            best = pods.get(at).busy < best.busy ? pods.get(at) : best;
+        }
+        return best;
+    }
+
+    /** As a metrics server would report it since the last call, which was that long ago. */
+    Fleet.Usage usage(int window) {
+        double used = 0;
+        int measured = 0;
+        for (var pod : ready) {
+            pod.add(0, now);
+            if (now - pod.readyAt >= window) {
+                used += pod.worked / window / slots;
+                measured++;
+            }
+            pod.worked = 0;
+        }
+        return new Fleet.Usage(used, new Fleet.Group(measured, measured),
+                new Fleet.Group(size() - measured, size() - measured), new Fleet.Group(0, 0));
+    }
+}

@@ -1,0 +1,77 @@
+package io.claudeflow.swarm.autoscaler.simulation;
+
+import io.claudeflow.swarm.autoscaler.metric.MetricStore;
+import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * One trace under several policies, all within the bounds of ours.
+ *
+ * @param delay seconds from the order of an agent until it is ready
+ * @param initial the agents that are ready at first
+ * @param warmUp the first seconds, which do not count
+ */
+public record Simulation(Trace trace, ScalingPolicy policy, double delay, int slots, int initial, int warmUp) {
+    private static final double LATE = 2;
+    /** How long it goes on after the last arrival, at most. */
+    private static final int TAIL = 86_400;
+
+    /**
+     * @param late the share of steps that waited more than 2 s
+     * @param sizes in each second
+     * @param queued in each second
+     */
+    public record Result(String policy, double late, double agentHours, int changes, int[] sizes, int[] queued) {}
+
+    /** The metrics of the policy that a trace says nothing about; they are left out. */
+    public List<ScalingPolicy.Metric> unknown() {
+        return policy.metrics()
+                .stream()
+                .filter(metric -> !metric.query().isEmpty()
+                        || !MetricStore.ofLedger(metric.name()) && !metric.name().equals(ScalingPolicy.UTILIZATION))
+                .toList();
+    }
+
+    public Result own() {
+        var known = new ArrayList<>(policy.metrics());
+        known.removeAll(unknown());
+        return run("spec", new Scaler.Own(new ScalingPolicy(policy.min(), policy.max(), known, "", policy.warm(),
+                policy.prediction(), policy.behavior())));
+    }
+
+    public List<Result> all() {
+        return List.of(own(), run("HPA", new Scaler.Hpa(false, initial)), run("KEDA", new Scaler.Hpa(true, initial)),
+                run("KPA", new Scaler.Kpa()));
+    }
+
+    private Result run(String name, Scaler scaler) {
+        var steps = trace.steps();
+        var swarm = new SimulatedSwarm(trace, slots);
+        swarm.scale(initial, 0);
+        var sizes = IntStream.builder();
+        var queued = IntStream.builder();
+        double paidBefore = 0;
+        int changes = 0;
+        for (int now = 1; !swarm.done() && now < steps.getLast().time() + TAIL; now++) {
+            var load = swarm.runUntil(now);
+            int size = Math.clamp(scaler.size(now, load, swarm), policy.min(), policy.max());
+            if (now <= warmUp) {
+                paidBefore = swarm.paid();
+            } else {
+                changes += size == swarm.size() ? 0 : 1;
+                sizes.add(size);
+                queued.add(load.queued());
+            }
+            swarm.scale(size, delay);
+        }
+        double late = IntStream.range(0, steps.size())
+                .filter(at -> steps.get(at).time() >= warmUp)
+                .map(at -> swarm.waited(at) > LATE ? 1 : 0)
+                .average()
+                .orElse(0);
+        return new Result(name, late, (swarm.paid() - paidBefore) / 3_600, changes, sizes.build().toArray(),
+                queued.build().toArray());
+    }
+}

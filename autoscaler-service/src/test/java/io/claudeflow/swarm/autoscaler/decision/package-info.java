@@ -1,0 +1,4 @@
+@NullMarked
+package io.claudeflow.swarm.autoscaler.decision;
+
+import org.jspecify.annotations.NullMarked;

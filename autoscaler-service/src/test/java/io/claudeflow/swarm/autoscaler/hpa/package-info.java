@@ -1,0 +1,4 @@
+@NullMarked
+package io.claudeflow.swarm.autoscaler.hpa;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.claudeflow.swarm.autoscaler;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,46 @@
+"""Feeds traces to TraceRun, and prices its results against an oracle. For seed 1 the Python simulator runs the peers too.
+
+The traces are derived from Azure's LLM inference trace (Patel et al., 2024) and the Numenta Anomaly Benchmark.
+"""
+import os
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+import numpy as np
+import pandas as pd
+
+SHARED = Path(__file__).resolve().parents[3] / "shared"
+scratch = tempfile.TemporaryDirectory()
+os.environ.update(SWARM_DATA=str(SHARED / "data"), NUMBA_CACHE_DIR=scratch.name)
+sys.dont_write_bytecode = True
+sys.path.append(str(SHARED / "prototypes/autoscale"))
+import lab, policies, sim, traces  # noqa: E401, E402
+
+PEERS = {"HPA": policies.HpaCpu, "KEDA": policies.Keda, "KPA": policies.Kpa}
+rows = []
+with subprocess.Popen(sys.argv[3:], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as java:
+    for seed in range(1, int(sys.argv[2]) + 1):
+        for name in lab.TR:
+            print(name, seed, file=sys.stderr)
+            work = traces.make(name, seed)
+            file = Path(scratch.name, "trace.csv")
+            file.write_text("0,0\n" + "".join(map("{:.6f},{:.6f}\n".format, work["arr"].tolist(), work["svc"].tolist())))
+            print(file, int(work["ev"]), int(work["period"]), file=java.stdin, flush=True)
+            for _ in range(12):
+                delay, policy, late, agents, changes = java.stdout.readline().split(",")
+                row = dict(trace=name, seed=seed, delay=int(delay), policy=policy, late=float(late), agents=float(agents), changes=int(changes))
+                row["cost"] = row["agents"] / lab.ORA[name][lab.DS.index(row["delay"])]
+                if seed == 1 and policy in PEERS:
+                    other = sim.metrics(sim.run(work, row["delay"], PEERS[policy]()), work["ev"])
+                    row.update(python_late=other["viol"], python_agents=other["meanpaid"])
+                rows.append(row)
+
+runs = pd.DataFrame(rows)
+runs.to_csv(Path(sys.argv[1], "traces.csv"), index=False, float_format="%.4g")
+cells = runs.groupby(["policy", "trace", "delay"], as_index=False).mean()
+for title, some in ("all cells", cells), ("delay 5 s", cells[cells.delay == 5]):
+    print(title, some.groupby("policy").agg(on_time=("late", lambda late: (late <= 0.01).sum()), worst=("late", "max"),
+                                            cost=("cost", lambda cost: np.exp(np.log(cost).mean()))), sep="\n")
+print("largest difference from Python: cost", (runs.agents / runs.python_agents - 1).abs().max(), "late", (runs.late - runs.python_late).abs().max())

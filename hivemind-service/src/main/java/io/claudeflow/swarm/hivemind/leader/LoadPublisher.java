@@ -1,0 +1,96 @@
+package io.claudeflow.swarm.hivemind.leader;
+
+import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.Step;
+import io.claudeflow.swarm.hivemind.ledger.StepPhase;
+import io.claudeflow.swarm.hivemind.ledger.Task;
+import io.claudeflow.swarm.mesh.autoscaler.LoadMeter;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the tasks and steps that wait and run, and publishes a sample of them every second. */
+final class LoadPublisher {
+    private final LeaderDependencies needs;
+    private final LedgerView view;
+    private final LoadMeter<StepKey> meter;
+    private long second;
+    private int pending;
+
+    LoadPublisher(LeaderDependencies needs, LedgerView view) {
+        this.needs = needs;
+        this.view = view;
+        meter = new LoadMeter<>(now());
+        second = Math.round(now());
+    }
+
+    /** Null: the task was not in the ledger before, or has been removed. */
+    void changed(@Nullable Task before, @Nullable Task after) {
+        pending += pending(after) - pending(before);
+        double now = now();
+        if (before != null) {
+            for (var was : different(before, after)) {
+                var step = after == null ? null : after.step(was.path());
+                if (after == null || step == null || !counts(after, step) || !after.key(step).equals(before.key(was))
+                        || after.changedSince(before) && !after.begun()) {
+                    meter.close(before.key(was), step != null && step.exitCode() != null && step.exitCode() != 0, now);
+                }
+            }
+        }
+        if (after != null) {
+            for (var step : different(after, before)) {
+                if (counts(after, step)) {
+                    meter.open(after.key(step),
+                            Objects.toString(after.spec().at(step.path()).matching().agentType(), ""),
+                            step.phase().held(), now);
+                }
+            }
+        }
+    }
+
+    /** The steps of a task that its other state does not have in the same place. Most changes are of one step among many. */
+    private static List<Step> different(Task task, @Nullable Task other) {
+        var steps = task.steps();
+        return other == null || steps.size() == 1 || steps.size() != other.steps().size() || task.changedSince(other)
+                ? steps
+                : IntStream.range(0, steps.size())
+                        .filter(at -> !steps.get(at).equals(other.steps().get(at)))
+                        .mapToObj(steps::get)
+                        .toList();
+    }
+
+    /** More agents do not help a step that waits for a capability, which only agents made by hand have, or for an agent by name. */
+    private boolean counts(Task task, Step step) {
+        if (step.phase() == StepPhase.WAITING) {
+            var matching = task.spec().matching();
+            return matching.capabilities().isEmpty() && !matching.selector().containsKey("name");
+        }
+        var holder = step.holder();
+        var agent = holder == null ? null : view.agent(holder.agentUid());
+        return agent != null && agent.declaration().counted();
+    }
+
+    private static int pending(@Nullable Task task) {
+        return task != null && task.phase() == TaskPhase.PENDING ? 1 : 0;
+    }
+
+    int pendingTasks() {
+        return pending;
+    }
+
+    /** Rounds, because the ticks of an idle leader come just before or after whole seconds. */
+    void tick() {
+        double now = now();
+        if (Math.round(now) > second) {
+            second = Math.round(now);
+            needs.load().accept(meter.sample(now, pending));
+        }
+    }
+
+    private double now() {
+        return needs.millis().getAsLong() / 1e3;
+    }
+}

@@ -1,0 +1,35 @@
+package io.claudeflow.swarm.hivemind.leader;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
+import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class CordonTest extends TestLeader {
+    private List<Integer> queuedAndRunningAfterASecond() {
+        time += 1_000;
+        leader.tick();
+        commit();
+        return List.of(loads.getLast().queued(), loads.getLast().running());
+    }
+
+    @Test
+    void aCordonedAgentKeepsItsStepAndGetsNoOtherUntilTheCordonEnds() {
+        register("process");
+        submit("first");
+        var busy = leader.role().handle(new HivemindCommand.CordonAgents(Set.of("a"), Duration.ofSeconds(2))).result();
+        submit("second");
+        commit();
+
+        assertEquals(new HivemindReply.BusyAgents(Set.of("a")), busy, "although its assignment was not committed yet");
+        assertEquals(List.of(1, 1), queuedAndRunningAfterASecond());
+        queuedAndRunningAfterASecond();
+        assertEquals(List.of(0, 2), queuedAndRunningAfterASecond());
+        assertEquals(2, loads.stream().mapToInt(LoadSample::arrived).sum());
+    }
+}

@@ -1,0 +1,30 @@
+package io.claudeflow.swarm.e2e;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AutoscalingIT {
+    @Test
+    void theGuidesSwarmGrowsToTwentyAndBackAndKeepsItsRunningTask(@TempDir Path folder) {
+        try (var swarm = new LocalSwarm(new Place("embedded", "thread"), folder.resolve("data"))
+                .up("examples/hivemind-cluster.yaml")) {
+            var wave = new LoadWave(swarm::bash);
+            wave.riseAndFall(20);
+
+            swarm.bash(
+                    "kubectl delete pod -l component=autoscaler; kubectl scale swarmcluster research-swarm --replicas=6")
+                    .ok();
+            wave.await("swarm autoscale explain", "6 agents desired.*set by hand");
+            wave.patch("{manualHold: 1s, warm: 3, prediction: {}, cost: {prices: {default: 3600}}}");
+            wave.await("swarm autoscale explain", "4 agents desired, 4 ordered.*Forecast: .*Cost this month: [1-9]");
+
+            wave.measure();
+            wave.await("kubectl top pods", "research-swarm-memory-0 +[0-9]+m +[1-9][0-9]*Mi");
+            wave.patch("{enabled: false}");
+            wave.await(
+                    "echo \"[$(kubectl get hpa,pods -l component=autoscaler -o name; kubectl get swc -o 'jsonpath={.items[0].status.autoscaling}')]\"",
+                    "^\\[]");
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.claudeflow.swarm.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+
+/** A load that rises and falls, for the guide's research-swarm on any cluster. */
+record LoadWave(Function<String, Command.Answer> bash) {
+    /** Ends with three agents, while a task on an agent that came later still runs. */
+    void riseAndFall(int most) {
+        patch("{maxAgents: " + most
+                + ", metrics: [{type: custom, name: task_queue_depth, target: 1}],"
+                + " behavior: {scaleUp: {policies: [{type: Pods, value: 9, periodSeconds: 3}]}, scaleDown: {stabilizationWindowSeconds: 5}}}");
+        var begun = Instant.now();
+        bash.apply(
+                """
+                        task() { printf 'apiVersion: swarm.claudeflow.io/v1alpha1\\nkind: SwarmTask\\nmetadata: {name: %%s}\\nspec: %%s\\n---\\n' "$@"; }
+                        for n in $(seq %d); do task wave-$n '{task: sleep 900}'; done | kubectl apply -f -
+                        task long '{task: sleep 900, priority: critical, agentSelector: {name: coder-1}}' | kubectl apply -f -
+                        """
+                        .formatted(2 * most))
+                .ok();
+        // A tenth are coordinators.
+        await("kubectl get swarmagents -o 'jsonpath={.items[?(@.status.running==1)].metadata.name}' | wc -w",
+                String.valueOf(most - Math.ceilDiv(most, 10)));
+        System.out.println(most + " agents work after " + Duration.between(begun, Instant.now()).toMillis() + " ms");
+        await("kubectl describe hpa",
+                "task_queue_depth: [0-9]+, target 1 per agent.* " + most + " current.*Autoscaled.*to " + most
+                        + " agents");
+
+        bash.apply("kubectl delete swarmtask --wait=false wave-{1.." + 2 * most + "}").ok();
+        await("echo $(kubectl get swarmagents -o name | sed s/.*swarm-//).", "^coder-1 coordinator-. researcher-.\\.");
+        assertEquals("Running 1",
+                bash.apply("kubectl get swarmtask long -o 'jsonpath={.status.phase} {.status.attempts}'").ok().out());
+        bash.apply("kubectl delete swarmtask long").ok();
+    }
+
+    /** A script's custom metric and its processor time both arrive. */
+    void measure() {
+        patch("{maxAgents: 3, metrics: [{type: custom, name: repositories, target: 10}, {type: cpu, target: 80}]}");
+        await("kubectl describe swarmcluster", "metric repositories is missing");
+        bash.apply("""
+                kubectl apply -f - <<'END'
+                apiVersion: swarm.claudeflow.io/v1alpha1
+                kind: SwarmTask
+                metadata: {name: spins}
+                spec: {task: "swarm-agent metric repositories 45 && while :; do :; done"}
+                END
+                """).ok();
+        await("kubectl describe hpa", "repositories: 45, target 10 per agent\\s+cpu: [1-9][0-9]+%, target 80%");
+        bash.apply("kubectl delete swarmtask spins").ok();
+    }
+
+    void patch(String autoscaling) {
+        bash.apply(
+                "kubectl patch swarmcluster research-swarm --type=merge -p 'spec: {autoscaling: " + autoscaling + "}'")
+                .ok();
+    }
+
+    void await(String command, String pattern) {
+        Awaitility.await(command)
+                .atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> bash.apply(command),
+                        answer -> Pattern.compile(pattern, Pattern.DOTALL).matcher(answer.out()).find());
+    }
+}

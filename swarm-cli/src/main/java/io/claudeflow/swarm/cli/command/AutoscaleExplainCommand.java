@@ -1,0 +1,35 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.CommandContext;
+import io.claudeflow.swarm.cli.ExitCode;
+import io.claudeflow.swarm.cli.autoscale.ScalingPrinter;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code swarm autoscale explain}. */
+@Command(name = "explain", description = "Show what each metric asks for, and what limits the size.")
+public final class AutoscaleExplainCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+    @Option(names = "--at", paramLabel = "TIME", description = "An earlier decision: 10m ago, or at 2030-01-31T14:05:00Z.")
+    private @Nullable String at;
+
+    public AutoscaleExplainCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try (var autoscaler = where.autoscaler(context)) {
+            ScalingPrinter.decision(context.terminal(), autoscaler.decision(at));
+            return ExitCode.OK;
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.CommandContext;
+import io.claudeflow.swarm.cli.ExitCode;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code swarm autoscale trace}. */
+@Command(name = "trace", description = "Print the arrival and duration of the last steps, as CSV.")
+public final class AutoscaleTraceCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+
+    public AutoscaleTraceCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try (var autoscaler = where.autoscaler(context)) {
+            context.terminal().line(autoscaler.trace().strip());
+            return ExitCode.OK;
+        }
+    }
+}
