@@ -114,7 +114,9 @@ public final class InferenceRun {
 
     private void model(String name, List<Tensor> inputs) throws IOException, OrtException {
         var command = new NeuralCommand.Infer(name, null, inputs, List.of());
+        long begin = System.nanoTime();
         ask(command).await();
+        System.out.println(name + ",first request with its import,1,," + (System.nanoTime() - begin) / 1_000 + ",");
         measure(name + ",bus", callers -> closedLoop(callers, () -> ask(command)));
         if (name.equals(UNBATCHED)) {
             return;
