@@ -12,8 +12,12 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MeshStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
+import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
+import io.claudeflow.swarm.mesh.neural.NeuralChannels;
+import io.claudeflow.swarm.mesh.neural.NeuralEvent;
+import io.claudeflow.swarm.mesh.neural.NeuralReply;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -23,6 +27,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -80,6 +85,24 @@ class MeshOperatorIT {
     @AfterEach
     void stopSwarm() throws Exception {
         swarm.close();
+    }
+
+    @Test
+    void anAnomalyOfTheLoadBecomesAnEvent() {
+        swarm.ready();
+
+        new Bus(swarm.vertx).publish(NeuralChannels.EVENTS,
+                new NeuralEvent.LoadAnomaly(swarm.cluster().getMetadata().getUid(), "queued", Instant.EPOCH,
+                        new NeuralReply.Anomaly(0, 90, 4, 0.9)));
+
+        await().until(() -> admin.v1()
+                .events()
+                .inNamespace(namespace)
+                .list()
+                .getItems()
+                .stream()
+                .anyMatch(event -> event.getMessage()
+                        .equals("Metric queued was 90 at 1970-01-01T00:00:00Z, where 4 was expected (score 0.90 of 1).")));
     }
 
     @Test

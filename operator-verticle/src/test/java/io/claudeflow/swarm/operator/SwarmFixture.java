@@ -28,7 +28,7 @@ final class SwarmFixture implements AutoCloseable {
     private final KubeFixture kube;
     private final KubernetesClient admin;
     private final Path folder;
-    private final Vertx vertx = Vertx.vertx();
+    final Vertx vertx = Vertx.vertx();
 
     SwarmFixture(KubeFixture kube, Path folder) throws Exception {
         this.kube = kube;

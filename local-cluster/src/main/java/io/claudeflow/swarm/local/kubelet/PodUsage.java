@@ -2,10 +2,12 @@ package io.claudeflow.swarm.local.kubelet;
 
 import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.local.process.ProcessRecord;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,9 +49,10 @@ record PodUsage(KubernetesClient client, Path podFolder) {
     Optional<JsonObject> read(String namespace, String name, String selector) throws IOException, InterruptedException {
         var scope = namespace.isEmpty() ? client.pods().inAnyNamespace() : client.pods().inNamespace(namespace);
         var pods = scope.withLabelSelector(selector).list().getItems();
-        var before = byFolder();
+        var recorded = recorded();
+        var before = byFolder(recorded);
         Thread.sleep(WINDOW);
-        var after = byFolder();
+        var after = byFolder(recorded);
         var items = pods.stream()
                 .filter(pod -> "Running".equals(pod.getStatus().getPhase())
                         && (name.isEmpty() || name.equals(pod.getMetadata().getName())))
@@ -78,15 +81,31 @@ record PodUsage(KubernetesClient client, Path podFolder) {
         return JsonObject.of("apiVersion", "metrics.k8s.io/v1beta1", "kind", kind);
     }
 
-    private Map<String, Used> byFolder() throws IOException {
+    /** The folders of the processes that the kubelet has started itself. Redis overwrites its environment with its title. */
+    private Map<Path, String> recorded() throws IOException {
+        var folders = new HashMap<Path, String>();
+        try (var files = Files.walk(podFolder, 4)) {
+            files.filter(file -> file.endsWith(ProcessRuntime.RECORD))
+                    .forEach(file -> ProcessRecord.read(file)
+                            .flatMap(ProcessRecord::live)
+                            .ifPresent(process -> folders.put(PROC.resolve(String.valueOf(process.pid())),
+                                    podFolder.relativize(file).getName(0).toString())));
+        } catch (UncheckedIOException e) {
+            // A pod was deleted meanwhile.
+        }
+        return folders;
+    }
+
+    private Map<String, Used> byFolder(Map<Path, String> recorded) throws IOException {
         var marker = Pattern.compile(Pattern.quote(Environment.MOUNT_ROOT + "=" + podFolder + "/") + "([^/]+)/");
         var used = new HashMap<String, Used>();
         try (var processes = Files.newDirectoryStream(PROC, "[0-9]*")) {
             for (var process : processes) {
                 try {
                     var pod = marker.matcher(text(process, "environ"));
-                    if (pod.find()) {
-                        used.merge(pod.group(1), used(process), Used::plus);
+                    var folder = pod.find() ? pod.group(1) : recorded.get(process);
+                    if (folder != null) {
+                        used.merge(folder, used(process), Used::plus);
                     }
                 } catch (IOException e) {
                     // It has ended, or belongs to another user.
