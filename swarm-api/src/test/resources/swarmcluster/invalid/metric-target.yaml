@@ -8,4 +8,4 @@ spec:
   autoscaling:
     metrics:
     - type: cpu
-      target: 80%
+      target: 80 percent

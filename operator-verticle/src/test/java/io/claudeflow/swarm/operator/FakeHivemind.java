@@ -243,6 +243,9 @@ final class FakeHivemind {
                     publish();
                 }
             }
+            case HivemindCommand.CordonAgents _ -> {
+                return new HivemindReply.BusyAgents(Set.of());
+            }
             case HivemindCommand.SubmitTask submit -> {
                 return submit(submit);
             }
@@ -269,7 +272,7 @@ final class FakeHivemind {
                         ? before
                         : next(before, update.suspend() ? TaskPhase.SUSPENDED : TaskPhase.PENDING, before.agents(),
                                 before.attempts(), null, null, null, "Updated", ""));
-            case HivemindCommand.TrustUpdate _,HivemindCommand.ReadPresence _,HivemindCommand.TailTasks _,HivemindCommand.ReadCredentials _,HivemindCommand.JobReport _,HivemindCommand.SetMembership _,HivemindCommand.SetTopology _,HivemindCommand.ProposeDecision _,HivemindCommand.ReadDecision _,HivemindCommand.Vote _,HivemindCommand.ReadPlacement _,HivemindCommand.CordonAgents _,HivemindCommand.ReadDurations _,HivemindCommand.SetCosts _,HivemindCommand.ReadRegister _,HivemindCommand.WriteRegister _ -> {
+            case HivemindCommand.TrustUpdate _,HivemindCommand.ReadPresence _,HivemindCommand.TailTasks _,HivemindCommand.ReadCredentials _,HivemindCommand.JobReport _,HivemindCommand.SetMembership _,HivemindCommand.SetTopology _,HivemindCommand.ProposeDecision _,HivemindCommand.ReadDecision _,HivemindCommand.Vote _,HivemindCommand.ReadPlacement _,HivemindCommand.ReadDurations _,HivemindCommand.SetCosts _,HivemindCommand.ReadRegister _,HivemindCommand.WriteRegister _ -> {
                 // Has no state to change.
             }
         }

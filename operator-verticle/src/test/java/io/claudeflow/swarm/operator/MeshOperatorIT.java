@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MeshStatus;
+import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
 import io.claudeflow.swarm.kit.bus.Bus;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -103,6 +105,21 @@ class MeshOperatorIT {
                 .stream()
                 .anyMatch(event -> event.getMessage()
                         .equals("Metric queued was 90 at 1970-01-01T00:00:00Z, where 4 was expected (score 0.90 of 1).")));
+    }
+
+    @Test
+    void aDecisionIsCarriedOutAndShownUntilAutoscalingIsTurnedOff() {
+        swarm.patch("{'autoscaling': {'metrics': [{'type': 'cpu', 'target': 80}]}}");
+        swarm.ready();
+        var views = admin.autoscaling().v2().horizontalPodAutoscalers().inNamespace(namespace);
+
+        swarm.desire(5);
+
+        await().until(() -> swarm.pods().size() == 5 && Objects.equals(5, swarm.cluster().getStatus().replicas()));
+        assertEquals(5, views.list().getItems().getFirst().getStatus().getDesiredReplicas());
+        assertEquals(SwarmClusterStatus.Phase.READY, swarm.cluster().getStatus().phase());
+        swarm.patch("{'autoscaling': {'enabled': false}}");
+        await().until(() -> views.list().getItems().isEmpty() && swarm.cluster().autoscaling().isEmpty());
     }
 
     @Test

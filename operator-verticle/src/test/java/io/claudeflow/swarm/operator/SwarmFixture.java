@@ -5,9 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.mesh.autoscaler.AutoscalerChannels;
+import io.claudeflow.swarm.mesh.autoscaler.ScalingDecision;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,6 +81,21 @@ final class SwarmFixture implements AutoCloseable {
                 .until(() -> agents().stream()
                         .allMatch(agent -> agent.getStatus() != null
                                 && Boolean.TRUE.equals(agent.getStatus().connected())));
+    }
+
+    /** An autoscaler that always answers with that size. */
+    void desire(int agents) {
+        new Bus(vertx).serve(AutoscalerChannels.EVALUATE,
+                (request,
+                        _) -> Future.succeededFuture(new ScalingDecision(request.fleet().size(),
+                                request.fleet().ready(), null, List.of(), null,
+                                ScalingDecision.Limit.NONE, agents, "it is so")))
+                .await();
+    }
+
+    void patch(String spec) {
+        admin.resource(cluster())
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": " + spec.replace('\'', '"') + "}");
     }
 
     SwarmCluster cluster() {
