@@ -201,7 +201,7 @@ public final class InferenceRun {
     }
 
     private static void measure(String what, IntFunction<LongStream> round) {
-        IntStream.of(64, 1, 8).forEach(warmUp -> round.apply(warmUp).close());
+        IntStream.of(64, 1, 8).forEach(warmUp -> round.apply(warmUp).forEach(_ -> {}));
         for (int callers : new int[]{1, 8, 64}) {
             long begin = System.nanoTime();
             var measured = round.apply(callers).toArray();
