@@ -1,23 +1,7 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.cli.ExitCode;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code swarm memory}, the parent of the memory commands. */
 @Command(name = "memory", description = "Read and write the shared memory of a swarm.")
-public final class MemoryCommand implements Callable<Integer> {
-    @Mixin
-    private CommonOptions common = new CommonOptions();
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getOut());
-        return ExitCode.USAGE;
-    }
-}
+public final class MemoryCommand extends CommandGroup {}

@@ -1,0 +1,21 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.ExitCode;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** A command that only has subcommands. Without one it prints its help. */
+abstract class CommandGroup implements Callable<Integer> {
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() {
+        spec.commandLine().usage(spec.commandLine().getOut());
+        return ExitCode.USAGE;
+    }
+}
