@@ -139,11 +139,9 @@ public final class ScalingLoop implements AutoCloseable {
                 .request(AutoscalerChannels.EVALUATE,
                         new AutoscalerChannels.Evaluate(swarm.clusterUid(), policy, fleet), TraceContext.unsampled())
                 .await();
-        var retiring = made.stream()
-                .filter(agent -> state.scale().retiring().contains(agent.getMetadata().getName()))
-                .toList();
         if (made.size() > state.size()) {
-            cordon(retiring, RETIRING);
+            var retiring = state.scale().retiring();
+            cordon(made.stream().filter(agent -> retiring.contains(agent.getMetadata().getName())).toList(), RETIRING);
         }
         // The agents that the last change retires have to be gone before the next one names others.
         boolean stays = decision.desired() == state.size() || made.size() > state.size();

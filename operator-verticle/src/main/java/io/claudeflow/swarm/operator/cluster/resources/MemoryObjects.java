@@ -19,7 +19,6 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
-import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -271,21 +270,8 @@ public final class MemoryObjects {
     }
 
     private HasMetadata gateway(int replicas, MemoryServer server) {
-        return new DeploymentBuilder()
-                .withMetadata(ClusterObjects.meta(cluster, names.memoryGateway(), Labels.MEMORY_GATEWAY))
-                .withNewSpec()
-                .withReplicas(replicas)
-                .withNewSelector()
-                .withMatchLabels(Labels.selector(names.cluster(), Labels.MEMORY_GATEWAY))
-                .endSelector()
-                .withNewTemplate()
-                .withNewMetadata()
-                .withLabels(Labels.member(names.cluster(), Labels.MEMORY_GATEWAY))
-                .endMetadata()
-                .withSpec(pod(Labels.MEMORY_GATEWAY, gatewayContainer(server)).addAllToVolumes(keys.volumes()).build())
-                .endTemplate()
-                .endSpec()
-                .build();
+        return ClusterObjects.deployment(cluster, names.memoryGateway(), Labels.MEMORY_GATEWAY, replicas,
+                pod(Labels.MEMORY_GATEWAY, gatewayContainer(server)).addAllToVolumes(keys.volumes()).build());
     }
 
     private Container gatewayContainer(MemoryServer server) {
