@@ -21,6 +21,9 @@ final class MemberConfig {
     static Config of(ClusterConfig cluster) {
         var config = MemberSettings.at(cluster.mesh(), cluster.address(), cluster.memberPort());
         config.setProperty("hazelcast.partition.count", String.valueOf(PARTITIONS));
+        // No service starts before its consumers are registered, so a lost packet must not hold a partition for long.
+        config.setProperty("hazelcast.partition.migration.timeout", "5");
+        config.setProperty("hazelcast.operation.call.timeout.millis", "15000");
         var join = config.getNetworkConfig().getJoin();
         switch (cluster.seeds()) {
             case ClusterConfig.Seeds.Members members -> {

@@ -45,6 +45,9 @@ public final class MemberSettings {
         config.setProperty("hazelcast.merge.next.run.delay.seconds", "5");
         config.setProperty("hazelcast.wait.seconds.before.join", "1");
         config.setProperty("hazelcast.max.wait.seconds.before.join", "3");
+        // Packets for a member that is slow to accept connections are dropped. The partition of a migration that has lost one takes no
+        // writes for this long (default: 5 min), plus the call timeout. A migration that is merely slow sends heartbeats, and goes on.
+        config.setProperty("hazelcast.partition.migration.timeout", "30");
         config.setProperty("hazelcast.graceful.shutdown.max.wait", "5");
         config.setProperty("hazelcast.cluster.shutdown.timeout.seconds", "5");
     }

@@ -11,6 +11,7 @@ import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,14 +38,14 @@ public final class MeshVertx {
      * cannot be read. Closing the Vert.x instance leaves the mesh.
      */
     public static Future<MeshVertx> clustered(ClusterConfig config) {
-        var manager = new HazelcastClusterManager(MemberConfig.of(config));
+        var manager = new RefreshingClusterManager(MemberConfig.of(config));
         return Vertx.builder()
                 .with(options().setEventBusOptions(bus(config)))
                 .withClusterManager(manager)
                 .buildClustered()
                 .compose(vertx -> BusKeys.follow(vertx, config.certificates()).map(vertx))
                 .map(vertx -> {
-                    PromotionTimeout.extend(manager.getHazelcastInstance());
+                    PromotionTimeout.extend(manager.getHazelcastInstance(), Duration.ofMinutes(1));
                     return new MeshVertx(vertx, watch(manager, config));
                 })
                 .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,

@@ -11,18 +11,21 @@ import java.time.Duration;
  * partition gets a backup again. A busy node or a large index exceeds our 5 s, and no setting separates the two timeouts.
  */
 public final class PromotionTimeout {
-    /** A promotion to a member that is lost ends with its removal, however long this is. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    
 
     private PromotionTimeout() {}
 
-    /** Call for each member when it has started, because any of them may become the master. */
-    public static void extend(HazelcastInstance member) {
+    /**
+     * Call for each member when it has started, because any of them may become the master.
+     *
+     * @param longest more than any promotion takes; a migration whose commit is lost waits as long before it sends another
+     */
+    public static void extend(HazelcastInstance member, Duration longest) {
         try {
             var timeout = MigrationManagerImpl.class.getDeclaredField("memberHeartbeatTimeoutMillis");
             timeout.setAccessible(true);
             timeout.setLong(((HazelcastInstanceProxy) member).getOriginal().node.partitionService.getMigrationManager(),
-                    TIMEOUT.toMillis());
+                    longest.toMillis());
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this Hazelcast times its promotions in another way", e);
         }

@@ -23,6 +23,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -93,6 +95,28 @@ class MeshVertxIT {
         hosts("late-mesh.demo.svc", addresses.subList(0, 2));
 
         eventually(() -> everyoneHearsEveryone(2));
+    }
+
+    @Test
+    void afterASplitEachSidePublishesToTheSubscribersOfBoth() throws Exception {
+        hosts("split-mesh.demo.svc", List.of());
+        join(new ClusterConfig.Seeds.Service("split-mesh.demo.svc"), null, 2);
+        var heard = ConcurrentHashMap.<List<Object>>newKeySet();
+        var buses = members.stream().map(Vertx::eventBus).toList();
+        for (int from = 0; from < 2; from++) {
+            // A local consumer fills the cache, and is not registered again after the split, which would refresh it.
+            await(buses.get(from).localConsumer("from" + from, _ -> {}).completion());
+            await(buses.get(from).publisher("from" + from).write("apart"));
+            await(buses.get(1 - from).consumer("from" + from, message -> heard.add(List.of(message.address(), message.body()))).completion());
+        }
+
+        hosts("split-mesh.demo.svc", addresses.subList(0, 2));
+
+        eventually(() -> {
+            buses.get(0).publish("from0", "together");
+            buses.get(1).publish("from1", "together");
+            assertEquals(Set.of(List.of("from0", "together"), List.of("from1", "together")), heard);
+        });
     }
 
     @Test

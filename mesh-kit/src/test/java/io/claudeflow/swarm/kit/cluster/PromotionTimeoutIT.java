@@ -60,7 +60,7 @@ class PromotionTimeoutIT {
                 .setEnabled(true)
                 .addMember(HOSTS.getFirst() + ":" + ClusterConfig.MEMBER_PORT);
         var member = Hazelcast.newHazelcastInstance(config);
-        PromotionTimeout.extend(member);
+        PromotionTimeout.extend(member, Duration.ofMinutes(1));
         return member;
     }
 }

@@ -79,7 +79,7 @@ class RealClusterIT {
         var begun = Instant.now();
         for (var command : commands) {
             // What waits is not to be stopped after some seconds.
-            bash(command.replace("kubectl wait", "$KUBECTL wait")).ok();
+            bash(command.replace("kubectl wait", "$KUBECTL wait") + "\n[ $? = 0 ] || { kubectl get swc,pods -o wide; exit 1; }").ok();
             System.out.println(Duration.between(begun, Instant.now()).toMillis() + " ms: " + command);
         }
     }

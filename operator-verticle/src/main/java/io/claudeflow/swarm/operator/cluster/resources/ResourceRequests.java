@@ -18,7 +18,7 @@ public record ResourceRequests(String cpu, String memory, @Nullable String stora
     private static final ResourceRequests SMALL_HIVEMIND = new ResourceRequests("100m", "384Mi", "1Gi");
     private static final ResourceRequests SMALL_MEMORY = new ResourceRequests("50m", "64Mi", null);
     static final ResourceRequests MEMORY_SUPERVISOR = new ResourceRequests("20m", "128Mi", null);
-    static final ResourceRequests AUTOSCALER = new ResourceRequests("20m", "128Mi", null);
+    static final ResourceRequests AUTOSCALER = new ResourceRequests("50m", "128Mi", null);
     static final ResourceRequests NEURAL = new ResourceRequests("50m", "256Mi", null);
     static final ResourceRequests MEMORY_GATEWAY = new ResourceRequests("50m", "128Mi", null);
     private static final ResourceRequests SMALL_AGENT = new ResourceRequests("50m", "128Mi", null);

@@ -81,7 +81,7 @@ final class Member implements MemberStatus {
         entries = null;
         var member = Hazelcast.newHazelcastInstance(GridConfig.of(config, this));
         instance = member;
-        PromotionTimeout.extend(member);
+        PromotionTimeout.extend(member, Duration.ofMinutes(10));
         joined.tryComplete();
         return member;
     }
