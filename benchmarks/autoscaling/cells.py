@@ -28,7 +28,7 @@ with subprocess.Popen(sys.argv[3:], stdin=subprocess.PIPE, stdout=subprocess.PIP
             file = Path(scratch.name, "trace.csv")
             file.write_text("0,0\n" + "".join(map("{:.6f},{:.6f}\n".format, work["arr"].tolist(), work["svc"].tolist())))
             print(file, int(work["ev"]), int(work["period"]), file=java.stdin, flush=True)
-            for _ in range(12):
+            for _ in range(15):
                 delay, policy, late, agents, changes = java.stdout.readline().split(",")
                 row = dict(trace=name, seed=seed, delay=int(delay), policy=policy, late=float(late), agents=float(agents), changes=int(changes))
                 row["cost"] = row["agents"] / lab.ORA[name][lab.DS.index(row["delay"])]

@@ -56,7 +56,7 @@ public final class Evaluator {
         if (forecast != null) {
             proposals.add(asked.forecast(forecaster(), forecast));
         }
-        if (policy.warm().agents() + policy.warm().percent() > 0) {
+        if (policy.warm() > 0) {
             proposals.add(asked.warm());
         }
         asked.agentType().ifPresent(proposals::add);
@@ -71,7 +71,7 @@ public final class Evaluator {
         var result = new Limited(Objects.requireNonNullElse(largest.agents(), 0), ScalingDecision.Limit.NONE)
                 .by(ScalingDecision.Limit.MIN_AGENTS, agents -> Math.max(agents, policy.min()))
                 .by(ScalingDecision.Limit.METRIC_MISSING, agents -> missing ? Math.max(agents, fleet.size()) : agents)
-                .by(ScalingDecision.Limit.BUDGET, agents -> Math.min(agents, affordable(fleet.budget(), policy.min())))
+                .by(ScalingDecision.Limit.BUDGET, agents -> Math.min(agents, affordable(fleet.budget(), policy.min() + policy.warm()) - policy.warm()))
                 .by(ScalingDecision.Limit.STABILIZATION,
                         agents -> windows.stabilize(now, fleet.size(), agents, policy.behavior()))
                 .by(ScalingDecision.Limit.RATE, agents -> windows.limitRate(agents, policy.behavior()))
@@ -82,7 +82,7 @@ public final class Evaluator {
                 result.agents(), message(largest, result.limit(), fleet));
     }
 
-    /** Sets aside what minAgents cost until the month ends; the rest has to last a day. So growth slows as the money runs out. */
+    /** Sets aside what minAgents and the warm ones cost until the month ends; the rest has to last a day. So growth slows as the money runs out. */
     private static int affordable(Fleet.@Nullable Budget budget, int min) {
         if (budget == null || budget.limit() == null || budget.price() <= 0) {
             return Integer.MAX_VALUE;

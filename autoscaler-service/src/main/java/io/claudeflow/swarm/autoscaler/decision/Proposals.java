@@ -36,18 +36,15 @@ record Proposals(MetricStore metrics, double now, ScalingPolicy policy, Fleet fl
         };
     }
 
+    /** Ordinary agents for all running steps, so that the warm ones become free again. */
     ScalingDecision.Proposal warm() {
-        return fromLoad("warm", load -> {
-            int busy = Math.ceilDiv(load.running(), fleet.slots());
-            int idle = policy.warm().agents() + Math.ceilDiv(busy * policy.warm().percent(), 100);
-            return new ScalingDecision.Proposal("warm", withReserves(busy + idle),
-                    busy + " busy, and " + idle + " without work");
-        });
+        return fromLoad("warm", load -> new ScalingDecision.Proposal("warm", withReserves(Math.ceilDiv(load.running(), fleet.slots())),
+                load.running() + " steps run, " + policy.warm() + " warm agents are to be free"));
     }
 
     ScalingDecision.Proposal forecast(Forecaster forecaster, ScalingDecision.Forecast forecast) {
         return fromLoad("forecast",
-                load -> new ScalingDecision.Proposal("forecast", withReserves(forecaster.agents(forecast, load, fleet)),
+                load -> new ScalingDecision.Proposal("forecast", withReserves(forecaster.agents(forecast, load, fleet) - policy.warm()),
                         Math.round(forecast.low()) + " to " + Math.round(forecast.high()) + " steps within "
                                 + forecast.horizonSeconds() + "s, " + load.queued() + " queued"));
     }
@@ -81,7 +78,7 @@ record Proposals(MetricStore metrics, double now, ScalingPolicy policy, Fleet fl
     }
 
     private int withReserves(int working) {
-        return working == 0 ? 0 : working + fleet.reserves();
+        return working <= 0 ? 0 : working + fleet.reserves();
     }
 
     private Fleet.Group slots(int agents) {

@@ -6,28 +6,35 @@ import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.stream.Stream;
 
-/** One queue, first in first out. A step goes to the emptiest ready agent; scale-in cancels starting agents, then drains the emptiest. */
+/** One queue, first in first out. A step goes to the emptiest ready agent, else to a warm one; scale-in cancels starting agents, then drains the emptiest. */
 final class SimulatedSwarm {
     private final List<Trace.Arrival> steps;
     private final int slots;
     private final double[] waits;
     private final List<Pod> ready = new ArrayList<>();
+    private final List<Pod> warm;
+    private final BitSet numbers = new BitSet();
     private final Deque<Pod> starting = new ArrayDeque<>();
     private final PriorityQueue<Run> runs = new PriorityQueue<>(Comparator.comparingDouble(Run::end));
     private final LoadMeter<Integer> meter = new LoadMeter<>(0);
     private double now;
     private double paid;
-    private int draining;
+    
     private int arrived;
     private int started;
 
     private static final class Pod {
+        final int number;
         final double readyAt;
         boolean drains;
         int busy;
@@ -35,7 +42,8 @@ final class SimulatedSwarm {
         /** Seconds of all its slots since the last {@link #usage}. */
         double worked;
 
-        Pod(double readyAt) {
+        Pod(int number, double readyAt) {
+ this.number = number;
             this.readyAt = readyAt;
         }
 
@@ -48,7 +56,8 @@ final class SimulatedSwarm {
 
     private record Run(double end, int step, Pod pod) {}
 
-    SimulatedSwarm(Trace trace, int slots) {
+    SimulatedSwarm(Trace trace, int slots, int warm) {
+        this.warm = Stream.generate(() -> order(0)).limit(warm).toList();
         this.steps = trace.steps();
         this.slots = slots;
         waits = new double[steps.size()];
@@ -79,15 +88,26 @@ final class SimulatedSwarm {
 
     void scale(int size, double delay) {
         while (size() < size) {
-            starting.add(new Pod(now + delay));
+            starting.add(order(now + delay));
         }
         while (size() > size) {
-            if (starting.pollLast() == null) {
-                var pod = emptiest(ready.reversed());
-                ready.remove(pod);
-                pod.drains = true;
-                draining += Math.min(1, pod.busy);
-            }
+            var pod = starting.isEmpty() ? Collections.min(ready.reversed(), Comparator.comparingInt(one -> one.busy)) : starting.removeLast();
+            ready.remove(pod);
+            pod.drains = true;
+            deleteIfDrained(pod);
+        }
+    }
+
+    /** A new agent gets the lowest free number. */
+    private Pod order(double readyAt) {
+        var pod = new Pod(numbers.nextClearBit(0), readyAt);
+        numbers.set(pod.number);
+        return pod;
+    }
+
+    private void deleteIfDrained(Pod pod) {
+        if (pod.drains && pod.busy == 0) {
+            numbers.clear(pod.number);
         }
     }
 
@@ -97,14 +117,14 @@ final class SimulatedSwarm {
             double finish = runs.isEmpty() ? Double.POSITIVE_INFINITY : runs.element().end();
             double start = starting.isEmpty() ? Double.POSITIVE_INFINITY : starting.element().readyAt;
             double next = Math.min(Math.min(arrival, finish), Math.min(start, end));
-            paid += (size() + draining) * (next - now);
+            paid += numbers.cardinality() * (next - now);
             now = next;
             if (now == start) {
                 ready.add(starting.remove());
             } else if (now == finish) {
                 var run = runs.remove();
                 run.pod().add(-1, now);
-                draining -= run.pod().drains && run.pod().busy == 0 ? 1 : 0;
+                deleteIfDrained(run.pod());
                 meter.close(run.step(), false, now);
             } else if (now == arrival) {
                 meter.open(arrived++, "", false, now);
@@ -116,9 +136,9 @@ final class SimulatedSwarm {
     }
 
     private void dispatch() {
-        for (; started < arrived && !ready.isEmpty(); started++) {
-            var pod = emptiest(ready);
-            if (pod.busy == slots) {
+        for (; started < arrived; started++) {
+            var pod = emptiest(ready).or(() -> emptiest(warm)).orElse(null);
+            if (pod == null) {
                 return;
             }
             pod.add(1, now);
@@ -128,12 +148,15 @@ final class SimulatedSwarm {
         }
     }
 
-    private static Pod emptiest(List<Pod> pods) {
-        var best = pods.getFirst();
-        for (int at = 1; at < pods.size() && best.busy > 0; at++) {
-            best = pods.get(at).busy < best.busy ? pods.get(at) : best;
+    /** Of those with a free slot; among equals the lowest number. */
+    private Optional<Pod> emptiest(List<Pod> pods) {
+        Pod best = null;
+        for (var pod : pods) {
+            if (best == null || pod.busy < best.busy || pod.busy == best.busy && pod.number < best.number) {
+                best = pod;
+            }
         }
-        return best;
+        return Optional.ofNullable(best).filter(pod -> pod.busy < slots);
     }
 
     /** As a metrics server would report it since the last call, which was that long ago. */

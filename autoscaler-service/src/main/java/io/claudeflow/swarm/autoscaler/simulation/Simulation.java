@@ -37,18 +37,18 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
     public Result own() {
         var known = new ArrayList<>(policy.metrics());
         known.removeAll(unknown());
-        return run("spec", new Scaler.Own(new ScalingPolicy(policy.min(), policy.max(), known, "", policy.warm(),
+        return run("spec", policy.warm(), new Scaler.Own(new ScalingPolicy(policy.min(), policy.max(), known, "", policy.warm(),
                 policy.prediction(), policy.behavior())));
     }
 
     public List<Result> all() {
-        return List.of(own(), run("HPA", new Scaler.Hpa(false, initial)), run("KEDA", new Scaler.Hpa(true, initial)),
-                run("KPA", new Scaler.Kpa()));
+        return List.of(own(), run("HPA", 0, new Scaler.Hpa(false, initial)), run("KEDA", 0, new Scaler.Hpa(true, initial)),
+                run("KPA", 0, new Scaler.Kpa()));
     }
 
-    private Result run(String name, Scaler scaler) {
+    private Result run(String name, int warm, Scaler scaler) {
         var steps = trace.steps();
-        var swarm = new SimulatedSwarm(trace, slots);
+        var swarm = new SimulatedSwarm(trace, slots, warm);
         swarm.scale(initial, 0);
         var sizes = IntStream.builder();
         var queued = IntStream.builder();

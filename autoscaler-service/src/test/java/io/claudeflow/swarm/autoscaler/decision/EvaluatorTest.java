@@ -24,7 +24,7 @@ class EvaluatorTest {
     private static final ScalingPolicy.Rules AT_ONCE = new ScalingPolicy.Rules(0, 0.1, ScalingPolicy.Select.MAX,
             List.of());
     private static final ScalingPolicy.Behavior QUICK = new ScalingPolicy.Behavior(AT_ONCE, AT_ONCE);
-    private static final ScalingPolicy.Warm COLD = new ScalingPolicy.Warm(0, 0);
+    
 
     private final Evaluator evaluator = new Evaluator();
 
@@ -33,7 +33,7 @@ class EvaluatorTest {
     }
 
     private static ScalingPolicy policy(ScalingPolicy.Behavior behavior, ScalingPolicy.Metric... metrics) {
-        return new ScalingPolicy(3, 20, List.of(metrics), "", COLD, null, behavior);
+        return new ScalingPolicy(3, 20, List.of(metrics), "", 0, null, behavior);
     }
 
     private static Fleet fleet(int size, int ready) {
@@ -97,7 +97,7 @@ class EvaluatorTest {
     @ParameterizedTest
     @CsvSource({"NaN, reactive", "-5, reactive", "1e9, reactive", "25, reactive", "1.9, neural"})
     void anotherForecastIsFollowedOnlyIfItIsSaneAndBetter(double value, String source) {
-        var policy = new ScalingPolicy(1, 100, List.of(), "", COLD, new ScalingPolicy.Prediction(null, 0, 0, 0), QUICK);
+        var policy = new ScalingPolicy(1, 100, List.of(), "", 0, new ScalingPolicy.Prediction(null, 0, 0, 0), QUICK);
         for (int now = 0; now < 100; now++) {
             evaluator.forecaster()
                     .offer("neural", new Quantiles(Quantiles.LEVELS.stream().mapToDouble(_ -> value).toArray()));
@@ -137,7 +137,7 @@ class EvaluatorTest {
             int min = random.nextInt(10);
             var policy = new ScalingPolicy(min, min + random.nextInt(1, 60),
                     List.of(metric(QUEUE.name(), random.nextInt(1, 20)), utilization), "",
-                    new ScalingPolicy.Warm(random.nextInt(3), 0), null,
+                    random.nextInt(3), null,
                     run % 3 == 0 ? null : run % 3 == 1 ? QUICK : ScalingPolicy.Behavior.DEFAULT);
             var calm = new Evaluator();
             var busy = new Evaluator();

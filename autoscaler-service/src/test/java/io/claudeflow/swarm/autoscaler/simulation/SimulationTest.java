@@ -26,10 +26,10 @@ class SimulationTest {
     }
 
     @Test
-    void aFixedSizeAgreesWithErlangsFormula() {
-        var fixed = new ScalingPolicy(2, 2, List.of(), "", new ScalingPolicy.Warm(1, 0), null, null);
+    void oneAgentAndAWarmOneAgreeWithErlangsFormula() {
+        var fixed = new ScalingPolicy(1, 1, List.of(), "", 1, null, null);
 
-        var result = new Simulation(trace(72_000, _ -> 0.5), fixed, 0, 1, 2, 0).own();
+        var result = new Simulation(trace(72_000, _ -> 0.5), fixed, 0, 1, 1, 0).own();
 
         assertEquals(Math.exp(-1) / 3, result.late(), 0.01);
         assertEquals(40, result.agentHours(), 0.02);
@@ -38,7 +38,7 @@ class SimulationTest {
     @Test
     void underWavesTheForecastIsOnTimeAndCheaperThanAnHpa() {
         var rules = new ScalingPolicy.Rules(0, 0.1, ScalingPolicy.Select.MAX, List.of());
-        var policy = new ScalingPolicy(3, 100, List.of(), "", new ScalingPolicy.Warm(0, 0),
+        var policy = new ScalingPolicy(3, 100, List.of(), "", 0,
                 new ScalingPolicy.Prediction(null, 0, 0, 0), new ScalingPolicy.Behavior(rules, rules));
 
         var results = new Simulation(trace(4_000, time -> 22 + 18 * Math.sin(time / 100)), policy, 5, 4, 3, 1_500)

@@ -8,23 +8,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** For each line "file warm-up season" of its input, prints "delay,policy,late,agents,changes" twelve times. */
+/** For each line "file warm-up season" of its input, prints "delay,policy,late,agents,changes" fifteen times. */
 public final class TraceRun {
     private TraceRun() {}
 
     public static void main(String[] args) throws IOException {
-        var behavior = ScalingPolicy.Behavior.PREDICTIVE;
         for (var line = IO.readln(); line != null; line = IO.readln()) {
             var words = line.split(" ", -1);
             var trace = Trace.parse(Files.readString(Path.of(words[0])));
-            var policy = new ScalingPolicy(3, 100, List.of(), "", new ScalingPolicy.Warm(0, 0),
-                    new ScalingPolicy.Prediction(null, 0, Integer.parseInt(words[2]), 0), behavior);
+            int warmUp = Integer.parseInt(words[1]);
+            int season = Integer.parseInt(words[2]);
             for (int delay : new int[]{5, 20, 60}) {
-                for (var result : new Simulation(trace, policy, delay, 4, 25, Integer.parseInt(words[1])).all()) {
-                    IO.println(delay + "," + result.policy() + "," + result.late() + ","
-                            + result.agentHours() * 3_600 / result.sizes().length + "," + result.changes());
-                }
+                new Simulation(trace, policy(season, 0), delay, 4, 25, warmUp).all().forEach(result -> print(delay, result.policy(), result));
+                print(delay, "warm", new Simulation(trace, policy(season, 2), delay, 4, 25, warmUp).own());
             }
         }
+    }
+
+    private static ScalingPolicy policy(int season, int warm) {
+        return new ScalingPolicy(3, 100, List.of(), "", warm, new ScalingPolicy.Prediction(null, 0, season, 0), ScalingPolicy.Behavior.PREDICTIVE);
+    }
+
+    private static void print(int delay, String policy, Simulation.Result result) {
+        IO.println(delay + "," + policy + "," + result.late() + "," + result.agentHours() * 3_600 / result.sizes().length + "," + result.changes());
     }
 }

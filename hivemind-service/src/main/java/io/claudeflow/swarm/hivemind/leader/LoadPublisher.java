@@ -70,7 +70,7 @@ final class LoadPublisher {
         }
         var holder = step.holder();
         var agent = holder == null ? null : view.agent(holder.agentUid());
-        return agent != null && agent.declaration().counted();
+        return agent != null && (agent.declaration().counted() || agent.declaration().warm());
     }
 
     private static int pending(@Nullable Task task) {

@@ -71,7 +71,7 @@ public record AgentRequirements(@Nullable String type, Set<String> capabilities,
 
     /** Whether that agent matches, apart from its name. */
     public boolean admits(AgentDeclaration agent) {
-        if (type != null && !type.equals(agent.type()) || !agent.capabilities().containsAll(capabilities)) {
+        if (type != null && !agent.actsAs(type) || !agent.capabilities().containsAll(capabilities)) {
             return false;
         }
         return selector.entrySet()
@@ -94,8 +94,11 @@ public record AgentRequirements(@Nullable String type, Set<String> capabilities,
         return names;
     }
 
-    /** How many of the preferred words the agent has. */
+    /** How many of the preferred words the agent has. A warm agent fits worse than any other. */
     int fitness(AgentDeclaration agent) {
+        if (agent.warm()) {
+            return -1;
+        }
         int shared = 0;
         for (var word : agent.specialization()) {
             if (preferred.contains(word)) {

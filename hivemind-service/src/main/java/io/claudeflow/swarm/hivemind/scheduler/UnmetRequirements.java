@@ -24,7 +24,7 @@ public final class UnmetRequirements {
         var who = "agent";
         var type = requirements.type();
         if (type != null) {
-            left = left.stream().filter(agent -> agent.type().equals(type)).toList();
+            left = left.stream().filter(agent -> agent.actsAs(type)).toList();
             who = "agent of type " + type;
             if (left.isEmpty()) {
                 return Optional.of("no " + who + others(agents, agent -> Stream.of(agent.type())));

@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Each agent is connected to the next, and the last one to the first. */
+/** Each agent is connected to the next, and the last one to the first. A warm agent may act for any of them, so it is no link, and sends to all. */
 public final class Ring implements TopologyShape {
     /** Registration indexes are less than 2 to this power. */
     private static final int INDEX_BITS = 48;
@@ -25,8 +26,9 @@ public final class Ring implements TopologyShape {
     private Ring(List<String> order, List<Agent> members) {
         this.order = order;
         this.members = members;
-        for (int n = 0; n < members.size(); n++) {
-            next.put(members.get(n).uid(), members.get((n + 1) % members.size()).uid());
+        var linked = linked().toList();
+        for (int n = 0; n < linked.size(); n++) {
+            next.put(linked.get(n).uid(), linked.get((n + 1) % linked.size()).uid());
         }
     }
 
@@ -42,6 +44,10 @@ public final class Ring implements TopologyShape {
         return ((long) (type < 0 ? order.size() : type) << INDEX_BITS) + agent.index();
     }
 
+    private Stream<Agent> linked() {
+        return members.stream().filter(agent -> !agent.declaration().warm());
+    }
+
     /** In the order of the ring. */
     public List<Agent> members() {
         return members;
@@ -50,8 +56,8 @@ public final class Ring implements TopologyShape {
     /** The next permitted agent after the given one, which may be lost itself; the same agent if no other is permitted. */
     public Optional<Agent> next(Agent after, Predicate<Agent> may) {
         long rank = rank(order, after);
-        var later = members.stream().filter(agent -> rank(order, agent) > rank && may.test(agent)).findFirst();
-        return later.or(() -> members.stream().filter(may).findFirst());
+        var later = linked().filter(agent -> rank(order, agent) > rank && may.test(agent)).findFirst();
+        return later.or(() -> linked().filter(may).findFirst());
     }
 
     @Override
@@ -61,7 +67,7 @@ public final class Ring implements TopologyShape {
 
     @Override
     public boolean joined(Agent from, Agent to) {
-        return !from.uid().equals(to.uid()) && to.uid().equals(next.get(from.uid()));
+        return !from.uid().equals(to.uid()) && (from.declaration().warm() || to.uid().equals(next.get(from.uid())));
     }
 
     @Override

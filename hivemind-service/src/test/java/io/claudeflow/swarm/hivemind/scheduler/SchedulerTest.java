@@ -11,6 +11,7 @@ import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,6 +38,18 @@ class SchedulerTest extends TestScheduler {
         assertEquals(1, scheduler.waiting());
         join("late", "tester", 1, 50, List.of("a"), List.of(), Map.of());
         assertEquals(List.of("never>late"), place());
+    }
+
+    @Test
+    void aWarmAgentTakesStepsOfItsTypesOnlyWhileNoOtherIsFree() {
+        join("warm", WarmLabels.TYPE, 2, 99, List.of(), List.of(), WarmLabels.of(List.of("coder", "tester")));
+        join("coder", "coder", 1, 0, List.of(), List.of(), Map.of());
+        add("gpu", spec(50, "analyst", List.of(), List.of(), Map.of()));
+        add("first", spec(50, "coder", List.of(), List.of(), Map.of()));
+        add("second", spec(50, "coder", List.of(), List.of(), Map.of()));
+        add("test", spec(50, "tester", List.of(), List.of(), Map.of()));
+
+        assertEquals(List.of("first>coder", "second>warm", "test>warm"), place());
     }
 
     @Test

@@ -7,10 +7,11 @@ import org.jspecify.annotations.Nullable;
  * {@code spec.autoscaling} with its defaults. Durations are in seconds.
  *
  * @param prometheus its URL; empty: none
+ * @param warm agents beyond the size, which take the steps for which no other is free
  * @param prediction null: no forecast
  * @param behavior null: like a HorizontalPodAutoscaler without one
  */
-public record ScalingPolicy(int min, int max, List<Metric> metrics, String prometheus, Warm warm,
+public record ScalingPolicy(int min, int max, List<Metric> metrics, String prometheus, int warm,
         @Nullable Prediction prediction, @Nullable Behavior behavior) {
     /** The metric behind {@code targetUtilization}. */
     public static final String UTILIZATION = "utilization";
@@ -30,8 +31,6 @@ public record ScalingPolicy(int min, int max, List<Metric> metrics, String prome
         VALUE
     }
 
-    /** Agents without work: so many, and so many percent of the busy ones. */
-    public record Warm(int agents, int percent) {}
 
     /**
      * Each number is 0 if the spec does not give it.

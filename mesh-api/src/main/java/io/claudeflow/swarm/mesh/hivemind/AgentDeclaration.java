@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param agentUid           the SwarmAgent's UID, to which its registration index belongs
  * @param podUid             the live pod, whose token is accepted
  * @param priority           0 to 100
- * @param counted            false for manually created agents, which do not count towards replicas
+ * @param counted            false for warm and manually created agents, which do not count towards replicas
  * @param generation         of the SwarmAgent; an older declaration never replaces a newer one
  * @param job                the one step that the pod of a Job runs; null: an agent of the swarm. An agent of a Job is in no topology,
  * count or ratio, and is removed with its pod
@@ -25,6 +25,16 @@ public record AgentDeclaration(String agentUid, String name, String podUid, Stri
         if (maxConcurrentTasks < 1) {
             throw new IllegalArgumentException("maxConcurrentTasks: " + maxConcurrentTasks + " is below 1");
         }
+    }
+
+    /** Whether it only gets steps for which no other agent is free. */
+    public boolean warm() {
+        return WarmLabels.warm(labels);
+    }
+
+    /** Whether it may take the steps for that type. */
+    public boolean actsAs(String wanted) {
+        return type.equals(wanted) || WarmLabels.covers(labels, wanted);
     }
 
     /** A declaration with identity only, older than any other, so that it changes nothing for a known agent. */

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator.agent;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
+import io.claudeflow.swarm.operator.identity.AgentKind;
 import java.util.Map;
 
 /**
@@ -20,6 +21,6 @@ final class AgentDeclarations {
         return new AgentDeclaration(meta.getUid(), meta.getName(), podUid, spec.type(),
                 priority == null ? PRIORITY : priority, spec.capabilities(), spec.specialization(),
                 meta.getLabels() == null ? Map.of() : meta.getLabels(), most == null ? 1 : most,
-                AgentPod.counted(agent), meta.getGeneration(), null);
+                AgentKind.of(agent) == AgentKind.COUNTED, meta.getGeneration(), null);
     }
 }

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.operator.identity.AgentKind;
 import io.claudeflow.swarm.operator.identity.AgentPodParts;
 import io.claudeflow.swarm.operator.identity.Images;
 import io.claudeflow.swarm.operator.identity.Labels;
@@ -35,7 +36,7 @@ final class AgentPod {
         var spec = swarm.secured() ? AgentPodParts.trusting(plain, swarm.names()) : plain;
         var labels = Labels.of(swarm.cluster(), Labels.AGENT, Labels.MESH_OPERATOR);
         labels.put(Labels.TYPE, agent.getSpec().type());
-        if (counted(agent)) {
+        if (AgentKind.of(agent) == AgentKind.COUNTED) {
             labels.put(Labels.COUNTED, "true");
         }
         return new PodBuilder().withNewMetadata()
@@ -49,14 +50,6 @@ final class AgentPod {
                 .build();
     }
 
-    /** Whether the SwarmCluster created the agent, so that it counts towards replicas. */
-    static boolean counted(SwarmAgent agent) {
-        return agent.getMetadata()
-                .getOwnerReferences()
-                .stream()
-                .anyMatch(owner -> owner.getKind().equals("SwarmCluster")
-                        && Boolean.TRUE.equals(owner.getController()));
-    }
 
     private static PodSpec pod(SwarmAgent agent, SwarmId swarm, Images images, List<EnvVar> shared) {
         var spec = agent.getSpec();

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.operator.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.adapter.kube.ReadAfterWriteCache;
 import io.claudeflow.swarm.operator.adapter.kube.ReconcileTriggers;
 import io.claudeflow.swarm.operator.adapter.kube.StatusWriter;
+import io.claudeflow.swarm.operator.identity.AgentKind;
 import io.claudeflow.swarm.operator.identity.AgentPodParts;
 import io.claudeflow.swarm.operator.identity.Images;
 import io.claudeflow.swarm.operator.identity.Labels;
@@ -254,7 +255,7 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
 
     /** End of the swarm: an agent that the cluster did not create stays, without a Pod, so that another swarm can take it. */
     private UpdateControl<SwarmAgent> release(SwarmAgent agent, Context<SwarmAgent> context) {
-        if (AgentPod.counted(agent) || binding.boundUid(agent) == null) {
+        if (AgentKind.of(agent) != AgentKind.JOINED || binding.boundUid(agent) == null) {
             return UpdateControl.noUpdate();
         }
         var pod = pod(agent);

@@ -22,17 +22,20 @@ public final class ScalingPolicies {
     private ScalingPolicies() {}
 
     public static ScalingPolicy of(AutoscalingSpec spec) {
+        return of(spec, spec.warmAgents());
+    }
+
+    /** @param warm the warm agents that the swarm can have */
+    static ScalingPolicy of(AutoscalingSpec spec, int warm) {
         int min = Objects.requireNonNullElse(spec.minAgents(), AutoscalingSpec.DEFAULT_MIN_AGENTS);
-        int max = Objects.requireNonNullElse(spec.maxAgents(), Math.max(min, AutoscalingSpec.DEFAULT_MAX_AGENTS));
+        int max = spec.most();
         var metrics = new ArrayList<>(spec.metrics().stream().map(ScalingPolicies::metric).toList());
         if (spec.prediction() == null || spec.targetUtilization() != null) {
             metrics.add(new ScalingPolicy.Metric(ScalingPolicy.UTILIZATION, ScalingPolicy.Target.UTILIZATION,
                     Objects.requireNonNullElse(spec.targetUtilization(), 80), ""));
         }
-        var warm = spec.warm() == null ? "0" : String.valueOf(spec.warm().getValue());
-        int number = Integer.parseInt(warm.replace("%", ""));
         return new ScalingPolicy(Math.min(min, max), max, metrics, Objects.requireNonNullElse(spec.prometheusUrl(), ""),
-                warm.endsWith("%") ? new ScalingPolicy.Warm(0, number) : new ScalingPolicy.Warm(number, 0),
+                warm,
                 prediction(spec.prediction()), behavior(spec));
     }
 

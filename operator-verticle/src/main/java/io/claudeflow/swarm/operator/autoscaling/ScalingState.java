@@ -7,13 +7,17 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.CostSpec;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.autoscaler.Fleet;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingDecision;
+import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
+import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.operator.cluster.resources.AgentTypeAllocation;
+import io.claudeflow.swarm.operator.cluster.resources.WarmAgents;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,6 +36,14 @@ public record ScalingState(SwarmCluster cluster, AutoscalingSpec spec, int size,
         return spec == null || !spec.on() || size == null || cluster.isMarkedForDeletion()
                 ? Optional.empty()
                 : Optional.of(new ScalingState(cluster, spec, size, now.truncatedTo(ChronoUnit.SECONDS)));
+    }
+
+    public ScalingPolicy policy() {
+        return ScalingPolicies.of(spec, warm());
+    }
+
+    private int warm() {
+        return WarmAgents.of(cluster).count();
     }
 
     /** The last change of the size. An announced one that was never written is forgotten. */
@@ -69,13 +81,14 @@ public record ScalingState(SwarmCluster cluster, AutoscalingSpec spec, int size,
         }).orElse(0.0);
         return new Fleet.Budget(Math.round(spent * 1e6) / 1e6,
                 cost.monthlyBudget() == null ? null : cost.monthlyBudget().doubleValue(),
-                hourly(cost, size + 1) / (size + 1), hours(now, month.plusMonths(1).toInstant()));
+                hourly(cost, size + 1) / (size + 1 + warm()), hours(now, month.plusMonths(1).toInstant()));
     }
 
     private double hourly(CostSpec cost, int agents) {
         var usual = cost.prices().getOrDefault("default", BigDecimal.ZERO);
-        return AgentTypeAllocation.of(cluster.getSpec(), agents)
-                .entrySet()
+        var counts = new HashMap<>(AgentTypeAllocation.of(cluster.getSpec(), agents));
+        counts.merge(WarmLabels.TYPE, warm(), Integer::sum);
+        return counts.entrySet()
                 .stream()
                 .mapToDouble(type -> type.getValue() * cost.prices().getOrDefault(type.getKey(), usual).doubleValue())
                 .sum();
@@ -97,6 +110,9 @@ public record ScalingState(SwarmCluster cluster, AutoscalingSpec spec, int size,
         }
         if (cost != null && cost.spot() != null && cost.spot().nodeSelector().isEmpty()) {
             problems.add("cost.spot has no effect without its nodeSelector");
+        }
+        if (warm() < spec.warmAgents()) {
+            problems.add("warm has no effect, because every type has settings of its own; give agentTemplate.types.warm those of one");
         }
         return status(decision.desired(),
                 decision.message()

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.operator.ledger;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.AckTasks;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.CancelTask;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.CordonAgents;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.DeclareAgents;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.DrainSwarm;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.JobReport;
@@ -42,6 +43,8 @@ public enum CommandTrigger {
     REPLICAS_CHANGED(SetMembership.class),
     /** {@code spec.topology}, {@code spec.ringOrder} or the consensus settings were read or have changed. */
     TOPOLOGY_CHANGED(SetTopology.class),
+    /** The autoscaler wants another size. */
+    SCALING(CordonAgents.class),
     /** The SwarmCluster has a deletionTimestamp. */
     CLUSTER_DELETED(DrainSwarm.class),
     /** No event: the ledger's changes are read continuously. */

@@ -11,7 +11,7 @@ import io.claudeflow.swarm.operator.cluster.status.ClusterStatus;
 import io.claudeflow.swarm.operator.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.condition.ConditionState;
 import io.claudeflow.swarm.operator.condition.Conditions;
-import io.claudeflow.swarm.operator.identity.Owner;
+import io.claudeflow.swarm.operator.identity.AgentKind;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -108,8 +108,7 @@ final class MeshReport {
     }
 
     private static ConditionState agents(SwarmCluster cluster, Seen seen, List<SwarmAgent> agents) {
-        var made = agents.stream()
-                .filter(agent -> Owner.controls(cluster, agent) && !agent.isMarkedForDeletion())
+        var made = AgentKind.COUNTED.among(agents, cluster).stream()
                 .map(agent -> agent.getMetadata().getUid())
                 .collect(Collectors.toUnmodifiableSet());
         long connected = made.stream().filter(seen.connected::contains).count();

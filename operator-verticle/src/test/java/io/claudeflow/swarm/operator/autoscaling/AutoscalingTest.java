@@ -11,6 +11,8 @@ import io.claudeflow.swarm.operator.cluster.resources.AgentTypeAllocation;
 import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
 import io.claudeflow.swarm.operator.cluster.resources.MeshOperators;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
+import io.claudeflow.swarm.operator.cluster.resources.WarmAgents;
+import io.claudeflow.swarm.operator.identity.AgentKind;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -94,6 +97,28 @@ class AutoscalingTest {
                 Stream.of(surplus.subList(0, 1), surplus.subList(1, 2), surplus)
                         .map(drained -> plan.reachable(4, 2, drained))
                         .toList());
+    }
+
+    @Test
+    void warmAgentsComeOnTopOfTheReplicasAndArePaidFor() {
+        var state = state("maxAgents: 12, warm: 10%, cost: {prices: {default: 1, warm: 3}}",
+                "scale: {replicas: 4}, costThisMonth: 0, updatedAt: 2030-04-01T09:00:00Z");
+
+        assertEquals(Map.of(AgentKind.COUNTED, 4L, AgentKind.WARM, 2L),
+                agents(state.cluster()).stream().collect(Collectors.groupingBy(AgentKind::of, Collectors.counting())));
+        assertEquals(10, Objects.requireNonNull(state.budget()).spent());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"c: {} | 1 | [a, b]", "a: {image: x} | 1 | [b]", "a: {image: x}, warm: {image: x} | 1 | [a]",
+        "a: {image: x}, b: {env: [{name: KEY, value: k}]} | 0 | []"})
+    void warmAgentsActOnlyAsTypesWithTheSamePod(String settings, int count, String types) {
+        var warm = WarmAgents.of(KubernetesClients.JSON.unmarshal("""
+                metadata: {name: c}
+                spec: {topology: star, autoscaling: {warm: 1, topologyRatios: {a: 50, b: 40, coordinator: 10}}, agentTemplate: {types: {%s}}}
+                """.formatted(settings), SwarmCluster.class));
+
+        assertEquals(List.of(count, types), List.of(warm.count(), warm.types().toString()));
     }
 
     @Test

@@ -16,10 +16,11 @@ class AutoscalingIT {
                     "kubectl delete pod -l component=autoscaler; kubectl scale swarmcluster research-swarm --replicas=6")
                     .ok();
             wave.await("swarm autoscale explain", "6 agents desired.*set by hand");
-            wave.patch("{manualHold: 1s, warm: 3, prediction: {}, cost: {prices: {default: 3600}}}");
-            wave.await("swarm autoscale explain", "4 agents desired, 4 ordered.*Forecast: .*Cost this month: [1-9]");
+            wave.patch("{manualHold: 1s,  prediction: {}, cost: {prices: {default: 3600}}}");
+            wave.await("swarm autoscale explain", "3 agents desired, 3 ordered.*Forecast: .*Cost this month: [1-9]");
 
-            wave.measure();
+            wave.standIn();
+ wave.measure();
             wave.await("kubectl top pods", "research-swarm-memory-0 +[0-9]+m +[1-9][0-9]*Mi");
             wave.patch("{enabled: false}");
             wave.await(

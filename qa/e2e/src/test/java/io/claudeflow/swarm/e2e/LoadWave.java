@@ -39,6 +39,22 @@ record LoadWave(Function<String, Command.Answer> bash) {
         bash.apply("kubectl delete swarmtask long").ok();
     }
 
+    /** Three agents have no analyst, so only a warm one can do its work. */
+    void standIn() {
+        patch("{maxAgents: 3, warm: 1}");
+        await("echo $(kubectl get swarmagents -o name | sed s/.*swarm-//).", "^coder-. coordinator-. researcher-. warm-0\\.");
+        bash.apply("""
+                kubectl apply -f - <<'END'
+                apiVersion: swarm.claudeflow.io/v1alpha1
+                kind: SwarmTask
+                metadata: {name: analysis}
+                spec: {agentType: analyst, task: echo $SWARM_AGENT as $AGENT_TYPE}
+                END
+                """).ok();
+        await("kubectl get swarmtask analysis -o 'jsonpath={.status.result}'", "^research-swarm-warm-0 as analyst");
+        await("kubectl get swarmcluster research-swarm -o 'jsonpath={.status.phase} {.status.replicas}'", "^Ready 3$");
+    }
+
     /** A script's custom metric and its processor time both arrive. */
     void measure() {
         patch("{maxAgents: 3, metrics: [{type: custom, name: repositories, target: 10}, {type: cpu, target: 80}]}");

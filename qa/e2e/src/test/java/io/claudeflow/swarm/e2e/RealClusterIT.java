@@ -243,7 +243,8 @@ class RealClusterIT {
     void theSwarmFollowsItsLoad() {
         var wave = new LoadWave(RealCluster::bash);
         wave.riseAndFall(Integer.getInteger("autoscaling.agents", 5));
-        wave.measure();
+        wave.standIn();
+ wave.measure();
     }
 
     @Test

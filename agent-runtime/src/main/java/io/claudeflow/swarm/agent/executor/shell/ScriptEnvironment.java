@@ -2,6 +2,7 @@ package io.claudeflow.swarm.agent.executor.shell;
 
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
+import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -36,7 +37,7 @@ final class ScriptEnvironment {
         variables.put(AgentVariables.TASK_UID, request.taskUid());
         variables.put(AgentVariables.ATTEMPT, Integer.toString(request.attempt()));
         variables.put(AgentVariables.AGENT_NAME, request.agent());
-        variables.put(AgentVariables.TYPE, config.agentType());
+        variables.merge(AgentVariables.TYPE, config.agentType(), (asked, own) -> own.equals(WarmLabels.TYPE) ? asked : own);
         variables.put(AgentVariables.RESULT_FILE, folder.result().toString());
         variables.put(AgentVariables.PROGRESS, Integer.toString(request.lastPercent()));
         variables.put(AgentVariables.TRACEPARENT, request.traceparent());

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.hivemind.leader.LeaderConfig;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Verdict;
 import io.claudeflow.swarm.hivemind.ledger.Task;
+import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.CancelStep;
 import io.claudeflow.swarm.mesh.agent.v1.CheckpointAck;
@@ -115,6 +116,11 @@ public final class AgentFrames {
                 .setGraceMillis(spec.timeouts().grace().toMillis())
                 .setFenceKills(spec.retries().onLost() == OnLost.NEVER)
                 .setTraceparent(task.about().traceparent());
+        var type = spec.matching().agentType();
+        if (type != null) {
+            // For a warm agent; any other has this type itself.
+            assign.putEnvironment(AgentVariables.TYPE, type);
+        }
         var resume = spec.resume();
         assign.setCheckpointIntervalMillis(millis(resume.interval())).addAllCheckpointPaths(resume.paths());
         var checkpoint = step.checkpoint();

@@ -128,8 +128,8 @@ public final class DecisionService implements DecisionRequests {
         var queen = now.queen().map(Agent::uid).orElse("");
         return now.line()
                 .stream()
-                .filter(may)
-                .map(agent -> new Electorate.Candidate(agent.uid(), agent.name(), agent.declaration().type(),
+                .filter(agent -> !agent.declaration().warm() && may.test(agent))
+.map(agent -> new Electorate.Candidate(agent.uid(), agent.name(), agent.declaration().type(),
                         agent.declaration().labels(), agent.uid().equals(queen)))
                 .toList();
     }

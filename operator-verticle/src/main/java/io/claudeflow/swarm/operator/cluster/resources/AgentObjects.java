@@ -6,6 +6,7 @@ import io.claudeflow.swarm.api.v1alpha1.agent.SwarmAgentSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.AgentTemplateSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.AgentTypeSpec;
 import io.claudeflow.swarm.api.v1alpha1.pod.ResourcesSpec;
+import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.operator.identity.Labels;
 import io.claudeflow.swarm.operator.identity.Owner;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -22,28 +23,37 @@ final class AgentObjects {
     private AgentObjects() {}
 
     static HasMetadata desired(SwarmCluster cluster, AgentPlan.Agent agent) {
+        return object(cluster, agent, Map.of(Labels.COUNTED, "true"), spec(cluster, agent.type(), agent.type()));
+    }
+
+    /** With the lowest priority, so that it is the last to become queen. */
+    static HasMetadata warm(SwarmCluster cluster, AgentPlan.Agent agent, List<String> types) {
+        return object(cluster, agent, WarmLabels.of(types), spec(cluster, agent.type(), agent.type()).toBuilder().priority(0).build());
+    }
+
+    private static HasMetadata object(SwarmCluster cluster, AgentPlan.Agent agent, Map<String, String> role, SwarmAgentSpec spec) {
         var labels = Labels.of(cluster.getMetadata().getName(), Labels.AGENT, Labels.CLUSTER_OPERATOR);
         labels.put(Labels.TYPE, agent.type());
-        labels.put(Labels.COUNTED, "true");
+        labels.putAll(role);
         var object = new SwarmAgent();
         object.setMetadata(new ObjectMetaBuilder().withName(agent.name())
                 .withNamespace(cluster.getMetadata().getNamespace())
                 .withLabels(labels)
                 .withOwnerReferences(Owner.controlledBy(cluster))
                 .build());
-        object.setSpec(SpotPlacement.of(spec(cluster, agent.type()), AgentPlan.number(agent.name()),
-                cluster.getSpec().autoscaling()));
+        object.setSpec(SpotPlacement.of(spec, AgentPlan.number(agent.name()), cluster.getSpec().autoscaling()));
         return object;
     }
 
-    private static SwarmAgentSpec spec(SwarmCluster cluster, String type) {
+    /** @param like the type whose settings it gets */
+    static SwarmAgentSpec spec(SwarmCluster cluster, String type, String like) {
         var builder = SwarmAgentSpec.builder(type).clusterRef(cluster.getMetadata().getName());
-        var standard = ResourceRequests.agent(cluster.getSpec(), type);
+        var standard = ResourceRequests.agent(cluster.getSpec(), like);
         var template = cluster.getSpec().agentTemplate();
         if (template == null) {
             return builder.resources(standard.spec()).storage(quantity(standard.storage())).build();
         }
-        var own = template.types().get(type);
+        var own = template.types().get(like);
         return own == null
                 ? from(builder, template, standard).build()
                 : over(from(builder, template, standard), own,

@@ -25,13 +25,14 @@ public record AgentPlan(List<Agent> keep, List<String> remove) {
     /**
      * An agent that the cluster operator created.
      *
-     * @param running number of tasks that it runs now; -1: the autoscaler has drained it
+     * @param running number of tasks that it runs now
+     * @param drained whether the autoscaler has chosen it to go
      */
-    public record Agent(String name, String type, int running) {}
+    public record Agent(String name, String type, int running, boolean drained) {}
 
     /**
-     * Computes the plan. A new agent gets the lowest free number; of a type with too many agents, those with the fewest running tasks go
-     * first, then those with the highest number.
+     * Computes the plan. A new agent gets the lowest free number; of a type with too many agents, drained ones go first, then those with the
+     * fewest running tasks, then those with the highest number.
      *
      * @param wanted number of agents by type
      * @param made the cluster's own agents that are not being deleted
@@ -47,15 +48,14 @@ public record AgentPlan(List<Agent> keep, List<String> remove) {
         var remove = new ArrayList<String>();
         byType.forEach((type, agents) -> {
             int count = wanted.getOrDefault(type, 0);
-            agents.sort(Comparator.comparingInt(Agent::running)
-                    .reversed()
+            agents.sort(Comparator.comparing(Agent::drained).thenComparing(Agent::running, Comparator.reverseOrder())
                     .thenComparingInt(agent -> number(agent.name())));
             keep.addAll(agents.subList(0, Math.min(count, agents.size())));
             agents.subList(Math.min(count, agents.size()), agents.size()).forEach(agent -> remove.add(agent.name()));
             for (int missing = count - agents.size(), n = 0; missing > 0; n++) {
                 var name = names.agent(type, n);
                 if (used.add(name)) {
-                    keep.add(new Agent(name, type, 0));
+                    keep.add(new Agent(name, type, 0, false));
                     missing--;
                 }
             }

@@ -2,6 +2,8 @@ package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
+import io.claudeflow.swarm.operator.identity.AgentKind;
 import io.claudeflow.swarm.operator.identity.ClusterNames;
 import io.claudeflow.swarm.operator.identity.Images;
 import io.claudeflow.swarm.operator.identity.Labels;
@@ -18,9 +20,12 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The desired objects of a SwarmCluster, as a pure function of its spec and of what exists.
@@ -56,15 +61,16 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
         mesh.addAll(new NetworkObjects(cluster, names).desired(observed));
         var certificate = observed.certificate();
         int wanted = wanted(cluster);
-        var plan = AgentPlan.of(names, AgentTypeAllocation.of(cluster.getSpec(), wanted), made(cluster, observed),
-                observed.agents()
-                        .stream()
-                        .filter(agent -> !former(cluster, agent))
-                        .map(agent -> agent.getMetadata().getName())
-                        .collect(Collectors.toUnmodifiableSet()));
+        var taken = observed.agents().stream().filter(agent -> !former(cluster, agent)).map(agent -> agent.getMetadata().getName())
+                .collect(Collectors.toCollection(HashSet::new));
+        var counted = AgentPlan.of(names, AgentTypeAllocation.of(cluster.getSpec(), wanted), made(AgentKind.COUNTED, cluster, observed), taken);
+        counted.keep().forEach(agent -> taken.add(agent.name()));
+        var pool = WarmAgents.of(cluster);
+        var warm = AgentPlan.of(names, Map.of(WarmLabels.TYPE, pool.count()), made(AgentKind.WARM, cluster, observed), taken);
         return new ClusterObjects(certificate == null ? mesh : certificate.givenTo(mesh, cluster, names),
-                plan.keep().stream().map(agent -> AgentObjects.desired(cluster, agent)).toList(), plan.remove(),
-                wanted);
+                Stream.concat(counted.keep().stream().map(agent -> AgentObjects.desired(cluster, agent)),
+                        warm.keep().stream().map(agent -> AgentObjects.warm(cluster, agent, pool.types()))).toList(),
+                Stream.concat(counted.remove().stream(), warm.remove().stream()).toList(), wanted);
     }
 
     /** Whether an agent belongs to an earlier cluster of the same name: its name is free once it is deleted. */
@@ -83,14 +89,11 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
         return replicas == null ? AgentTypeAllocation.defaultSize(cluster.getSpec()) : replicas;
     }
 
-    /** The cluster's own agents that are not being deleted. */
-    public static List<AgentPlan.Agent> made(SwarmCluster cluster, ObservedResources observed) {
+    private static List<AgentPlan.Agent> made(AgentKind kind, SwarmCluster cluster, ObservedResources observed) {
         var retiring = cluster.autoscaling().map(status -> Set.copyOf(status.scale().retiring())).orElse(Set.of());
-        return observed.agents()
-                .stream()
-                .filter(agent -> Owner.controls(cluster, agent) && !agent.isMarkedForDeletion())
+        return kind.among(observed.agents(), cluster).stream()
                 .map(agent -> new AgentPlan.Agent(agent.getMetadata().getName(), agent.getSpec().type(),
-                        retiring.contains(agent.getMetadata().getName()) ? -1 : running(agent)))
+                        running(agent), retiring.contains(agent.getMetadata().getName())))
                 .toList();
     }
 

@@ -17,6 +17,7 @@ import io.claudeflow.swarm.operator.cluster.resources.RaftVoters;
 import io.claudeflow.swarm.operator.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.condition.ConditionState;
 import io.claudeflow.swarm.operator.condition.Conditions;
+import io.claudeflow.swarm.operator.identity.AgentKind;
 import io.claudeflow.swarm.operator.identity.ClusterNames;
 import io.claudeflow.swarm.operator.identity.Labels;
 import io.claudeflow.swarm.operator.identity.Owner;
@@ -99,7 +100,7 @@ public final class ClusterStatus {
         if (!cluster.isMarkedForDeletion()) {
             RaftVoters.fact(cluster, RaftBootstrap.desired(cluster, observed.group())).ifPresent(facts::add);
         }
-        int made = ClusterObjects.made(cluster, observed).size();
+        int made = AgentKind.COUNTED.among(observed.agents(), cluster).size();
         return SwarmClusterStatus.builder()
                 .phase(phase(ready, degraded))
                 .observedGeneration(generation)

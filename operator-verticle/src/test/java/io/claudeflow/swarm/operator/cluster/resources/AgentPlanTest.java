@@ -12,7 +12,7 @@ class AgentPlanTest {
     private static final ClusterNames NAMES = new ClusterNames("lab", "c");
 
     private static AgentPlan.Agent agent(String type, int number, int running) {
-        return new AgentPlan.Agent(NAMES.agent(type, number), type, running);
+        return new AgentPlan.Agent(NAMES.agent(type, number), type, running, false);
     }
 
     @Test

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The number of agents, in total and by type. */
 @ValidationRule(value = "!has(self.minAgents) || !has(self.maxAgents) || self.minAgents <= self.maxAgents", //
         message = "minAgents must not be larger than maxAgents")
-@SchemaCustomizer(value = PropertyValues.class, input = "{warm: {pattern: '^[0-9]{1,4}%?$', minimum: 0, maximum: 10000}}")
+@SchemaCustomizer(value = PropertyValues.class, input = "{warm: {pattern: '^([0-9]{1,4}|([0-9]{1,2}|100)%)$', minimum: 0, maximum: 10000}}")
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AutoscalingSpec(
@@ -51,7 +51,7 @@ public record AutoscalingSpec(
         @Nullable HorizontalPodAutoscalerBehavior behavior,
         @JsonPropertyDescription("What agents may cost.") //
         @Nullable CostSpec cost,
-        @JsonPropertyDescription("Agents that are kept connected and without work: a number, or a share of the busy ones such as 20%.") //
+        @JsonPropertyDescription("Further agents that take steps of any type while no other is free: a number, or a share of maxAgents such as 20%.") //
         @Nullable IntOrString warm,
         @JsonPropertyDescription("How long a size holds that was set by hand, for example 1h. Default 10m.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String manualHold,
@@ -70,6 +70,18 @@ public record AutoscalingSpec(
     /** Whether the number of agents follows the load; the default is true. */
     public boolean on() {
         return !Boolean.FALSE.equals(enabled);
+    }
+
+    /** {@code maxAgents}, or its default. */
+    public int most() {
+        return maxAgents != null ? maxAgents : Math.max(minAgents == null ? 0 : minAgents, DEFAULT_MAX_AGENTS);
+    }
+
+    /** {@code warm} as a number. */
+    public int warmAgents() {
+        var text = warm == null ? "0" : String.valueOf(warm.getValue());
+        int number = Integer.parseInt(text.replace("%", ""));
+        return text.endsWith("%") ? Math.ceilDiv(most() * number, 100) : number;
     }
 
     /** Whether that section of a spec asks for an autoscaler. */

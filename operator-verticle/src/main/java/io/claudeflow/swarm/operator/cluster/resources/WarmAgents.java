@@ -1,0 +1,25 @@
+package io.claudeflow.swarm.operator.cluster.resources;
+
+import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
+import java.util.List;
+
+/**
+ * The warm agents of a SwarmCluster. They do not count towards {@code spec.replicas}.
+ *
+ * @param types those that they act as. A running pod cannot change, so these are the types whose pods are the same as theirs
+ */
+public record WarmAgents(int count, List<String> types) {
+    public static WarmAgents of(SwarmCluster cluster) {
+        var autoscaling = cluster.getSpec().autoscaling();
+        if (autoscaling == null || !autoscaling.on() || autoscaling.warmAgents() == 0) {
+            return new WarmAgents(0, List.of());
+        }
+        var own = AgentObjects.spec(cluster, WarmLabels.TYPE, WarmLabels.TYPE);
+        // A hundred agents have every type of the ratios.
+        var types = AgentTypeAllocation.of(cluster.getSpec(), 100).keySet().stream()
+                .filter(type -> !type.equals(AgentTypeAllocation.COORDINATOR) && AgentObjects.spec(cluster, WarmLabels.TYPE, type).equals(own))
+                .toList();
+        return new WarmAgents(types.isEmpty() ? 0 : autoscaling.warmAgents(), types);
+    }
+}
