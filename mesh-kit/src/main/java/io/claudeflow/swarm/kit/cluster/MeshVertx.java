@@ -46,7 +46,8 @@ public final class MeshVertx {
                 .compose(vertx -> BusKeys.follow(vertx, config.certificates()).map(vertx))
                 .map(vertx -> {
                     PromotionTimeout.extend(manager.getHazelcastInstance(), Duration.ofMinutes(1));
-                    return new MeshVertx(vertx, watch(manager, config));
+                    manager.keepRefreshing(vertx);
+return new MeshVertx(vertx, watch(manager, config));
                 })
                 .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
                         "cannot become a member of mesh " + config.mesh() + " on " + config.address() + " (ports "

@@ -1,22 +1,26 @@
 package io.claudeflow.swarm.kit.cluster;
 
 import com.hazelcast.config.Config;
-import com.hazelcast.core.LifecycleEvent;
 import io.vertx.core.Completable;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the event bus look its consumers up again after a split. Vert.x 5.0.7 caches them by address and ignores
- * {@link RegistrationListener#registrationsLost}, so a member would never publish to those that subscribed while it was away.
+ * Reads the consumers of the addresses in use again every few seconds. Vert.x 5.0.7 caches them until Hazelcast reports a change, and
+ * nothing is reported when the halves of a split merge: neither would ever publish to the subscribers of the other.
  */
 final class RefreshingClusterManager extends HazelcastClusterManager {
+    private static final long PERIOD_MS = 5_000;
+
     private final Set<String> addresses = ConcurrentHashMap.newKeySet();
     private volatile @Nullable RegistrationListener cache;
 
@@ -36,13 +40,17 @@ final class RefreshingClusterManager extends HazelcastClusterManager {
         super.getRegistrations(address, promise);
     }
 
-    @Override
-    public synchronized void stateChanged(LifecycleEvent event) {
-        var stale = cache;
-        if (event.getState() == LifecycleEvent.LifecycleState.MERGED && stale != null) {
-            // An update without registrations evicts the address.
-            addresses.forEach(address -> stale.registrationsUpdated(new RegistrationUpdateEvent(address, List.of())));
-        }
-        super.stateChanged(event);
+    /** Goes on until that instance is closed. A lookup that fails leaves the cache as it is. */
+    void keepRefreshing(Vertx vertx) {
+        vertx.setTimer(PERIOD_MS, _ -> Future.join(addresses.stream().map(this::refresh).toList()).onComplete(_ -> {
+            if (isActive()) {
+                keepRefreshing(vertx);
+            }
+        }));
+    }
+
+    private Future<List<RegistrationInfo>> refresh(String address) {
+        return Future.<List<RegistrationInfo>>future(found -> super.getRegistrations(address, found))
+                .onSuccess(found -> Objects.requireNonNull(cache).registrationsUpdated(new RegistrationUpdateEvent(address, found)));
     }
 }
