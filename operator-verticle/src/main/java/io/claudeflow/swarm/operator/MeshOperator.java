@@ -106,7 +106,8 @@ final class MeshOperator {
         this.acknowledgements = new Acknowledgements(hivemind, states, threads);
         this.eventRecorder = new EventRecorder(api.client(), Labels.MESH_OPERATOR, settings.podName(), threads);
         this.modelSync = new ModelSync(bus, swarm, clusters, agents, eventRecorder, threads, this::modelsChanged);
-        this.scaling = new ScalingLoop(bus, swarm, clusters, agents, hivemind, ledgerState, new AgentUsage(api.client(), swarm),
+        this.scaling = new ScalingLoop(bus, swarm, clusters, agents, hivemind, ledgerState,
+                new AgentUsage(api.client(), swarm),
                 new ScaleWriter(api.client(), swarm, eventRecorder));
         var declarations = new DeclaredAgents(hivemind);
         var counters = new StatusWriteThrottle(Duration.ZERO, COUNTERS, System::nanoTime);

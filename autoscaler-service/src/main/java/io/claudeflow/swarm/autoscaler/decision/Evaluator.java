@@ -71,7 +71,9 @@ public final class Evaluator {
         var result = new Limited(Objects.requireNonNullElse(largest.agents(), 0), ScalingDecision.Limit.NONE)
                 .by(ScalingDecision.Limit.MIN_AGENTS, agents -> Math.max(agents, policy.min()))
                 .by(ScalingDecision.Limit.METRIC_MISSING, agents -> missing ? Math.max(agents, fleet.size()) : agents)
-                .by(ScalingDecision.Limit.BUDGET, agents -> Math.min(agents, affordable(fleet.budget(), policy.min() + policy.warm()) - policy.warm()))
+                .by(ScalingDecision.Limit.BUDGET,
+                        agents -> Math.min(agents,
+                                affordable(fleet.budget(), policy.min() + policy.warm()) - policy.warm()))
                 .by(ScalingDecision.Limit.STABILIZATION,
                         agents -> windows.stabilize(now, fleet.size(), agents, policy.behavior()))
                 .by(ScalingDecision.Limit.RATE, agents -> windows.limitRate(agents, policy.behavior()))

@@ -38,13 +38,15 @@ record Proposals(MetricStore metrics, double now, ScalingPolicy policy, Fleet fl
 
     /** Ordinary agents for all running steps, so that the warm ones become free again. */
     ScalingDecision.Proposal warm() {
-        return fromLoad("warm", load -> new ScalingDecision.Proposal("warm", withReserves(Math.ceilDiv(load.running(), fleet.slots())),
-                load.running() + " steps run, " + policy.warm() + " warm agents are to be free"));
+        return fromLoad("warm",
+                load -> new ScalingDecision.Proposal("warm", withReserves(Math.ceilDiv(load.running(), fleet.slots())),
+                        load.running() + " steps run, " + policy.warm() + " warm agents are to be free"));
     }
 
     ScalingDecision.Proposal forecast(Forecaster forecaster, ScalingDecision.Forecast forecast) {
         return fromLoad("forecast",
-                load -> new ScalingDecision.Proposal("forecast", withReserves(forecaster.agents(forecast, load, fleet) - policy.warm()),
+                load -> new ScalingDecision.Proposal("forecast",
+                        withReserves(forecaster.agents(forecast, load, fleet) - policy.warm()),
                         Math.round(forecast.low()) + " to " + Math.round(forecast.high()) + " steps within "
                                 + forecast.horizonSeconds() + "s, " + load.queued() + " queued"));
     }

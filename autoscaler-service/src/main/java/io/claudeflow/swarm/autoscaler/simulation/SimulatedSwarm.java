@@ -29,7 +29,7 @@ final class SimulatedSwarm {
     private final LoadMeter<Integer> meter = new LoadMeter<>(0);
     private double now;
     private double paid;
-    
+
     private int arrived;
     private int started;
 
@@ -43,7 +43,7 @@ final class SimulatedSwarm {
         double worked;
 
         Pod(int number, double readyAt) {
- this.number = number;
+            this.number = number;
             this.readyAt = readyAt;
         }
 
@@ -91,7 +91,9 @@ final class SimulatedSwarm {
             starting.add(order(now + delay));
         }
         while (size() > size) {
-            var pod = starting.isEmpty() ? Collections.min(ready.reversed(), Comparator.comparingInt(one -> one.busy)) : starting.removeLast();
+            var pod = starting.isEmpty()
+                    ? Collections.min(ready.reversed(), Comparator.comparingInt(one -> one.busy))
+                    : starting.removeLast();
             ready.remove(pod);
             pod.drains = true;
             deleteIfDrained(pod);

@@ -37,12 +37,14 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
     public Result own() {
         var known = new ArrayList<>(policy.metrics());
         known.removeAll(unknown());
-        return run("spec", policy.warm(), new Scaler.Own(new ScalingPolicy(policy.min(), policy.max(), known, "", policy.warm(),
-                policy.prediction(), policy.behavior())));
+        return run("spec", policy.warm(),
+                new Scaler.Own(new ScalingPolicy(policy.min(), policy.max(), known, "", policy.warm(),
+                        policy.prediction(), policy.behavior())));
     }
 
     public List<Result> all() {
-        return List.of(own(), run("HPA", 0, new Scaler.Hpa(false, initial)), run("KEDA", 0, new Scaler.Hpa(true, initial)),
+        return List.of(own(), run("HPA", 0, new Scaler.Hpa(false, initial)),
+                run("KEDA", 0, new Scaler.Hpa(true, initial)),
                 run("KPA", 0, new Scaler.Kpa()));
     }
 

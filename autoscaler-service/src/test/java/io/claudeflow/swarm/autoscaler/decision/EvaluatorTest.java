@@ -24,7 +24,6 @@ class EvaluatorTest {
     private static final ScalingPolicy.Rules AT_ONCE = new ScalingPolicy.Rules(0, 0.1, ScalingPolicy.Select.MAX,
             List.of());
     private static final ScalingPolicy.Behavior QUICK = new ScalingPolicy.Behavior(AT_ONCE, AT_ONCE);
-    
 
     private final Evaluator evaluator = new Evaluator();
 

@@ -19,17 +19,20 @@ public final class TraceRun {
             int warmUp = Integer.parseInt(words[1]);
             int season = Integer.parseInt(words[2]);
             for (int delay : new int[]{5, 20, 60}) {
-                new Simulation(trace, policy(season, 0), delay, 4, 25, warmUp).all().forEach(result -> print(delay, result.policy(), result));
+                new Simulation(trace, policy(season, 0), delay, 4, 25, warmUp).all()
+                        .forEach(result -> print(delay, result.policy(), result));
                 print(delay, "warm", new Simulation(trace, policy(season, 2), delay, 4, 25, warmUp).own());
             }
         }
     }
 
     private static ScalingPolicy policy(int season, int warm) {
-        return new ScalingPolicy(3, 100, List.of(), "", warm, new ScalingPolicy.Prediction(null, 0, season, 0), ScalingPolicy.Behavior.PREDICTIVE);
+        return new ScalingPolicy(3, 100, List.of(), "", warm, new ScalingPolicy.Prediction(null, 0, season, 0),
+                ScalingPolicy.Behavior.PREDICTIVE);
     }
 
     private static void print(int delay, String policy, Simulation.Result result) {
-        IO.println(delay + "," + policy + "," + result.late() + "," + result.agentHours() * 3_600 / result.sizes().length + "," + result.changes());
+        IO.println(delay + "," + policy + "," + result.late() + ","
+                + result.agentHours() * 3_600 / result.sizes().length + "," + result.changes());
     }
 }

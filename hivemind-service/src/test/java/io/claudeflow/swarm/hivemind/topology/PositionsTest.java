@@ -9,6 +9,7 @@ import io.claudeflow.swarm.hivemind.ledger.SwarmSettings;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Topology;
+import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,6 +77,18 @@ class PositionsTest {
         assertEquals("coordinator1>coordinator2+coder0 coordinator2>coordinator1 coder0>coordinator1",
                 edges(Topology.HIERARCHICAL, FIRST, SECOND, CODER));
         assertEquals("coder0>", edges(Topology.RING, CODER), "alone");
+    }
+
+    @Test
+    void aRingClosesPastAWarmAgent() {
+        var warm = new Agent(new AgentDeclaration("w", "w", "pod-w", WarmLabels.TYPE, 0, List.of(), List.of(),
+                WarmLabels.of(List.of("coder")), 1,
+                false, 1, null), 9, 9, false);
+        var ring = assertInstanceOf(Ring.class, positions(Topology.RING, FIRST, CODER, warm).shape());
+
+        assertEquals(Optional.of(FIRST), ring.next(CODER, _ -> true));
+        assertEquals(List.of(true, false, true),
+                List.of(ring.joined(CODER, FIRST), ring.joined(CODER, warm), ring.joined(warm, FIRST)));
     }
 
     @Test

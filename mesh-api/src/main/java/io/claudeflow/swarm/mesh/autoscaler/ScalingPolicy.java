@@ -31,7 +31,6 @@ public record ScalingPolicy(int min, int max, List<Metric> metrics, String prome
         VALUE
     }
 
-
     /**
      * Each number is 0 if the spec does not give it.
      *

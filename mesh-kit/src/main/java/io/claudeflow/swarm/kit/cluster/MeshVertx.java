@@ -47,7 +47,7 @@ public final class MeshVertx {
                 .map(vertx -> {
                     PromotionTimeout.extend(manager.getHazelcastInstance(), Duration.ofMinutes(1));
                     manager.keepRefreshing(vertx);
-return new MeshVertx(vertx, watch(manager, config));
+                    return new MeshVertx(vertx, watch(manager, config));
                 })
                 .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
                         "cannot become a member of mesh " + config.mesh() + " on " + config.address() + " (ports "

@@ -11,7 +11,6 @@ import java.time.Duration;
  * partition gets a backup again. A busy node or a large index exceeds our 5 s, and no setting separates the two timeouts.
  */
 public final class PromotionTimeout {
-    
 
     private PromotionTimeout() {}
 

@@ -51,6 +51,7 @@ final class RefreshingClusterManager extends HazelcastClusterManager {
 
     private Future<List<RegistrationInfo>> refresh(String address) {
         return Future.<List<RegistrationInfo>>future(found -> super.getRegistrations(address, found))
-                .onSuccess(found -> Objects.requireNonNull(cache).registrationsUpdated(new RegistrationUpdateEvent(address, found)));
+                .onSuccess(found -> Objects.requireNonNull(cache)
+                        .registrationsUpdated(new RegistrationUpdateEvent(address, found)));
     }
 }

@@ -30,14 +30,16 @@ class LostMigrationIT {
 
     @Test
     void aPartitionWhoseMigrationHasLostAPacketSoonTakesRegistrationsAgain() {
-        var members = new ArrayList<>(List.of(HazelcastInstanceFactory.newHazelcastInstance(config(0), "lossy", new Lossy())));
+        var members = new ArrayList<>(
+                List.of(HazelcastInstanceFactory.newHazelcastInstance(config(0), "lossy", new Lossy())));
         try {
             var registrations = members.getFirst().<Integer, String>getMultiMap("__vertx.subs");
             registrations.put(0, "before");
             members.add(Hazelcast.newHazelcastInstance(config(1)));
             Awaitility.await("a migration").untilTrue(dropped);
 
-            assertTimeoutPreemptively(Duration.ofMinutes(1), () -> IntStream.range(0, 500).forEach(key -> registrations.put(key, "after")));
+            assertTimeoutPreemptively(Duration.ofMinutes(1),
+                    () -> IntStream.range(0, 500).forEach(key -> registrations.put(key, "after")));
         } finally {
             members.forEach(member -> member.getLifecycleService().terminate());
         }
@@ -61,7 +63,8 @@ class LostMigrationIT {
 
         private ServerConnectionManager lossy(ServerConnectionManager connections) {
             return proxy(ServerConnectionManager.class, (_, method, arguments) -> {
-                if (method.getName().equals("transmit") && arguments[0] instanceof Packet packet && packet.getPartitionId() >= 0
+                if (method.getName().equals("transmit") && arguments[0] instanceof Packet packet
+                        && packet.getPartitionId() >= 0
                         && dropped.compareAndSet(false, true)) {
                     return true;
                 }

@@ -107,7 +107,9 @@ class MeshVertxIT {
             // A local consumer fills the cache, and is not registered again after the split, which would refresh it.
             await(buses.get(from).localConsumer("from" + from, _ -> {}).completion());
             await(buses.get(from).publisher("from" + from).write("apart"));
-            await(buses.get(1 - from).consumer("from" + from, message -> heard.add(List.of(message.address(), message.body()))).completion());
+            await(buses.get(1 - from)
+                    .consumer("from" + from, message -> heard.add(List.of(message.address(), message.body())))
+                    .completion());
         }
 
         hosts("split-mesh.demo.svc", addresses.subList(0, 2));

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public record Aggregator(Replicas replicas, ModelRegistry models, ModelStore store, Learner learner, RoundLog log,
         SyncMetrics metrics) {
     /** On the volume, so that a restart does not repeat a round. */
-    private static final ModelStore.Document<Learned> LEARNED = new ModelStore.Document<>("learned", Learned.class);
+    static final ModelStore.Document<Learned> LEARNED = new ModelStore.Document<>("learned", Learned.class);
     private static final Duration STATUS = Duration.ofSeconds(5);
 
     /** The revisions of the samples that a model's last round has seen, by replica. */

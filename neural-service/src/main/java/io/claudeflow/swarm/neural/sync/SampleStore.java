@@ -13,7 +13,7 @@ import java.util.UUID;
 
 /** The samples that were handed to this replica, on its volume. The oldest ones make room for new ones. */
 public final class SampleStore {
-    private static final ModelStore.Document<Samples> DOCUMENT = new ModelStore.Document<>("samples", Samples.class);
+    static final ModelStore.Document<Samples> DOCUMENT = new ModelStore.Document<>("samples", Samples.class);
 
     private final ModelStore store;
     private final ModelRegistry models;

@@ -50,7 +50,6 @@ final class AgentPod {
                 .build();
     }
 
-
     private static PodSpec pod(SwarmAgent agent, SwarmId swarm, Images images, List<EnvVar> shared) {
         var spec = agent.getSpec();
         return new PodSpecBuilder().withServiceAccountName(swarm.names().agentAccount())

@@ -25,7 +25,8 @@ public record AgentDrain(HivemindClient hivemind, ScalingState state, ScalePlan 
     public void renew() {
         if (unfinished()) {
             var retiring = state.scale().retiring();
-            cordon(plan.agents().stream().filter(agent -> retiring.contains(agent.getMetadata().getName())).toList(), RETIRING);
+            cordon(plan.agents().stream().filter(agent -> retiring.contains(agent.getMetadata().getName())).toList(),
+                    RETIRING);
         }
     }
 
@@ -55,7 +56,8 @@ public record AgentDrain(HivemindClient hivemind, ScalingState state, ScalePlan 
 
     /** Returns which agents are idle. */
     private Predicate<SwarmAgent> cordon(List<SwarmAgent> some, Duration lifetime) {
-        var busy = (HivemindReply.BusyAgents) hivemind.ask(CommandTrigger.SCALING, new HivemindCommand.CordonAgents(uids(some), lifetime), TraceContext.unsampled());
+        var busy = (HivemindReply.BusyAgents) hivemind.ask(CommandTrigger.SCALING,
+                new HivemindCommand.CordonAgents(uids(some), lifetime), TraceContext.unsampled());
         return among(busy.agentUids()).negate();
     }
 

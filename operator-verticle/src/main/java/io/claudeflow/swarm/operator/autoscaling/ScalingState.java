@@ -112,7 +112,8 @@ public record ScalingState(SwarmCluster cluster, AutoscalingSpec spec, int size,
             problems.add("cost.spot has no effect without its nodeSelector");
         }
         if (warm() < spec.warmAgents()) {
-            problems.add("warm has no effect, because every type has settings of its own; give agentTemplate.types.warm those of one");
+            problems.add(
+                    "warm has no effect, because every type has settings of its own; give agentTemplate.types.warm those of one");
         }
         return status(decision.desired(),
                 decision.message()

@@ -16,7 +16,10 @@ public enum AgentKind {
 
     public static AgentKind of(SwarmAgent agent) {
         var meta = agent.getMetadata();
-        if (meta.getOwnerReferences().stream().noneMatch(owner -> owner.getKind().equals("SwarmCluster") && Boolean.TRUE.equals(owner.getController()))) {
+        if (meta.getOwnerReferences()
+                .stream()
+                .noneMatch(owner -> owner.getKind().equals("SwarmCluster")
+                        && Boolean.TRUE.equals(owner.getController()))) {
             return JOINED;
         }
         return meta.getLabels() != null && WarmLabels.warm(meta.getLabels()) ? WARM : COUNTED;
@@ -24,6 +27,8 @@ public enum AgentKind {
 
     /** The agents of this kind that the cluster controls, and that are not being deleted. */
     public List<SwarmAgent> among(List<SwarmAgent> agents, SwarmCluster cluster) {
-        return agents.stream().filter(agent -> Owner.controls(cluster, agent) && !agent.isMarkedForDeletion() && of(agent) == this).toList();
+        return agents.stream()
+                .filter(agent -> Owner.controls(cluster, agent) && !agent.isMarkedForDeletion() && of(agent) == this)
+                .toList();
     }
 }

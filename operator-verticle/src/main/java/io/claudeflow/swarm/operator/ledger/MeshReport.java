@@ -108,7 +108,8 @@ final class MeshReport {
     }
 
     private static ConditionState agents(SwarmCluster cluster, Seen seen, List<SwarmAgent> agents) {
-        var made = AgentKind.COUNTED.among(agents, cluster).stream()
+        var made = AgentKind.COUNTED.among(agents, cluster)
+                .stream()
                 .map(agent -> agent.getMetadata().getUid())
                 .collect(Collectors.toUnmodifiableSet());
         long connected = made.stream().filter(seen.connected::contains).count();

@@ -110,13 +110,17 @@ class AutoscalingTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"c: {} | 1 | [a, b]", "a: {image: x} | 1 | [b]", "a: {image: x}, warm: {image: x} | 1 | [a]",
+    @CsvSource(delimiter = '|', value = {"c: {} | 1 | [a, b]", "a: {image: x} | 1 | [b]",
+        "a: {image: x}, warm: {image: x} | 1 | [a]",
         "a: {image: x}, b: {env: [{name: KEY, value: k}]} | 0 | []"})
     void warmAgentsActOnlyAsTypesWithTheSamePod(String settings, int count, String types) {
-        var warm = WarmAgents.of(KubernetesClients.JSON.unmarshal("""
-                metadata: {name: c}
-                spec: {topology: star, autoscaling: {warm: 1, topologyRatios: {a: 50, b: 40, coordinator: 10}}, agentTemplate: {types: {%s}}}
-                """.formatted(settings), SwarmCluster.class));
+        var warm = WarmAgents.of(KubernetesClients.JSON.unmarshal(
+                """
+                        metadata: {name: c}
+                        spec: {topology: star, autoscaling: {warm: 1, topologyRatios: {a: 50, b: 40, coordinator: 10}}, agentTemplate: {types: {%s}}}
+                        """
+                        .formatted(settings),
+                SwarmCluster.class));
 
         assertEquals(List.of(count, types), List.of(warm.count(), warm.types().toString()));
     }

@@ -20,8 +20,13 @@ class AutoscalingIT {
             wave.await("swarm autoscale explain", "3 agents desired, 3 ordered.*Forecast: .*Cost this month: [1-9]");
 
             wave.standIn();
- wave.measure();
+            wave.measure();
             wave.await("kubectl top pods", "research-swarm-memory-0 +[0-9]+m +[1-9][0-9]*Mi");
+            swarm.bash(
+                    "kubectl -n swarm-system set env deployment/swarm-operator OPERATOR_AUTOSCALER_IMAGE=claudeflow/missing:0")
+                    .ok();
+            wave.await("swarm status", "Degraded.*claudeflow/missing:0");
+
             wave.patch("{enabled: false}");
             wave.await(
                     "echo \"[$(kubectl get hpa,pods -l component=autoscaler -o name; kubectl get swc -o 'jsonpath={.items[0].status.autoscaling}')]\"",

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
@@ -24,8 +27,12 @@ record LoadWave(Function<String, Command.Answer> bash) {
                         """
                         .formatted(2 * most))
                 .ok();
+        var inRatios = new LoadWave(command -> {
+            checkRatios();
+            return bash.apply(command);
+        });
         // A tenth are coordinators.
-        await("kubectl get swarmagents -o 'jsonpath={.items[?(@.status.running==1)].metadata.name}' | wc -w",
+        inRatios.await("kubectl get swarmagents -o 'jsonpath={.items[?(@.status.running==1)].metadata.name}' | wc -w",
                 String.valueOf(most - Math.ceilDiv(most, 10)));
         System.out.println(most + " agents work after " + Duration.between(begun, Instant.now()).toMillis() + " ms");
         await("kubectl describe hpa",
@@ -33,16 +40,33 @@ record LoadWave(Function<String, Command.Answer> bash) {
                         + " agents");
 
         bash.apply("kubectl delete swarmtask --wait=false wave-{1.." + 2 * most + "}").ok();
-        await("echo $(kubectl get swarmagents -o name | sed s/.*swarm-//).", "^coder-1 coordinator-. researcher-.\\.");
+        inRatios.await("echo $(kubectl get swarmagents -o name | sed s/.*swarm-//).",
+                "^coder-1 coordinator-. researcher-.\\.");
         assertEquals("Running 1",
                 bash.apply("kubectl get swarmtask long -o 'jsonpath={.status.phase} {.status.attempts}'").ok().out());
         bash.apply("kubectl delete swarmtask long").ok();
     }
 
+    /** Each type is within one agent of its share, unless the operator is just creating or deleting some. */
+    private void checkRatios() {
+        var words = List
+                .of(bash.apply("kubectl get swc,swa -o 'jsonpath={.items[*].spec.replicas} {.items[*].spec.type}'")
+                        .ok()
+                        .out()
+                        .split(" ", -1));
+        int size = Integer.parseInt(words.getFirst());
+        if (words.size() == 1 + size) {
+            Map.of("coordinator", 0.1, "researcher", 0.3, "coder", 0.4, "analyst", 0.2)
+                    .forEach((type, share) -> assertEquals(share * size, Collections.frequency(words, type), 0.999,
+                            words::toString));
+        }
+    }
+
     /** Three agents have no analyst, so only a warm one can do its work. */
     void standIn() {
         patch("{maxAgents: 3, warm: 1}");
-        await("echo $(kubectl get swarmagents -o name | sed s/.*swarm-//).", "^coder-. coordinator-. researcher-. warm-0\\.");
+        await("echo $(kubectl get swarmagents -o name | sed s/.*swarm-//).",
+                "^coder-. coordinator-. researcher-. warm-0\\.");
         bash.apply("""
                 kubectl apply -f - <<'END'
                 apiVersion: swarm.claudeflow.io/v1alpha1

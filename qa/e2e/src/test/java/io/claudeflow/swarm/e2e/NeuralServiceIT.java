@@ -60,7 +60,12 @@ class NeuralServiceIT {
             awaitOutput(swarm, "printf %s '" + script
                     + "' | swarm task submit --wait -; kubectl get swarmtasks -o jsonpath='{range .items[*]}{.status.assignedAgents[0]} {.status.placedBy};{end}'",
                     "-1 task-costs version");
-            awaitOutput(swarm, "swarm model rounds | tail -n 2 | awk '{print $2}' | uniq -c", " 2 ");
+            var digests = "swarm model rounds | tail -n 2 | awk '{print $2}' | uniq -c";
+            awaitOutput(swarm, digests, " 2 ");
+            swarm.bash(
+                    "set=$(kubectl get sts -l component=neural -o name); kubectl rollout restart $set && kubectl rollout status $set --timeout=50s")
+                    .ok();
+            awaitOutput(swarm, digests, " 2 ");
 
             patch(swarm, "{neural: {acceleration: gpu, replicas: 1}}");
             awaitOutput(swarm,

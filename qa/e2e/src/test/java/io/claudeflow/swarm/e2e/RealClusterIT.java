@@ -79,7 +79,8 @@ class RealClusterIT {
         var begun = Instant.now();
         for (var command : commands) {
             // What waits is not to be stopped after some seconds.
-            bash(command.replace("kubectl wait", "$KUBECTL wait") + "\n[ $? = 0 ] || { kubectl get swc,pods -o wide; exit 1; }").ok();
+            bash(command.replace("kubectl wait", "$KUBECTL wait")
+                    + "\n[ $? = 0 ] || { kubectl get swc,pods -o wide; exit 1; }").ok();
             System.out.println(Duration.between(begun, Instant.now()).toMillis() + " ms: " + command);
         }
     }
@@ -244,7 +245,7 @@ class RealClusterIT {
         var wave = new LoadWave(RealCluster::bash);
         wave.riseAndFall(Integer.getInteger("autoscaling.agents", 5));
         wave.standIn();
- wave.measure();
+        wave.measure();
     }
 
     @Test

@@ -92,8 +92,16 @@ public final class Board {
     private boolean ready(KubeObject cluster) {
         return readiness.ready(cluster) && (!cluster.holds("MemoryReady") || serves(cluster, "memory-gateway"))
                 && Stream.of("neural", "autoscaler")
-                        .filter(cluster.map("status.endpoints")::containsKey)
+                        .filter(service -> awaited(cluster, service))
                         .allMatch(service -> serves(cluster, service));
+    }
+
+    /** The status that an earlier release has left names no endpoint for a service that it did not have. */
+    private static boolean awaited(KubeObject cluster, String service) {
+        return cluster.map("status.endpoints").containsKey(service)
+                || cluster.condition(service.equals("neural") ? "NeuralReady" : "AutoscalingReady")
+                        .filter(condition -> condition.reason().equals("NotAvailable"))
+                        .isPresent();
     }
 
     private boolean serves(KubeObject cluster, String component) {

@@ -24,6 +24,7 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
         List<KubeObject> memories, Clock clock) {
     private static final String ROOT = "apis/swarm.claudeflow.io/v1alpha1/";
     private static final int MOST_NOTES = 20;
+    private static final int MOST_REASONS = 5;
 
     /** Reads the data; {@code namespace} null: all namespaces. */
     public static Overview read(KubeApi api, @Nullable String namespace, Clock clock) {
@@ -54,6 +55,7 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
         if (!tasks.isEmpty()) {
             terminal.line("");
             terminal.line("TASKS   " + phases(terminal, tasks));
+            waiting().forEach(reason -> terminal.line("  " + reason));
         }
         var notes = notes();
         if (!notes.isEmpty()) {
@@ -118,6 +120,21 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
                 .map(count -> count.getValue() + " "
                         + Paint.ofWord(count.getKey()).on(count.getKey(), terminal.colour()))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** Why accepted tasks are pending, the most frequent reason first. Tasks that differ only in their place in line count as one. */
+    List<String> waiting() {
+        return tasks.stream()
+                .filter(task -> task.text("status.phase").equals("Pending") && task.holds("Accepted"))
+                .map(task -> task.text("status.message").replaceFirst("(?<=are busy), .*", ""))
+                .filter(reason -> !reason.isEmpty())
+                .collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .limit(MOST_REASONS)
+                .map(reason -> reason.getValue() + " Pending: " + reason.getKey())
+                .toList();
     }
 
     /** Problems to show. */

@@ -37,7 +37,8 @@ final class ScriptEnvironment {
         variables.put(AgentVariables.TASK_UID, request.taskUid());
         variables.put(AgentVariables.ATTEMPT, Integer.toString(request.attempt()));
         variables.put(AgentVariables.AGENT_NAME, request.agent());
-        variables.merge(AgentVariables.TYPE, config.agentType(), (asked, own) -> own.equals(WarmLabels.TYPE) ? asked : own);
+        variables.merge(AgentVariables.TYPE, config.agentType(),
+                (asked, own) -> own.equals(WarmLabels.TYPE) ? asked : own);
         variables.put(AgentVariables.RESULT_FILE, folder.result().toString());
         variables.put(AgentVariables.PROGRESS, Integer.toString(request.lastPercent()));
         variables.put(AgentVariables.TRACEPARENT, request.traceparent());

@@ -129,7 +129,7 @@ public final class DecisionService implements DecisionRequests {
         return now.line()
                 .stream()
                 .filter(agent -> !agent.declaration().warm() && may.test(agent))
-.map(agent -> new Electorate.Candidate(agent.uid(), agent.name(), agent.declaration().type(),
+                .map(agent -> new Electorate.Candidate(agent.uid(), agent.name(), agent.declaration().type(),
                         agent.declaration().labels(), agent.uid().equals(queen)))
                 .toList();
     }

@@ -28,10 +28,12 @@ final class AgentObjects {
 
     /** With the lowest priority, so that it is the last to become queen. */
     static HasMetadata warm(SwarmCluster cluster, AgentPlan.Agent agent, List<String> types) {
-        return object(cluster, agent, WarmLabels.of(types), spec(cluster, agent.type(), agent.type()).toBuilder().priority(0).build());
+        return object(cluster, agent, WarmLabels.of(types),
+                spec(cluster, agent.type(), agent.type()).toBuilder().priority(0).build());
     }
 
-    private static HasMetadata object(SwarmCluster cluster, AgentPlan.Agent agent, Map<String, String> role, SwarmAgentSpec spec) {
+    private static HasMetadata object(SwarmCluster cluster, AgentPlan.Agent agent, Map<String, String> role,
+            SwarmAgentSpec spec) {
         var labels = Labels.of(cluster.getMetadata().getName(), Labels.AGENT, Labels.CLUSTER_OPERATOR);
         labels.put(Labels.TYPE, agent.type());
         labels.putAll(role);

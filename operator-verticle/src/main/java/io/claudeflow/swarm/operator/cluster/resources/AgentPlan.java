@@ -48,7 +48,8 @@ public record AgentPlan(List<Agent> keep, List<String> remove) {
         var remove = new ArrayList<String>();
         byType.forEach((type, agents) -> {
             int count = wanted.getOrDefault(type, 0);
-            agents.sort(Comparator.comparing(Agent::drained).thenComparing(Agent::running, Comparator.reverseOrder())
+            agents.sort(Comparator.comparing(Agent::drained)
+                    .thenComparing(Agent::running, Comparator.reverseOrder())
                     .thenComparingInt(agent -> number(agent.name())));
             keep.addAll(agents.subList(0, Math.min(count, agents.size())));
             agents.subList(Math.min(count, agents.size()), agents.size()).forEach(agent -> remove.add(agent.name()));

@@ -61,12 +61,17 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
         mesh.addAll(new NetworkObjects(cluster, names).desired(observed));
         var certificate = observed.certificate();
         int wanted = wanted(cluster);
-        var taken = observed.agents().stream().filter(agent -> !former(cluster, agent)).map(agent -> agent.getMetadata().getName())
+        var taken = observed.agents()
+                .stream()
+                .filter(agent -> !former(cluster, agent))
+                .map(agent -> agent.getMetadata().getName())
                 .collect(Collectors.toCollection(HashSet::new));
-        var counted = AgentPlan.of(names, AgentTypeAllocation.of(cluster.getSpec(), wanted), made(AgentKind.COUNTED, cluster, observed), taken);
+        var counted = AgentPlan.of(names, AgentTypeAllocation.of(cluster.getSpec(), wanted),
+                made(AgentKind.COUNTED, cluster, observed), taken);
         counted.keep().forEach(agent -> taken.add(agent.name()));
         var pool = WarmAgents.of(cluster);
-        var warm = AgentPlan.of(names, Map.of(WarmLabels.TYPE, pool.count()), made(AgentKind.WARM, cluster, observed), taken);
+        var warm = AgentPlan.of(names, Map.of(WarmLabels.TYPE, pool.count()), made(AgentKind.WARM, cluster, observed),
+                taken);
         return new ClusterObjects(certificate == null ? mesh : certificate.givenTo(mesh, cluster, names),
                 Stream.concat(counted.keep().stream().map(agent -> AgentObjects.desired(cluster, agent)),
                         warm.keep().stream().map(agent -> AgentObjects.warm(cluster, agent, pool.types()))).toList(),
@@ -91,7 +96,8 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
 
     private static List<AgentPlan.Agent> made(AgentKind kind, SwarmCluster cluster, ObservedResources observed) {
         var retiring = cluster.autoscaling().map(status -> Set.copyOf(status.scale().retiring())).orElse(Set.of());
-        return kind.among(observed.agents(), cluster).stream()
+        return kind.among(observed.agents(), cluster)
+                .stream()
                 .map(agent -> new AgentPlan.Agent(agent.getMetadata().getName(), agent.getSpec().type(),
                         running(agent), retiring.contains(agent.getMetadata().getName())))
                 .toList();

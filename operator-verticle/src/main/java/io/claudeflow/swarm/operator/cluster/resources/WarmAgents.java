@@ -17,8 +17,11 @@ public record WarmAgents(int count, List<String> types) {
         }
         var own = AgentObjects.spec(cluster, WarmLabels.TYPE, WarmLabels.TYPE);
         // A hundred agents have every type of the ratios.
-        var types = AgentTypeAllocation.of(cluster.getSpec(), 100).keySet().stream()
-                .filter(type -> !type.equals(AgentTypeAllocation.COORDINATOR) && AgentObjects.spec(cluster, WarmLabels.TYPE, type).equals(own))
+        var types = AgentTypeAllocation.of(cluster.getSpec(), 100)
+                .keySet()
+                .stream()
+                .filter(type -> !type.equals(AgentTypeAllocation.COORDINATOR)
+                        && AgentObjects.spec(cluster, WarmLabels.TYPE, type).equals(own))
                 .toList();
         return new WarmAgents(types.isEmpty() ? 0 : autoscaling.warmAgents(), types);
     }

@@ -81,7 +81,7 @@ public record AutoscalingSpec(
     public int warmAgents() {
         var text = warm == null ? "0" : String.valueOf(warm.getValue());
         int number = Integer.parseInt(text.replace("%", ""));
-        return text.endsWith("%") ? Math.ceilDiv(most() * number, 100) : number;
+        return text.endsWith("%") ? (most() * number + 99) / 100 : number;
     }
 
     /** Whether that section of a spec asks for an autoscaler. */
