@@ -744,11 +744,12 @@ spec:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: 'Agents that are kept connected and without work:
-                      a number, or a share of the busy ones such as 20%.'
+                    description: 'Further agents that take steps of any type while
+                      no other is free: a number, or a share of maxAgents such as
+                      20%.'
                     maximum: 10000.0
                     minimum: 0.0
-                    pattern: ^[0-9]{1,4}%?$
+                    pattern: ^([0-9]{1,4}|([0-9]{1,2}|100)%)$
                     x-kubernetes-int-or-string: true
                 type: object
                 x-kubernetes-validations:

@@ -1544,7 +1544,7 @@ spec:
           timeoutSeconds: 2
         resources:
           requests:
-            cpu: "20m"
+            cpu: "50m"
             memory: "128Mi"
         securityContext:
           allowPrivilegeEscalation: false
