@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * Reads the consumers of the addresses in use again every few seconds. Vert.x 5.0.7 caches them until Hazelcast reports a change, and
  * nothing is reported when the halves of a split merge: neither would ever publish to the subscribers of the other.
  */
-final class RefreshingClusterManager extends HazelcastClusterManager {
+final class RefreshingCluster extends HazelcastClusterManager {
     private static final long PERIOD_MS = 5_000;
 
     private final Set<String> addresses = ConcurrentHashMap.newKeySet();
     private volatile @Nullable RegistrationListener cache;
 
-    RefreshingClusterManager(Config config) {
+    RefreshingCluster(Config config) {
         super(config);
     }
 
