@@ -68,6 +68,8 @@ public final class NeuralApplication implements SteppedApplication {
         int cores = Runtime.getRuntime().availableProcessors();
         var runners = new WorkerPool("inference", cores, Integer.MAX_VALUE);
         var workers = new WorkerPool("requests", 2 * cores, 256);
+        // Embeddings take seconds, and must not hold up other requests.
+        var embedders = new WorkerPool("embeddings", 2 * cores, 256);
         var loaders = new WorkerPool("downloads", 8, 1_024);
         var trainers = new WorkerPool("training", 1, 64);
 
@@ -97,8 +99,8 @@ public final class NeuralApplication implements SteppedApplication {
                 mirror, peers);
 
         var history = new LoadHistory();
-        var commands = new CommandHandler(models, inference, store, history, workers, replicas);
-        var monitor = new LoadMonitor(bus, config.clusterUid(), history, commands, trainings, workers, clock);
+        var commands = new CommandHandler(models, inference, store, history, workers, embedders, replicas);
+        var monitor = new LoadMonitor(bus, config.clusterUid(), history, commands, models, trainings, workers, clock);
         var calls = new Calls(vertx, config.tracer());
         var busApi = new BusApiServer(bus, config.clusterUid(), commands, calls);
 
@@ -127,7 +129,7 @@ public final class NeuralApplication implements SteppedApplication {
                 }).mapEmpty(), _ -> vertx.<Boolean>executeBlocking(() -> {
                     trainings.close();
                     inference.close();
-                    List.of(peers, trainers, loaders, workers, runners).forEach(WorkerPool::close);
+                    List.of(peers, trainers, loaders, workers, embedders, runners).forEach(WorkerPool::close);
                     return true;
                 }, false).mapEmpty())
                 .step("credentials", credentials::start, _ -> credentials.stop(), callers::known)

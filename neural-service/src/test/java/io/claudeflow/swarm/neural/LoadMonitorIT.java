@@ -3,6 +3,7 @@ package io.claudeflow.swarm.neural;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.mesh.neural.NeuralChannels;
 import io.claudeflow.swarm.mesh.neural.NeuralEvent;
 import io.claudeflow.swarm.neural.adapter.bus.BusReplicas;
@@ -13,7 +14,6 @@ import io.claudeflow.swarm.neural.adapter.onnx.ResidualNetwork;
 import io.claudeflow.swarm.neural.adapter.volume.VolumeStore;
 import io.claudeflow.swarm.neural.command.CommandHandler;
 import io.claudeflow.swarm.neural.inference.InferenceService;
-import io.claudeflow.swarm.neural.model.BuiltInModels;
 import io.claudeflow.swarm.neural.model.ModelImporter;
 import io.claudeflow.swarm.neural.model.ModelRegistry;
 import io.claudeflow.swarm.neural.model.StoredVersions;
@@ -50,9 +50,9 @@ class LoadMonitorIT {
                     new Trainer(new ResidualNetwork(engine), engine), store, workers);
             var history = new LoadHistory();
             var monitor = new LoadMonitor(bus, TestService.UID, history,
-                    new CommandHandler(models, inference, store, history, workers,
+                    new CommandHandler(models, inference, store, history, workers, workers,
                             new BusReplicas(bus, TestService.UID)),
-                    trainings, workers, clock);
+                    models, trainings, workers, clock);
             var events = new CopyOnWriteArrayList<NeuralEvent>();
             bus.subscribe(NeuralChannels.EVENTS, events::add).await();
 
@@ -63,7 +63,7 @@ class LoadMonitorIT {
             }
 
             Awaitility.await()
-                    .until(() -> !events.isEmpty() && trainings.of(BuiltInModels.SWARM_LOAD)
+                    .until(() -> !events.isEmpty() && trainings.of(DeclaredModel.SWARM_LOAD)
                             .filter(training -> training.comparison() != null)
                             .isPresent());
             trainings.close();

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,7 @@ class ModelsIT {
         try (var service = new TestService(folder, model)) {
             service.post("/v1/models/m/rollback", "").refused(409, "no version before 1");
             service.post("/v1/models/m/versions", times(2)).ok();
+            service.post("/v1/models/m/versions?percent=20", times(2)).refused(409, "roll it back");
             service.post("/v1/models/m/versions?percent=20", times(3)).ok();
         }
         Files.delete(Path.of(model.path()));
@@ -117,6 +119,27 @@ class ModelsIT {
             assertEquals(3, factor(service, "pushed"));
             assertEquals(192, service.get("/v2/models/swarm-load").ok().at("/inputs/0/shape/1").asInt(),
                     "the built-in one is back");
+        }
+    }
+
+    @Test
+    void aModelThatHasMovedFromAnAgentToTheClusterMayChangeItsPath() throws IOException {
+        var own = own("m", "ada");
+        try (var service = new TestService(folder, own)) {
+            assertEquals("", service.declare(DeclaredModel.of("m", "", own.path())));
+            Awaitility.await().until(() -> !Files.readString(folder.resolve("models/m/versions.json")).contains("ada"));
+
+            assertEquals("", service.declare(file("m", times(3))));
+            assertEquals(3, factor(service, "m"));
+        }
+    }
+
+    @Test
+    void aPushDoesNotTakeOverTheVersionsOfAFormerAgent() throws IOException {
+        try (var service = new TestService(folder, own("secret", "ada"))) {
+            service.declare();
+
+            service.post("/v1/models/secret/versions", times(3)).refused(409, "swarm model delete secret");
         }
     }
 

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.autoscaler.forecast.Quantiles;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
+import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.mesh.neural.NeuralChannels;
 import io.claudeflow.swarm.mesh.neural.NeuralCommand;
 import io.claudeflow.swarm.mesh.neural.NeuralReply;
@@ -32,7 +33,9 @@ public record NeuralForecasts(Vertx vertx, Bus bus, String clusterUid, Autoscale
         }
         var levels = Quantiles.LEVELS.stream().mapToDouble(level -> Math.min(level, HIGHEST_LEVEL)).toArray();
         vertx.executeBlocking(autoscaler::demand)
-                .map(series -> new NeuralCommand.Forecast(prediction.model(), new NeuralCommand.Series.Values(series),
+                .map(series -> new NeuralCommand.Forecast(
+                        Objects.requireNonNullElse(prediction.model(), DeclaredModel.SWARM_LOAD),
+                        new NeuralCommand.Series.Values(series),
                         Math.ceilDiv(last.horizonSeconds(), Forecaster.STEP),
                         Arrays.stream(levels).distinct().toArray()))
                 .compose(command -> bus.request(NeuralChannels.SERVICE, new NeuralCommand.Request(clusterUid, command),

@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 public record DeclaredModel(String name, String type, String path, String sha256, int maxBatch, Set<String> agents) {
     /** Names of models are DNS labels. */
     public static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
+    /** The built-in model that forecasts the swarm's own metrics, and learns from them. */
+    public static final String SWARM_LOAD = "swarm-load";
 
     public DeclaredModel {
         agents = Set.copyOf(agents);

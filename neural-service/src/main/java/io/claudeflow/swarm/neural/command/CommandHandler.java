@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.neural.command;
 
+import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.mesh.neural.NeuralCommand;
 import io.claudeflow.swarm.mesh.neural.NeuralCommand.Series;
 import io.claudeflow.swarm.mesh.neural.NeuralReply;
 import io.claudeflow.swarm.neural.assignment.Planner;
 import io.claudeflow.swarm.neural.embedding.Embedder;
 import io.claudeflow.swarm.neural.inference.InferenceService;
-import io.claudeflow.swarm.neural.model.BuiltInModels;
 import io.claudeflow.swarm.neural.model.Limits;
 import io.claudeflow.swarm.neural.model.ModelRegistry;
 import io.claudeflow.swarm.neural.model.ModelType;
@@ -38,15 +38,17 @@ public final class CommandHandler {
     private final Embedder embedder;
     private final LoadHistory history;
     private final WorkerPool workers;
+    private final WorkerPool embedders;
     private final Replicas replicas;
 
     public CommandHandler(ModelRegistry models, InferenceService inference, ModelStore store, LoadHistory history,
-            WorkerPool workers, Replicas replicas) {
+            WorkerPool workers, WorkerPool embedders, Replicas replicas) {
         this.models = models;
         this.inference = inference;
         this.embedder = new Embedder(inference, store);
         this.history = history;
         this.workers = workers;
+        this.embedders = embedders;
         this.replicas = replicas;
     }
 
@@ -68,7 +70,7 @@ public final class CommandHandler {
                         agent, model -> patterns(model, values(series), deadline));
                 case NeuralCommand.Forecast forecast -> compute(ModelType.PREDICTION,
                         forecast.model() == null && forecast.series() instanceof Series.Metric
-                                ? BuiltInModels.SWARM_LOAD
+                                ? DeclaredModel.SWARM_LOAD
                                 : forecast.model(),
                         agent, model -> forecast(model, forecast, deadline));
                 case NeuralCommand.Assign(var name, var tasks, var agents) ->
@@ -106,7 +108,7 @@ public final class CommandHandler {
                         throw Limits.invalid("model", model.name() + " is of type " + model.version().type().word()
                                 + ", and this needs " + type.word());
                     }
-                    return workers.submit(() -> answer.apply(model));
+                    return (type == ModelType.EMBEDDING ? embedders : workers).submit(() -> answer.apply(model));
                 });
     }
 

@@ -24,6 +24,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -89,8 +90,21 @@ public final class ModelRegistry {
                 .stream()
                 .filter(model -> named.contains(model.name()) || histories.containsKey(model.name()))
                 .forEach(model -> imported(model).onFailure(_ -> {}));
+        all.values().forEach(this::recordAgents);
         list(null).forEach(model -> states.putIfAbsent(model.name(), status(model)));
         return states;
+    }
+
+    /** A model that has moved to other agents with the same path is theirs when its path changes. The next declaration repeats a failed write. */
+    private void recordAgents(DeclaredModel model) {
+        UnaryOperator<VersionHistory> moved = history -> history.source().equals(source(model))
+                && !model.path().isEmpty()
+                        ? history.from(history.source(), model.agents())
+                        : history;
+        var stored = history(model.name());
+        if (!moved.apply(stored).equals(stored)) {
+            loaders.run(() -> versions.update(model.name(), moved)).onFailure(_ -> {});
+        }
     }
 
     /** What {@link #declare} has accepted, with the built-in models. Throws Unavailable before that. */
@@ -114,8 +128,11 @@ public final class ModelRegistry {
         return Optional.ofNullable(histories.get(model.name()))
                 .filter(stored -> !stored.source().equals(source(model)) && !stored.agents().equals(model.agents())
                         && Collections.disjoint(stored.agents(), model.agents()))
-                .map(_ -> "a stored model of others has this name; choose another one, or: swarm model delete "
-                        + model.name());
+                .map(_ -> stored(model.name()));
+    }
+
+    private static String stored(String name) {
+        return "a stored model of others has this name; choose another one, or: swarm model delete " + name;
     }
 
     /** A declaration without a path has the type and path of the built-in or pushed model of its name. */
@@ -286,6 +303,10 @@ public final class ModelRegistry {
      */
     public void push(String name, @Nullable ModelType type, byte[] file, int percent) {
         var known = visible(name, null);
+        if (known.isEmpty() && histories.containsKey(name)) {
+            // Its versions may be an agent's own.
+            throw new SwarmException(NeuralCodes.CONFLICT, "model " + name + ": " + stored(name));
+        }
         var its = known.map(model -> ModelType.of(model.type())).orElse(type == null ? ModelType.OTHER : type);
         if (type != null && type != its) {
             throw Limits.invalid("type", "is " + type.word() + ", but " + name + " is of type " + its.word());

@@ -66,8 +66,10 @@ public final class StoredVersions {
         exclusively(name, () -> {
             try {
                 var next = change.apply(of(name)).trimmed(version -> store.size(name, version.digest()));
-                store.write(name, VersionHistory.DOCUMENT, next);
-                histories.put(name, next);
+                if (!next.equals(of(name))) {
+                    store.write(name, VersionHistory.DOCUMENT, next);
+                    histories.put(name, next);
+                }
             } finally {
                 store.retain(name, of(name).digests());
             }

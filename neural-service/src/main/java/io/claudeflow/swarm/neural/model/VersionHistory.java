@@ -63,7 +63,11 @@ public record VersionHistory(String source, Set<String> agents, List<ModelVersio
         }
         var next = new VersionHistory(source, agents, all, served, percent);
         int newest = all.getLast().number();
-        return percent == ALL || versions.isEmpty() || newest == serving() ? next.servedBy(newest) : next;
+        if (percent < ALL && newest == serving()) {
+            throw new SwarmException(NeuralCodes.CONFLICT, "this file is version " + newest
+                    + ", which gets all requests; roll it back before you give it a share");
+        }
+        return percent == ALL || versions.isEmpty() ? next.servedBy(newest) : next;
     }
 
     private VersionHistory servedBy(int version) {

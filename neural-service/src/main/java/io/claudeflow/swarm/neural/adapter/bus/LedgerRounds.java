@@ -21,17 +21,17 @@ public record LedgerRounds(HivemindLeader hivemind) implements RoundLog {
 
     @Override
     public List<Round> read() {
-        return rounds(ask(new HivemindCommand.ReadRegister(REGISTER)));
+        return rounds(ask(new HivemindCommand.ReadRegister(REGISTER)).value());
     }
 
     @Override
     public void write(Round round) {
         var register = ask(new HivemindCommand.ReadRegister(REGISTER));
-        var rounds = new ArrayList<>(rounds(register));
+        var rounds = new ArrayList<>(rounds(register.value()));
         boolean overtaken = rounds.stream().anyMatch(other -> other.number() > round.number());
         rounds.removeIf(other -> other.number() == round.number() || other.number() <= round.number() - KEPT);
         rounds.add(round);
-        var value = Json.MAPPER.valueToTree(rounds).toString();
+        var value = register(rounds);
         if (overtaken
                 || !ask(new HivemindCommand.WriteRegister(REGISTER, register.version(), value)).value().equals(value)) {
             throw new SwarmException(NeuralCodes.CONFLICT, "another process has begun a round");
@@ -42,11 +42,15 @@ public record LedgerRounds(HivemindLeader hivemind) implements RoundLog {
         return hivemind.ask(command, HivemindReply.Register.class).await();
     }
 
-    private static List<Round> rounds(HivemindReply.Register register) {
+    static String register(List<Round> rounds) {
+        return Json.MAPPER.valueToTree(rounds).toString();
+    }
+
+    static List<Round> rounds(String register) {
         try {
-            return register.value().isEmpty()
+            return register.isEmpty()
                     ? List.of()
-                    : List.of(Json.MAPPER.readValue(register.value(), Round[].class));
+                    : List.of(Json.MAPPER.readValue(register, Round[].class));
         } catch (IOException e) {
             throw new SwarmException(ErrorCode.INTERNAL,
                     "the ledger's register '" + REGISTER + "' is of another release", e);

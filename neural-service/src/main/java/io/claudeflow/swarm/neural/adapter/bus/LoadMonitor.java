@@ -2,12 +2,13 @@ package io.claudeflow.swarm.neural.adapter.bus;
 
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.mesh.hivemind.HivemindChannels;
+import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.mesh.neural.NeuralChannels;
 import io.claudeflow.swarm.mesh.neural.NeuralCommand;
 import io.claudeflow.swarm.mesh.neural.NeuralEvent;
 import io.claudeflow.swarm.mesh.neural.NeuralReply;
 import io.claudeflow.swarm.neural.command.CommandHandler;
-import io.claudeflow.swarm.neural.model.BuiltInModels;
+import io.claudeflow.swarm.neural.model.ModelRegistry;
 import io.claudeflow.swarm.neural.series.LoadHistory;
 import io.claudeflow.swarm.neural.training.SeriesDataset;
 import io.claudeflow.swarm.neural.training.Training;
@@ -35,6 +36,7 @@ public final class LoadMonitor {
     private final String clusterUid;
     private final LoadHistory history;
     private final CommandHandler commands;
+    private final ModelRegistry models;
     private final TrainingService trainings;
     private final WorkerPool workers;
     private final InstantSource clock;
@@ -42,7 +44,8 @@ public final class LoadMonitor {
     private long steps;
 
     public LoadMonitor(Bus bus, String clusterUid, LoadHistory history, CommandHandler commands,
-            TrainingService trainings, WorkerPool workers, InstantSource clock) {
+            ModelRegistry models, TrainingService trainings, WorkerPool workers, InstantSource clock) {
+        this.models = models;
         this.bus = bus;
         this.clusterUid = clusterUid;
         this.history = history;
@@ -99,11 +102,12 @@ public final class LoadMonitor {
                 .map(metric -> history.series(metric, 0))
                 .filter(values -> varies(values, 0))
                 .toList();
-        boolean paused = trainings.of(BuiltInModels.SWARM_LOAD)
+        boolean paused = trainings.of(DeclaredModel.SWARM_LOAD)
                 .filter(training -> training.state() == Training.State.PAUSED)
                 .isPresent();
-        if (!series.isEmpty() && !paused) {
-            trainings.start(BuiltInModels.SWARM_LOAD, serving -> new SeriesDataset(series,
+        // A new version would end a person's trial, or undo a rollback.
+        if (!series.isEmpty() && !paused && models.history(DeclaredModel.SWARM_LOAD).newestServes()) {
+            trainings.start(DeclaredModel.SWARM_LOAD, serving -> new SeriesDataset(series,
                     serving.inputs().getFirst().width(), serving.outputs().getFirst().width()), TrainingService.EPOCHS);
         }
     }

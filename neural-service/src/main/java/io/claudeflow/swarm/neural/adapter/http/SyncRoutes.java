@@ -5,6 +5,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.JsonFields;
 import io.claudeflow.swarm.kit.text.EnumNames;
+import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.neural.model.BuiltInModels;
 import io.claudeflow.swarm.neural.model.Comparison;
 import io.claudeflow.swarm.neural.model.Limits;
@@ -55,7 +56,7 @@ public record SyncRoutes(boolean enabled, ModelRegistry models, SampleStore samp
                     "this swarm does not learn from samples; set spec.neural.trainingEnabled and spec.hiveMind.enabled");
         }
         var declared = models.find(request.model(), request.agent());
-        if (Set.of(BuiltInModels.SWARM_LOAD, BuiltInModels.TASK_COSTS).contains(declared.name())) {
+        if (Set.of(DeclaredModel.SWARM_LOAD, BuiltInModels.TASK_COSTS).contains(declared.name())) {
             throw new SwarmException(ErrorCode.FORBIDDEN,
                     declared.name() + " learns only from what the swarm itself measures");
         }

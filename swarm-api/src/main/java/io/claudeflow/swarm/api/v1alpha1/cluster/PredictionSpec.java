@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PredictionSpec(
-        @JsonPropertyDescription("The neural service's model, which is followed while its error is the smallest.") //
+        @JsonPropertyDescription("The neural service's model, which is followed while its error is the smallest. Default: swarm-load.") //
         @Size(max = 253) @Nullable String model,
         @JsonPropertyDescription("How far ahead to look, for example 5m; 1h at most counts. Default: the time that agents take to start, and 8s.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String horizon,
