@@ -72,8 +72,7 @@ public final class Evaluator {
                 .by(ScalingDecision.Limit.MIN_AGENTS, agents -> Math.max(agents, policy.min()))
                 .by(ScalingDecision.Limit.METRIC_MISSING, agents -> missing ? Math.max(agents, fleet.size()) : agents)
                 .by(ScalingDecision.Limit.BUDGET,
-                        agents -> Math.min(agents,
-                                affordable(fleet.budget(), policy.min() + policy.warm()) - policy.warm()))
+                        agents -> Math.min(agents, affordable(fleet.budget(), policy.min())))
                 .by(ScalingDecision.Limit.STABILIZATION,
                         agents -> windows.stabilize(now, fleet.size(), agents, policy.behavior()))
                 .by(ScalingDecision.Limit.RATE, agents -> windows.limitRate(agents, policy.behavior()))
@@ -89,7 +88,8 @@ public final class Evaluator {
         if (budget == null || budget.limit() == null || budget.price() <= 0) {
             return Integer.MAX_VALUE;
         }
-        double spareHours = Math.max(0, (budget.limit() - budget.spent()) / budget.price() - min * budget.hours());
+        double spareHours = Math.max(0, budget.limit() - budget.spent() - budget.floor() * budget.hours())
+                / budget.price();
         return (int) (min + spareHours / Math.clamp(budget.hours(), 1, HOURS_OF_A_DAY));
     }
 

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.mesh.autoscaler.Fleet;
 import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingDecision;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,24 +44,36 @@ record Proposals(MetricStore metrics, double now, ScalingPolicy policy, Fleet fl
                         load.running() + " steps run, " + policy.warm() + " warm agents are to be free"));
     }
 
+    /** Warm agents are part of the reserve, unless steps wait: then they are busy, or cannot take these steps. */
     ScalingDecision.Proposal forecast(Forecaster forecaster, ScalingDecision.Forecast forecast) {
         return fromLoad("forecast",
                 load -> new ScalingDecision.Proposal("forecast",
-                        withReserves(forecaster.agents(forecast, load, fleet) - policy.warm()),
+                        withReserves(
+                                forecaster.agents(forecast, load, fleet) - (load.queued() == 0 ? policy.warm() : 0)),
                         Math.round(forecast.low()) + " to " + Math.round(forecast.high()) + " steps within "
                                 + forecast.horizonSeconds() + "s, " + load.queued() + " queued"));
     }
 
-    /** A small swarm lacks some types, and a single step for one of them moves no metric. */
+    /** A small swarm lacks some types, or the voters of a consensus task, and a single such task moves no metric. */
     Optional<ScalingDecision.Proposal> agentType() {
         return metrics.load(now)
-                .flatMap(load -> fleet.firstSizes()
-                        .entrySet()
-                        .stream()
-                        .filter(type -> type.getValue() > policy.min() && load.agentTypes().contains(type.getKey()))
-                        .max(Map.Entry.comparingByValue()))
-                .map(type -> new ScalingDecision.Proposal("agentType", type.getValue(),
-                        "fewer have no " + type.getKey()));
+                .stream()
+                .flatMap(load -> load.agentTypes().entrySet().stream())
+                .map(wanted -> Map.entry(firstSize(wanted.getKey(), wanted.getValue()), wanted))
+                .filter(size -> size.getKey() > policy.min())
+                .max(Map.Entry.comparingByKey())
+                .map(size -> new ScalingDecision.Proposal("agentType", size.getKey(), "a task needs "
+                        + size.getValue().getValue() + " of "
+                        + (size.getValue().getKey().isEmpty() ? "any type" : "type " + size.getValue().getKey())));
+    }
+
+    /** 0: no size has so many. */
+    private int firstSize(String type, int agents) {
+        if (type.isEmpty()) {
+            return agents;
+        }
+        var sizes = fleet.firstSizes().getOrDefault(type, List.of());
+        return agents <= sizes.size() ? sizes.get(agents - 1) : 0;
     }
 
     /** It ends at 100 %, which may be within the tolerance; so a full swarm with a queue gets at least one more agent. */

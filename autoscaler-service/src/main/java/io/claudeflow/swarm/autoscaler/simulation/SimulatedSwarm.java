@@ -131,7 +131,7 @@ final class SimulatedSwarm {
             } else if (now == arrival) {
                 meter.open(arrived++, "", false, now);
             } else {
-                return meter.sample(now, arrived - started);
+                return meter.sample(now, arrived - started, Map.of());
             }
             dispatch();
         }

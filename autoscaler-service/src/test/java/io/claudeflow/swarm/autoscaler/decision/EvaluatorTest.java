@@ -12,7 +12,6 @@ import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -41,7 +40,7 @@ class EvaluatorTest {
 
     private static ScalingDecision decide(Evaluator by, int now, int queued, ScalingPolicy policy, Fleet fleet) {
         by.observe(now,
-                new LoadSample(0, queued + 2, queued, 2, queued, 0, 0, List.of(), List.of(), Set.of("analyst")));
+                new LoadSample(0, queued + 2, queued, 2, queued, 0, 0, List.of(), List.of(), Map.of("analyst", 1)));
         return by.decide(now, policy, fleet);
     }
 
@@ -64,9 +63,29 @@ class EvaluatorTest {
 
     @Test
     void aStepGetsTheSizeThatHasItsAgentType() {
-        var fleet = new Fleet(3, 3, 0, 1, Map.of(), Map.of("coder", 2, "analyst", 4, "tester", 5), false, null);
+        var fleet = new Fleet(3, 3, 0, 1, Map.of(),
+                Map.of("coder", List.of(2), "analyst", List.of(4, 9), "tester", List.of(5)), false, null);
 
         assertEquals("4 NONE", outcome(decide(evaluator, 0, 1, policy(QUICK, QUEUE), fleet)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"analyst, 2, 9", "'', 5, 5", "analyst, 3, 3", "codr, 2, 3"})
+    void aConsensusTaskGetsTheSizeThatHasItsVotersIfThereIsOne(String type, int voters, int size) {
+        evaluator.observe(0, new LoadSample(0, 0, 0, 0, 1, 0, 0, List.of(), List.of(), Map.of(type, voters)));
+
+        assertEquals(size,
+                evaluator
+                        .decide(0, policy(QUICK, QUEUE),
+                                new Fleet(3, 3, 0, 1, Map.of(), Map.of("analyst", List.of(4, 9)), false, null))
+                        .desired());
+    }
+
+    @Test
+    void warmAgentsThatLeaveStepsWaitingReplaceNoOthers() {
+        var policy = new ScalingPolicy(1, 100, List.of(), "", 10, new ScalingPolicy.Prediction(null, 0, 0, 0), QUICK);
+
+        assertTrue(decide(evaluator, 0, 4, policy, fleet(2, 2)).desired() >= 6);
     }
 
     @Test
@@ -88,7 +107,7 @@ class EvaluatorTest {
     @ParameterizedTest
     @CsvSource({"0, 20 NONE", "580, 8 BUDGET", "2000, 3 BUDGET"})
     void growthSlowsAsTheBudgetRunsOut(double spent, String expected) {
-        var fleet = new Fleet(3, 3, 0, 1, Map.of(), Map.of(), false, new Fleet.Budget(spent, 1_000.0, 1, 100));
+        var fleet = new Fleet(3, 3, 0, 1, Map.of(), Map.of(), false, new Fleet.Budget(spent, 1_000.0, 3, 1, 100));
 
         assertEquals(expected, outcome(decide(evaluator, 0, 200, policy(QUICK, QUEUE), fleet)));
     }

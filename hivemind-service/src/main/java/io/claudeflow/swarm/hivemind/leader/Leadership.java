@@ -101,7 +101,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         var scheduler = new Scheduler(config.cluster());
         dispatch = new Dispatcher(view, log, transport, sessions, scheduler, stepsByAgent, progress, frames);
         costs = scheduler.costs();
-        var placements = new PlacementReport(view, scheduler, log::now);
+        var placements = new PlacementReport(view, scheduler, dispatch::cordoned, log::now);
         var releases = new ReleaseCompatibility(view, ledger, transport);
         var submissions = new TaskSubmissions(view, log, dispatch, releases, meters);
         var scripts = new ScriptRequestHandler(view, submissions, sessions);
@@ -123,7 +123,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         requests = new TaskService(config, view, log, callers, submissions, placements, now);
         services = new LeaderServices(requests, decisions,
                 new TopologyReport(view, dispatch::positions, sessions, stepsByAgent)::get);
-        load = new LoadPublisher(needs, view);
+        load = new LoadPublisher(needs, view, dispatch, candidates);
         lastLoggedTick = now;
     }
 
@@ -134,8 +134,8 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
     /** Takes over: queues or tracks every step in the ledger, and writes the lease into the log. */
     void begin() {
         view.tasks().forEach(task -> {
-            load.changed(null, task);
             dispatch.changed(null, task);
+            load.changed(null, task);
             candidates.changed(null, task);
             subtasks.changed(null, task);
         });
@@ -216,8 +216,8 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
                 case LedgerChange.TaskChanged(var task) -> {
                     var before = view.task(task.uid());
                     view.take(change);
-                    load.changed(before, task);
                     dispatch.changed(before, task);
+                    load.changed(before, task);
                     candidates.changed(before, task);
                     subtasks.changed(before, task);
                     ended(before, task);
@@ -225,14 +225,14 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
                 case LedgerChange.TaskGone(var tombstone) -> {
                     var before = view.task(tombstone.taskUid());
                     view.take(change);
-                    load.changed(before, null);
                     dispatch.changed(before, null);
+                    load.changed(before, null);
                 }
                 case LedgerChange.TaskSettled(var uid) -> {
                     var before = view.task(uid);
                     view.take(change);
-                    load.changed(before, null);
                     dispatch.changed(before, null);
+                    load.changed(before, null);
                 }
                 case LedgerChange.AgentDeclared(var agent) -> {
                     boolean known = view.agent(agent.uid()) != null;

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.hivemind.leader;
 
+import io.claudeflow.swarm.hivemind.leader.decisions.CandidateAnswers;
+import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.Step;
 import io.claudeflow.swarm.hivemind.ledger.StepPhase;
@@ -7,7 +9,10 @@ import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.mesh.autoscaler.LoadMeter;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -16,18 +21,22 @@ import org.jspecify.annotations.Nullable;
 final class LoadPublisher {
     private final LeaderDependencies needs;
     private final LedgerView view;
+    private final Dispatcher dispatch;
+    private final CandidateAnswers candidates;
     private final LoadMeter<StepKey> meter;
     private long second;
     private int pending;
 
-    LoadPublisher(LeaderDependencies needs, LedgerView view) {
+    LoadPublisher(LeaderDependencies needs, LedgerView view, Dispatcher dispatch, CandidateAnswers candidates) {
+        this.dispatch = dispatch;
+        this.candidates = candidates;
         this.needs = needs;
         this.view = view;
         meter = new LoadMeter<>(now());
         second = Math.round(now());
     }
 
-    /** Null: the task was not in the ledger before, or has been removed. */
+    /** Call after the dispatcher. Null: the task was not in the ledger before, or has been removed. */
     void changed(@Nullable Task before, @Nullable Task after) {
         pending += pending(after) - pending(before);
         double now = now();
@@ -43,8 +52,7 @@ final class LoadPublisher {
         if (after != null) {
             for (var step : different(after, before)) {
                 if (counts(after, step)) {
-                    meter.open(after.key(step),
-                            Objects.toString(after.spec().at(step.path()).matching().agentType(), ""),
+                    meter.open(after.key(step), agentType(after.spec().at(step.path())),
                             step.phase().held(), now);
                 }
             }
@@ -62,11 +70,19 @@ final class LoadPublisher {
                         .toList();
     }
 
-    /** More agents do not help a step that waits for a capability, which only agents made by hand have, or for an agent by name. */
+    private static String agentType(TaskSpec spec) {
+        return Objects.toString(spec.matching().agentType(), "");
+    }
+
+    /** More agents do not help a task that needs a capability, which only agents made by hand have, or an agent by name. */
+    private static boolean scalable(Task task) {
+        var matching = task.spec().matching();
+        return matching.capabilities().isEmpty() && !matching.selector().containsKey("name");
+    }
+
     private boolean counts(Task task, Step step) {
         if (step.phase() == StepPhase.WAITING) {
-            var matching = task.spec().matching();
-            return matching.capabilities().isEmpty() && !matching.selector().containsKey("name");
+            return scalable(task) && !dispatch.waitsForSuccessor(task.key(step));
         }
         var holder = step.holder();
         var agent = holder == null ? null : view.agent(holder.agentUid());
@@ -86,8 +102,19 @@ final class LoadPublisher {
         double now = now();
         if (Math.round(now) > second) {
             second = Math.round(now);
-            needs.load().accept(meter.sample(now, pending));
+            needs.load().accept(meter.sample(now, pending, voters()));
         }
+    }
+
+    private Map<String, Integer> voters() {
+        var byType = new HashMap<String, Integer>();
+        candidates.waiting().forEach((uid, needed) -> {
+            var task = view.task(uid);
+            if (task != null && scalable(task)) {
+                byType.merge(agentType(task.spec()), needed, Math::max);
+            }
+        });
+        return byType;
     }
 
     private double now() {

@@ -77,6 +77,6 @@ public final class Ring implements TopologyShape {
 
     @Override
     public @Nullable Group below(Agent from) {
-        return next(from, _ -> true).map(Group::of).orElse(null);
+        return from.declaration().warm() ? null : next(from, _ -> true).map(Group::of).orElse(null);
     }
 }

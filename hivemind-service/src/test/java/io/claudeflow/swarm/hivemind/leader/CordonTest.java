@@ -12,10 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class CordonTest extends TestLeader {
     private List<Integer> queuedAndRunningAfterASecond() {
-        time += 1_000;
-        leader.tick();
-        commit();
-        return List.of(loads.getLast().queued(), loads.getLast().running());
+        var load = nextLoad();
+        return List.of(load.queued(), load.running());
     }
 
     @Test

@@ -97,8 +97,12 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
 
     /** Declares an agent and registers it; its pod is {@code pod-<uid>}. */
     protected SessionId join(String uid, String type) {
+        return join(uid, type, Map.of());
+    }
+
+    protected SessionId join(String uid, String type, Map<String, String> labels) {
         leader.applied(apply(new LedgerCommand.DeclareAgents(List.of(new AgentDeclaration(uid, uid, "pod-" + uid, type,
-                50, List.of(), List.of(), Map.of(), 2, true, 1, null)), null)));
+                50, List.of(), List.of(), labels, 2, true, 1, null)), null)));
         return register(uid, Register.newBuilder().setSession(uid));
     }
 
@@ -115,6 +119,14 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
 
     protected AgentSessions sessions() {
         return Objects.requireNonNull(registered);
+    }
+
+    /** The sample of the load that the leader publishes a second later. */
+    protected LoadSample nextLoad() {
+        time += 1_000;
+        leader.tick();
+        commit();
+        return loads.getLast();
     }
 
     protected void submit(String uid) {

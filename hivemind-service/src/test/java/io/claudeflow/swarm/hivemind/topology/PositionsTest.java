@@ -87,6 +87,7 @@ class PositionsTest {
         var ring = assertInstanceOf(Ring.class, positions(Topology.RING, FIRST, CODER, warm).shape());
 
         assertEquals(Optional.of(FIRST), ring.next(CODER, _ -> true));
+        assertNull(ring.below(warm), "it hands work to any agent");
         assertEquals(List.of(true, false, true),
                 List.of(ring.joined(CODER, FIRST), ring.joined(CODER, warm), ring.joined(warm, FIRST)));
     }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.mesh.autoscaler;
 
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -11,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param reserves how many of them only coordinate
  * @param slots steps that each runs at a time
  * @param usage by resource, where the metrics API has it
- * @param firstSizes by agent type, the smallest size that has one
+ * @param firstSizes by agent type, the smallest sizes that have one, two, and so on
  * @param held whether a size that somebody else has set is still respected
  */
 public record Fleet(int size, int ready, int reserves, int slots, Map<String, Usage> usage,
-        Map<String, Integer> firstSizes,
+        Map<String, List<Integer>> firstSizes,
         boolean held, @Nullable Budget budget) {
     public int starting() {
         return Math.max(0, size - ready);
@@ -33,8 +34,9 @@ public record Fleet(int size, int ready, int reserves, int slots, Map<String, Us
     /**
      * @param spent in this month
      * @param limit null: none
-     * @param price of an agent's hour
+     * @param floor of an hour of minAgents and the warm agents
+     * @param price the mean of a further agent's hour, up to maxAgents; it must not depend on the size, which would then swing
      * @param hours until the month ends
      */
-    public record Budget(double spent, @Nullable Double limit, double price, double hours) {}
+    public record Budget(double spent, @Nullable Double limit, double floor, double price, double hours) {}
 }

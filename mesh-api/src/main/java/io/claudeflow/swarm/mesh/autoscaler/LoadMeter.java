@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.mesh.autoscaler;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,16 +74,20 @@ public final class LoadMeter<K> {
         }
     }
 
-    /** What has happened since the last call. */
-    public LoadSample sample(double now, int pendingTasks) {
+    /**
+     * What has happened since the last call.
+     *
+     * @param voters by agent type, the most that a task waits for
+     */
+    public LoadSample sample(double now, int pendingTasks, Map<String, Integer> voters) {
         advance(now);
         var some = new ArrayList<LoadSample.Timing>();
         int stride = Math.ceilDiv(open.size(), LISTED);
-        var types = new HashSet<String>();
+        var types = new HashMap<>(voters);
         int at = 0;
         for (var attempt : open.values()) {
             if (types.size() < LISTED) {
-                types.add(attempt.agentType);
+                types.putIfAbsent(attempt.agentType, 1);
             }
             if (at++ % stride == 0) {
                 some.add(attempt.at(now));

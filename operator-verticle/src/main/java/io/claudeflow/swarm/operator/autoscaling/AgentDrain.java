@@ -47,7 +47,12 @@ public record AgentDrain(HivemindClient hivemind, ScalingState state, ScalePlan 
         var drained = surplus.stream().filter(idle).toList();
         int size = plan.reachable(state.size(), desired, drained);
         var retiring = plan.surplus(size, Comparator.comparing(among(uids(drained))::test));
-        if (size == state.size() || !retiring.stream().allMatch(cordon(retiring, RETIRING))) {
+        if (size == state.size()) {
+            return state.scale();
+        }
+        if (!retiring.stream().allMatch(cordon(retiring, RETIRING))) {
+            // One of them has just taken a step, so none retires yet.
+            cordon(retiring, DRAINING);
             return state.scale();
         }
         return new AutoscalingStatus.ScaleStatus(size, state.cluster().getMetadata().getGeneration() + 1,

@@ -79,9 +79,13 @@ public record ScalingState(SwarmCluster cluster, AutoscalingSpec spec, int size,
                     : Objects.requireNonNull(last.costThisMonth())
                             + hourly(cost, last.scale().replicas()) * hours(since, now);
         }).orElse(0.0);
+        var policy = policy();
+        double floor = hourly(cost, policy.min());
+        int further = Math.max(1, policy.max() - policy.min());
         return new Fleet.Budget(Math.round(spent * 1e6) / 1e6,
                 cost.monthlyBudget() == null ? null : cost.monthlyBudget().doubleValue(),
-                hourly(cost, size + 1) / (size + 1 + warm()), hours(now, month.plusMonths(1).toInstant()));
+                floor, (hourly(cost, policy.min() + further) - floor) / further,
+                hours(now, month.plusMonths(1).toInstant()));
     }
 
     private double hourly(CostSpec cost, int agents) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
+import io.claudeflow.swarm.mesh.autoscaler.Fleet;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
 import io.claudeflow.swarm.operator.Golden;
 import io.claudeflow.swarm.operator.cluster.resources.AgentTypeAllocation;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AutoscalingTest {
     private static final Instant NOW = Instant.parse("2030-04-01T10:00:00Z");
@@ -84,6 +86,16 @@ class AutoscalingTest {
         assertEquals(spent, Objects.requireNonNull(state.budget()).spent());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4, 9})
+    void theBudgetsPricesAreTheSameAtEverySize(int size) {
+        var cluster = cluster(
+                "minAgents: 2, maxAgents: 10, topologyRatios: {a: 50, b: 50}, cost: {prices: {a: 1, b: 3}}", "");
+
+        assertEquals(new Fleet.Budget(0, null, 4, 2, 710),
+                new ScalingState(cluster, Objects.requireNonNull(cluster.getSpec().autoscaling()), size, NOW).budget());
+    }
+
     @Test
     void theSizeFollowsTheDrainedAgentsOnlyAsFarAsTheRatiosHold() {
         var cluster = cluster("topologyRatios: {a: 50, b: 50}", "");
@@ -91,7 +103,7 @@ class AutoscalingTest {
 
         var surplus = plan.surplus(2, Comparator.comparing(agent -> agent.getMetadata().getName().equals("c-b-0")));
 
-        assertEquals(Map.of("a", 1, "b", 2), plan.firstSizes());
+        assertEquals(Map.of("a", List.of(1, 3), "b", List.of(2, 4)), plan.firstSizes(4));
         assertEquals(List.of("c-a-1", "c-b-0"), surplus.stream().map(agent -> agent.getMetadata().getName()).toList());
         assertEquals(List.of(4, 3, 2),
                 Stream.of(surplus.subList(0, 1), surplus.subList(1, 2), surplus)

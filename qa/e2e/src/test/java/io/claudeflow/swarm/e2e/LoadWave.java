@@ -76,7 +76,8 @@ record LoadWave(Function<String, Command.Answer> bash) {
                 END
                 """).ok();
         await("kubectl get swarmtask analysis -o 'jsonpath={.status.result}'", "^research-swarm-warm-0 as analyst");
-        await("kubectl get swarmcluster research-swarm -o 'jsonpath={.status.phase} {.status.replicas}'", "^Ready 3$");
+        await("kubectl get swarmcluster research-swarm -o 'jsonpath={.status.phase} {.status.replicas} {.status.mesh.connectedAgents.warm} {.status.agents.connected}'",
+                "^Ready 3 1 3$");
     }
 
     /** A script's custom metric and its processor time both arrive. */

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.graph;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.console.Columns;
 import io.claudeflow.swarm.cli.graph.Graph.Shape;
+import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,11 +17,16 @@ public final class AgentGraph {
     private final JsonNode formation;
     private final Shape shape;
     private final List<JsonNode> agents;
+    /** Without the warm agents, which a ring passes over. */
+    private final List<JsonNode> ring;
 
     public AgentGraph(JsonNode formation) {
         this.formation = formation;
         shape = SHAPES.getOrDefault(formation.path("topology").asText(), Shape.FLOW);
         agents = formation.path("agents").valueStream().toList();
+        ring = agents.stream()
+                .filter(agent -> shape == Shape.RING && !agent.path("type").asText().equals(WarmLabels.TYPE))
+                .toList();
     }
 
     /** The graph for Mermaid and SVG. */
@@ -40,9 +46,12 @@ public final class AgentGraph {
             case FLOW -> agents.get(index).path("above").isTextual()
                     ? List.of(agents.get(index).path("above").asText())
                     : List.of();
-            case RING -> agents.size() < 2
-                    ? List.of()
-                    : List.of(name(agents.get((index + agents.size() - 1) % agents.size())));
+            case RING -> {
+                int place = ring.indexOf(agents.get(index));
+                yield place < 0 || ring.size() < 2
+                        ? List.of()
+                        : List.of(name(ring.get(Math.floorMod(place - 1, ring.size()))));
+            }
             case MESH -> agents.size() > MOST_JOINED
                     ? List.of()
                     : agents.subList(0, index).stream().map(AgentGraph::name).toList();
@@ -65,10 +74,11 @@ public final class AgentGraph {
         if (shape == Shape.FLOW) {
             agents.stream().filter(agent -> !agent.path("above").isTextual()).forEach(top -> branch(top, "", "", rows));
         } else {
-            agents.forEach(agent -> rows.add(row(agent, shape == Shape.RING && rows.size() > 1 ? "→ " : "")));
-        }
-        if (shape == Shape.RING && agents.size() > 1) {
-            rows.add(List.of("→ " + name(agents.getFirst())));
+            ring.forEach(agent -> rows.add(row(agent, rows.size() > 1 ? "→ " : "")));
+            if (ring.size() > 1) {
+                rows.add(List.of("→ " + name(ring.getFirst())));
+            }
+            agents.stream().filter(agent -> !ring.contains(agent)).forEach(agent -> rows.add(row(agent, "")));
         }
         var columns = new Columns(colour);
         columns.fit(rows);

@@ -33,6 +33,7 @@ class AgentGraphTest {
                 agents:
                 - {name: x, type: coder, status: Connected, busy: 0/1}
                 - {name: y, type: coder, status: Connected, busy: 0/1}
+                - {name: w, type: warm, status: Connected, busy: 0/1}
                 """);
     }
 
@@ -48,9 +49,9 @@ class AgentGraphTest {
     }
 
     @Test
-    void aRingComesBackToItsFirst() {
-        assertEquals(List.of("ring of 2 agents", "AGENT   TYPE    STATUS      BUSY", "x       coder   Connected   0/1",
-                "→ y     coder   Connected   0/1", "→ x"), ring().lines(false));
+    void aRingComesBackToItsFirstPastWarmAgents() {
+        assertEquals(List.of("ring of 3 agents", "AGENT   TYPE    STATUS      BUSY", "x       coder   Connected   0/1",
+                "→ y     coder   Connected   0/1", "→ x", "w       warm    Connected   0/1"), ring().lines(false));
         var mermaid = MermaidGraph.draw(ring().graph());
         assertTrue(mermaid.contains("  n1 --> n0\n  n0 --> n1\n"), mermaid);
     }

@@ -13,10 +13,10 @@ import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
-import java.util.LinkedHashSet;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,8 +41,8 @@ public final class CandidateAnswers {
     private final TermProposer log;
     private final DecisionService decisions;
     private final AnswerFormat answers;
-    /** UIDs of tasks that had too few matching agents at the last check. */
-    private final Set<String> waiting = new LinkedHashSet<>();
+    /** UIDs of tasks that had too few matching agents at the last check, with the number that they need. */
+    private final Map<String, Integer> waiting = new LinkedHashMap<>();
     private boolean due;
 
     public CandidateAnswers(LedgerView view, TermProposer log, DecisionService decisions, AnswerFormat answers) {
@@ -71,7 +71,7 @@ public final class CandidateAnswers {
     public void changed(@Nullable Task before, @Nullable Task after) {
         if (after != null && electing(after)) {
             if (before == null || !electing(before) || after.changedSince(before)) {
-                waiting.add(after.uid());
+                waiting.put(after.uid(), 1);
                 due = true;
             }
         } else if (before != null) {
@@ -94,12 +94,17 @@ public final class CandidateAnswers {
             return;
         }
         due = false;
-        for (var uid : List.copyOf(waiting)) {
+        for (var uid : List.copyOf(waiting.keySet())) {
             var task = view.task(uid);
             if (task != null && elect(task)) {
                 waiting.remove(uid);
             }
         }
+    }
+
+    /** The tasks that have too few matching agents, by UID, with the number that each needs. A view. */
+    public Map<String, Integer> waiting() {
+        return Collections.unmodifiableMap(waiting);
     }
 
     private boolean elect(Task task) {
@@ -118,7 +123,9 @@ public final class CandidateAnswers {
         }
         var demand = AgentRequirements.of(task.spec(), false);
         var electorate = decisions.electorate(rules, task.uid(), demand::means);
-        if (electorate.size() < Math.max(DecisionService.least(rules), rules.judged() ? JUDGES : 1)) {
+        int needed = Math.max(DecisionService.least(rules), rules.judged() ? JUDGES : 1);
+        if (electorate.size() < needed) {
+            waiting.put(task.uid(), needed);
             return false;
         }
         log.insist(

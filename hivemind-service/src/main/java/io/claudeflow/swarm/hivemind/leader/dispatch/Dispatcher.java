@@ -18,6 +18,7 @@ import io.claudeflow.swarm.hivemind.scheduler.Placement;
 import io.claudeflow.swarm.hivemind.scheduler.PlacementPreference;
 import io.claudeflow.swarm.hivemind.scheduler.Scheduler;
 import io.claudeflow.swarm.hivemind.topology.Positions;
+import io.claudeflow.swarm.hivemind.topology.Ring;
 import io.claudeflow.swarm.mesh.hivemind.StepDuration;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.ArrayList;
@@ -109,6 +110,11 @@ public final class Dispatcher {
             bound.add(task.key(step));
             scheduler.add(task, step, only);
         }
+    }
+
+    /** Whether a ring hands the step to one agent, however many others are free. */
+    public boolean waitsForSuccessor(StepKey step) {
+        return positions().shape() instanceof Ring && bound.contains(step);
     }
 
     /** The present places of the agents in the topology. */
@@ -252,7 +258,7 @@ public final class Dispatcher {
     /** An agent may get steps from now on. */
     public void join(Agent agent, AgentSession session) {
         var who = session.registered;
-        if (who == null || session.draining || cordoned.containsKey(agent.uid()) || view.drain() != null) {
+        if (who == null || session.draining || cordoned(agent) || view.drain() != null) {
             return;
         }
         var job = agent.declaration().job();
@@ -289,6 +295,10 @@ public final class Dispatcher {
             scheduler.leave(uid);
         }
         return busy;
+    }
+
+    public boolean cordoned(Agent agent) {
+        return cordoned.containsKey(agent.uid());
     }
 
     /** Lets agents work again that are still there when their cordon ends. */

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +26,12 @@ import org.jspecify.annotations.Nullable;
 public final class PlacementReport {
     private final LedgerView view;
     private final Scheduler scheduler;
+    private final Predicate<Agent> cordoned;
     private final LongSupplier now;
 
     /** @param now logged milliseconds */
-    public PlacementReport(LedgerView view, Scheduler scheduler, LongSupplier now) {
+    public PlacementReport(LedgerView view, Scheduler scheduler, Predicate<Agent> cordoned, LongSupplier now) {
+        this.cordoned = cordoned;
         this.view = view;
         this.scheduler = scheduler;
         this.now = now;
@@ -80,7 +83,7 @@ public final class PlacementReport {
             case JOB_WANTED -> new WaitingPart(name, Reason.JOB_STARTING, "the pod of its Job has not begun yet");
             case QUEUED -> new WaitingPart(name, Reason.PARALLELISM, "its parallelism lets no more items run at once");
             case ELECTING ->
-                new WaitingPart(name, Reason.AGENTS_BUSY, "the agents that are to do it together are not free");
+                new WaitingPart(name, Reason.AGENTS_BUSY, "too few agents match for a consensus");
             default -> new WaitingPart(name, Reason.DEPENDENCIES, dependencies(task, subtask));
         };
     }
@@ -139,6 +142,10 @@ public final class PlacementReport {
         if (able.isEmpty()) {
             return new WaitingPart(subtask, Reason.NO_MATCHING_AGENT,
                     "no agent that matches is called " + demand.name());
+        }
+        var leaving = agents.stream().filter(demand::means).filter(cordoned).findFirst();
+        if (leaving.isPresent()) {
+            return new WaitingPart(subtask, Reason.DRAINING, "the autoscaler is draining " + leaving.get().name());
         }
         return new WaitingPart(subtask, Reason.AGENTS_DISCONNECTED, able.size() == 1
                 ? "the only matching agent, " + able.getFirst() + ", is not connected"

@@ -146,8 +146,9 @@ public final class TopologyPlacement {
                 + (more > 0 ? " and " + more + " more" : "") + " alone, and nobody there matches the task";
     }
 
+    /** A warm agent does not count: it would get a team's steps while the ordinary agents of other teams are free. */
     private static boolean fits(Group group, AgentRequirements demand) {
-        return group.agents().stream().anyMatch(demand::means);
+        return group.agents().stream().anyMatch(agent -> !agent.declaration().warm() && demand.means(agent));
     }
 
     // Graphs of subtasks.

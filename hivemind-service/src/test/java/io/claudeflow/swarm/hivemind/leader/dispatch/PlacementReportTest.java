@@ -22,6 +22,7 @@ import io.claudeflow.swarm.mesh.hivemind.Workflow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,6 +128,8 @@ class PlacementReportTest extends TestLeader {
         tell(new HivemindCommand.UpdateTask("task", 2, true, 50));
         assertEquals("it is suspended", placement("task").message());
         tell(new HivemindCommand.UpdateTask("task", 3, false, 50));
+        tell(new HivemindCommand.CordonAgents(Set.of("coder-2"), Duration.ofSeconds(9)));
+        waits(Reason.DRAINING, "the autoscaler is draining coder-2", of(null, List.of(), Map.of("name", "coder-2")));
         tell(new HivemindCommand.DrainSwarm(Duration.ofSeconds(9), "deleted"));
         assertEquals("the swarm is being drained and begins nothing new", placement("task").message());
     }

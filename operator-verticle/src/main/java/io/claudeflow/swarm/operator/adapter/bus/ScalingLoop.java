@@ -123,7 +123,7 @@ public final class ScalingLoop implements AutoCloseable {
         var policy = state.policy();
         var fleet = new Fleet(state.size(), (int) Math.min(state.size(), made.stream().filter(ready).count()),
                 plan.reserves(), 1,
-                usage.of(policy, made, ready), plan.firstSizes(), state.held(), state.budget());
+                usage.of(policy, made, ready), plan.firstSizes(policy.max()), state.held(), state.budget());
         var decision = bus
                 .request(AutoscalerChannels.EVALUATE,
                         new AutoscalerChannels.Evaluate(swarm.clusterUid(), policy, fleet), TraceContext.unsampled())

@@ -8,12 +8,14 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus.AgentCounts;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus.Phase;
+import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.operator.cluster.resources.AgentTypeAllocation;
 import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
 import io.claudeflow.swarm.operator.cluster.resources.HivemindObjects;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
 import io.claudeflow.swarm.operator.cluster.resources.RaftBootstrap;
 import io.claudeflow.swarm.operator.cluster.resources.RaftVoters;
+import io.claudeflow.swarm.operator.cluster.resources.WarmAgents;
 import io.claudeflow.swarm.operator.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.condition.ConditionState;
 import io.claudeflow.swarm.operator.condition.Conditions;
@@ -334,9 +336,17 @@ public final class ClusterStatus {
         return RaftBootstrap.desired(cluster, observed.group()).state() == RaftBootstrap.State.ESTABLISHED;
     }
 
+    /** Without the warm agents, which are no replicas. */
     private int connected() {
         MeshStatus mesh = cluster.getStatus() == null ? null : cluster.getStatus().mesh();
-        return mesh == null ? 0 : mesh.connectedAgents().values().stream().mapToInt(Integer::intValue).sum();
+        return mesh == null
+                ? 0
+                : mesh.connectedAgents()
+                        .entrySet()
+                        .stream()
+                        .filter(type -> WarmAgents.of(cluster).count() == 0 || !type.getKey().equals(WarmLabels.TYPE))
+                        .mapToInt(Map.Entry::getValue)
+                        .sum();
     }
 
     private int joined() {

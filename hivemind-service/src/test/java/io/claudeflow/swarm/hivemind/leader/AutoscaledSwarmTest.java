@@ -1,0 +1,82 @@
+package io.claudeflow.swarm.hivemind.leader;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
+import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.Matching;
+import io.claudeflow.swarm.mesh.hivemind.Strategy;
+import io.claudeflow.swarm.mesh.hivemind.Subtask;
+import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.mesh.hivemind.Topology;
+import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
+import io.claudeflow.swarm.mesh.hivemind.Workflow;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What the leader tells the autoscaler, and what it gives to warm agents. Each agent has two slots. */
+class AutoscaledSwarmTest extends TestLeader {
+    private static final TaskSpec FOR_TESTERS = TaskSpec.shell("true")
+            .with(new Matching("tester", List.of(), List.of(), Map.of()));
+
+    private void tell(HivemindCommand command) {
+        var answer = leader.role().handle(command);
+        commit();
+        assertTrue(answer.succeeded(), () -> String.valueOf(answer.cause()));
+    }
+
+    private void submit(String uid, String submitter, TaskSpec spec) {
+        tell(new HivemindCommand.SubmitTask(uid, TaskOrigin.CLIENT, "ns", uid, submitter, 1, spec, ""));
+    }
+
+    @Test
+    void aConsensusTaskAsksForItsVotersUntilItHasThem() {
+        join("one", "tester");
+        submit("vote", "", FOR_TESTERS.with(Strategy.CONSENSUS));
+        assertEquals(Map.of("tester", 2), nextLoad().agentTypes());
+
+        join("two", "tester");
+        commit();
+        assertEquals(2, nextLoad().running());
+        assertEquals(Map.of("tester", 1), nextLoad().agentTypes());
+    }
+
+    @Test
+    void stepsThatARingHandsToOneAgentAskForNoOthers() {
+        tell(new HivemindCommand.SetTopology(Topology.RING, List.of("planner", "tester"), 1));
+        join("planner", "planner");
+        join("tester", "tester");
+        commit();
+        List.of("a", "b", "c", "d").forEach(uid -> submit(uid, "agent/planner", FOR_TESTERS));
+        submit("from outside", "", FOR_TESTERS);
+
+        var load = nextLoad();
+
+        assertEquals(List.of(1, 2), List.of(load.queued(), load.running()));
+    }
+
+    @Test
+    void aWarmAgentDoesNotKeepAGraphFromTheOnlyTeamThatHasItsType() {
+        tell(new HivemindCommand.SetTopology(Topology.HIERARCHICAL, List.of(), 1));
+        join("first", "coordinator");
+        join("second", "coordinator");
+        join("warm", WarmLabels.TYPE, WarmLabels.of(List.of("tester")));
+        join("tester", "tester");
+        commit();
+        var graph = TaskSpec.shell("true")
+                .with(new Workflow(List.of(new Subtask("test", "true", List.of(), "tester", null, List.of(), 0, false)),
+                        true));
+        List.of("a", "b").forEach(uid -> submit(uid, "", graph));
+
+        assertEquals(List.of(List.of("tester"), List.of("tester")), List.of(holders("a"), holders("b")));
+    }
+
+    private List<String> holders(String uid) {
+        return ((HivemindReply.Placement) leader.role().handle(new HivemindCommand.ReadPlacement(uid)).result())
+                .placement()
+                .agents();
+    }
+}
