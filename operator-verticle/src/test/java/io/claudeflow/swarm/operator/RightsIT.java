@@ -3,11 +3,13 @@ package io.claudeflow.swarm.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,6 +43,29 @@ class RightsIT {
         var used = used(account -> account.endsWith(":swarm-operator"));
         used.addAll(mesh());
         assertEquals(Set.of(), without(rights(rules.stream()), used));
+    }
+
+    @Test
+    void theClusterOperatorMayUpdateLeasesInItsOwnNamespaceAlone() {
+        assertEquals(List.of(true, false), List.of(mayUpdateLeases("swarm-system"), mayUpdateLeases("kube-system")));
+    }
+
+    private boolean mayUpdateLeases(String namespace) {
+        return kube.admin.authorization()
+                .v1()
+                .subjectAccessReview()
+                .create(new SubjectAccessReviewBuilder().withNewSpec()
+                        .withUser("system:serviceaccount:swarm-system:swarm-operator")
+                        .withNewResourceAttributes()
+                        .withVerb("update")
+                        .withGroup("coordination.k8s.io")
+                        .withResource("leases")
+                        .withNamespace(namespace)
+                        .endResourceAttributes()
+                        .endSpec()
+                        .build())
+                .getStatus()
+                .getAllowed();
     }
 
     private Set<String> mesh() {

@@ -1,13 +1,16 @@
 package io.claudeflow.swarm.memory.adapter.redis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.claudeflow.swarm.memory.RedisProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.entry.Entry;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.entry.Labels;
+import io.claudeflow.swarm.memory.entry.MemoryCodes;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
 import io.claudeflow.swarm.memory.port.OpenStore;
@@ -25,7 +28,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,10 +46,7 @@ class RefusedWritesIT {
         var users = Files.writeString(folder.resolve("with-admin.acl"),
                 RedisUsers.acl(ServerProcess.PASSWORD).strip() + "\nuser admin on nopass ~* +@all\n");
         try (var redis = RedisProcess.start(folder, "--aclfile", users.toString());
-                var open = new OpenStore<>((vertx, context) -> new RedisStore(vertx, context,
-                        new StoreConfig(MemoryBackend.REDIS, redis.address(), ServerProcess.PASSWORD,
-                                Duration.ofSeconds(5)),
-                        new FakeLeadershipLedger(), InstantSource.system()))) {
+                var open = open(redis)) {
             var entry = OpenStore.entry(8);
             long version = open.ask(store -> store.write(ID, entry, EntryStore.NONE)).orElseThrow().version();
             var expiry = Instant.now().plusSeconds(1);
@@ -67,6 +70,39 @@ class RefusedWritesIT {
                 return Instant.now().isAfter(expiry.plusSeconds(2));
             });
         }
+    }
+
+    @Test
+    void aFullVolumeIsAFullMemoryUntilThereIsRoom(@TempDir Path folder) throws IOException, InterruptedException {
+        assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=256k", "tmpfs", folder.toString()),
+                "only root on Linux can make a small volume");
+        try (var redis = RedisProcess.start(folder, "--appendonly", "yes"); var open = open(redis)) {
+            open.ask(store -> store.write(ID, OpenStore.entry(8), EntryStore.NONE));
+            var filler = folder.resolve("filler");
+            assertThrows(IOException.class, () -> Files.write(filler, new byte[256 << 10]));
+            Callable<String> write = () -> open.ask(store -> store
+                    .write(new EntryId("team", UUID.randomUUID().toString()), OpenStore.entry(8_192), EntryStore.NONE)
+                    .map("written")
+                    .otherwise(Throwable::toString));
+
+            assertEquals(MemoryCodes.full().toString(),
+                    Awaitility.await().until(write, answer -> !answer.equals("written")));
+            assertTrue(open.ask(store -> store.read(ID)).isPresent());
+            Files.delete(filler);
+            Awaitility.await().until(write, "written"::equals);
+        } finally {
+            run("umount", "--lazy", folder.toString());
+        }
+    }
+
+    private static boolean run(String... command) throws IOException, InterruptedException {
+        return new ProcessBuilder(command).start().waitFor() == 0;
+    }
+
+    private static OpenStore<RedisStore> open(ServerProcess redis) {
+        return new OpenStore<>((vertx, context) -> new RedisStore(vertx, context,
+                new StoreConfig(MemoryBackend.REDIS, redis.address(), ServerProcess.PASSWORD, Duration.ofSeconds(5)),
+                new FakeLeadershipLedger(), InstantSource.system()));
     }
 
     private static String administer(ServerProcess redis, String commands) throws IOException {
