@@ -10,7 +10,7 @@ class AutoscalingIT {
         try (var swarm = new LocalSwarm(new Place("embedded", "thread"), folder.resolve("data"))
                 .up("examples/hivemind-cluster.yaml")) {
             var wave = new LoadWave(swarm::bash);
-            wave.riseAndFall(20);
+            wave.riseAndFall(20, "{policies: [{type: Pods, value: 9, periodSeconds: 3}]}");
 
             swarm.bash(
                     "kubectl delete pod -l component=autoscaler; kubectl scale swarmcluster research-swarm --replicas=6")

@@ -13,11 +13,15 @@ import org.awaitility.Awaitility;
 
 /** A load that rises and falls, for the guide's research-swarm on any cluster. */
 record LoadWave(Function<String, Command.Answer> bash) {
-    /** Ends with three agents, while a task on an agent that came later still runs. */
-    void riseAndFall(int most) {
+    /**
+     * Ends with three agents, while a task on an agent that came later still runs.
+     *
+     * @param scaleUp the rules for growth, as YAML
+     */
+    void riseAndFall(int most, String scaleUp) {
         patch("{maxAgents: " + most
                 + ", metrics: [{type: custom, name: task_queue_depth, target: 1}],"
-                + " behavior: {scaleUp: {policies: [{type: Pods, value: 9, periodSeconds: 3}]}, scaleDown: {stabilizationWindowSeconds: 5}}}");
+                + " behavior: {scaleUp: " + scaleUp + ", scaleDown: {stabilizationWindowSeconds: 5}}}");
         var begun = Instant.now();
         bash.apply(
                 """

@@ -243,7 +243,9 @@ class RealClusterIT {
     @Order(7)
     void theSwarmFollowsItsLoad() {
         var wave = new LoadWave(RealCluster::bash);
-        wave.riseAndFall(Integer.getInteger("autoscaling.agents", 5));
+        // More JVMs that start at once would starve the running agents of a node with two cores.
+        wave.riseAndFall(Integer.getInteger("autoscaling.agents", 5),
+                "{policies: [{type: Pods, value: 4, periodSeconds: 15}]}");
         wave.standIn();
         wave.measure();
     }
