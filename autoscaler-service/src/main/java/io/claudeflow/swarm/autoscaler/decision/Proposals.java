@@ -8,6 +8,7 @@ import io.claudeflow.swarm.mesh.autoscaler.Fleet;
 import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingDecision;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,16 +60,17 @@ record Proposals(MetricStore metrics, double now, ScalingPolicy policy, Fleet fl
         return metrics.load(now)
                 .stream()
                 .flatMap(load -> load.agentTypes().entrySet().stream())
-                .map(wanted -> Map.entry(firstSize(wanted.getKey(), wanted.getValue()), wanted))
-                .filter(size -> size.getKey() > policy.min())
-                .max(Map.Entry.comparingByKey())
-                .map(size -> new ScalingDecision.Proposal("agentType", size.getKey(), "a task needs "
-                        + size.getValue().getValue() + " of "
-                        + (size.getValue().getKey().isEmpty() ? "any type" : "type " + size.getValue().getKey())));
+                .filter(wanted -> firstSize(wanted) > policy.min())
+                .max(Comparator.comparingInt(this::firstSize))
+                .map(wanted -> new ScalingDecision.Proposal("agentType", firstSize(wanted), "a task needs "
+                        + wanted.getValue()
+                        + (wanted.getKey().isEmpty() ? " of any type" : " of type " + wanted.getKey())));
     }
 
-    /** 0: no size has so many. */
-    private int firstSize(String type, int agents) {
+    /** The smallest size that has so many agents of that type; 0: none. */
+    private int firstSize(Map.Entry<String, Integer> wanted) {
+        var type = wanted.getKey();
+        int agents = wanted.getValue();
         if (type.isEmpty()) {
             return agents;
         }
