@@ -703,8 +703,8 @@ spec:
                         pattern: ^([0-9]{1,9}(ms|s|m|h|d)){1,5}$
                         type: string
                       model:
-                        description: The neural service's model, which is followed
-                          while its error is the smallest.
+                        description: 'The neural service''s model, which is followed
+                          while its error is the smallest. Default: swarm-load.'
                         maxLength: 253
                         type: string
                       season:
