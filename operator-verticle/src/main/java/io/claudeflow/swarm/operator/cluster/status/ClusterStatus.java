@@ -344,7 +344,7 @@ public final class ClusterStatus {
                 : mesh.connectedAgents()
                         .entrySet()
                         .stream()
-                        .filter(type -> WarmAgents.of(cluster).count() == 0 || !type.getKey().equals(WarmLabels.TYPE))
+                        .filter(type -> !type.getKey().equals(WarmLabels.TYPE) || WarmAgents.of(cluster).count() == 0)
                         .mapToInt(Map.Entry::getValue)
                         .sum();
     }
