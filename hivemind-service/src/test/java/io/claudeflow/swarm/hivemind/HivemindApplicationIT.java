@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.claudeflow.swarm.hivemind.ledger.Samples;
 import io.claudeflow.swarm.mesh.agent.v1.Outcome;
@@ -15,6 +16,8 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskTransition;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +26,8 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole replicas, real Raft, real gRPC: from the bus to the agent and back. */
 class HivemindApplicationIT {
@@ -31,9 +36,12 @@ class HivemindApplicationIT {
     @TempDir
     Path folder;
 
-    @Test
-    void aTaskFlowsFromTheBusToAnAgentAndBack() throws Exception {
-        try (var swarm = new TestSwarm(folder, "127.91.1", 1)) {
+    @ParameterizedTest
+    @ValueSource(strings = {"127.91.1", "::"})
+    void aTaskFlowsFromTheBusToAnAgentAndBack(String network) throws Exception {
+        assumeTrue(NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null || !network.equals("::"),
+                "no IPv6");
+        try (var swarm = new TestSwarm(folder, network, 1)) {
             swarm.start();
             await().until(() -> swarm.leader() == 0);
             swarm.trust();

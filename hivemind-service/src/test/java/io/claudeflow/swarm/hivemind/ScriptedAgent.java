@@ -14,6 +14,7 @@ import io.claudeflow.swarm.mesh.agent.v1.ResultAck;
 import io.claudeflow.swarm.mesh.agent.v1.Step;
 import io.claudeflow.swarm.mesh.agent.v1.StepResult;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.grpc.GrpcCalls;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
@@ -77,7 +78,7 @@ final class ScriptedAgent {
             return;
         }
         var address = SocketAddress.inetSocketAddress(MeshPorts.GATEWAY, gateways.get(next++ % gateways.size()));
-        client.request(address, AgentGatewayGrpcClient.Session).onSuccess(call -> {
+        GrpcCalls.call(client, address, AgentGatewayGrpcClient.Session).onSuccess(call -> {
             call.response().onSuccess(response -> {
                 response.handler(frames -> frames.getFramesList().forEach(this::received));
                 response.endHandler(_ -> again(call));

@@ -67,7 +67,7 @@ final class TestSwarm implements AutoCloseable {
     private volatile @Nullable SwarmState state;
     private TimeoutScale timeoutScale = TimeoutScale.UNCHANGED;
 
-    /** @param network the first three numbers of the replicas' addresses, used by this test only */
+    /** @param network the first three numbers of the replicas' addresses, used by this test only; {@code ::} for one replica with IPv6 */
     TestSwarm(Path folder, String network, int replicas) throws IOException {
         this(folder, network, replicas, replicas);
     }
@@ -86,7 +86,7 @@ final class TestSwarm implements AutoCloseable {
         for (int n = 0; n < most; n++) {
             // The JVM may cache the address from the previous test for a second.
             int ordinal = n;
-            await().until(() -> InetAddress.getByName(host(ordinal)).getHostAddress().equals(address(ordinal)));
+            await().until(() -> InetAddress.getByName(host(ordinal)).equals(InetAddress.ofLiteral(address(ordinal))));
         }
         var group = Files.createDirectories(folder.resolve("group"));
         Files.writeString(group.resolve(HivemindVariables.GROUP_ID), UID);
@@ -103,7 +103,7 @@ final class TestSwarm implements AutoCloseable {
     }
 
     String address(int ordinal) {
-        return network + "." + (ordinal + 1);
+        return network + (network.endsWith(":") ? "" : ".") + (ordinal + 1);
     }
 
     void start(TimeoutScale scale) throws Exception {

@@ -56,9 +56,18 @@ public final class EtcdProcess extends ServerProcess {
 
     /** @param options additional options, for example {@code --quota-backend-bytes=8388608} */
     public static EtcdProcess start(Path folder, String... options) {
+        return listening(folder, "127.0.0.1", options);
+    }
+
+    /** Listens on all addresses, by the same URL as in a pod. */
+    static EtcdProcess startOnAllAddresses(Path folder) {
+        return listening(folder, "0.0.0.0");
+    }
+
+    private static EtcdProcess listening(Path folder, String host, String... options) {
         int port = freePort();
         var command = new ArrayList<>(List.of(program().orElseThrow().toString(), "--data-dir", folder + "/etcd",
-                "--listen-client-urls", "http://127.0.0.1:" + port, "--advertise-client-urls",
+                "--listen-client-urls", "http://" + host + ":" + port, "--advertise-client-urls",
                 "http://127.0.0.1:" + port, "--listen-peer-urls", "http://127.0.0.1:" + freePort()));
         command.addAll(List.of(options));
         return new EtcdProcess(port, command);

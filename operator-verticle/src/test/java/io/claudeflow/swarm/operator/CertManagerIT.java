@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.kit.pki.CertificateSigner;
 import io.claudeflow.swarm.kit.pki.Pem;
+import io.claudeflow.swarm.operator.retry.RetryDelay;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +39,7 @@ class CertManagerIT {
             await()
                     .until(() -> ready(kube.admin, namespace).contains("waits for ClusterIssuer/company"));
             assertEquals("company", certificate(kube.admin, namespace).get("spec", "issuerRef", "name"));
+            awaitPause(namespace);
 
             var made = CertificateSigner.authority("company made this", Instant.now(), Duration.ofDays(90));
             kube.admin.secrets().inNamespace(namespace).withName(ISSUED).edit(secret -> {
@@ -62,6 +66,18 @@ class CertManagerIT {
                     .getOwnerReferences();
             assertEquals(SWARM, owners.getFirst().getName(), "the key goes with its swarm");
         }
+    }
+
+    /** Waits until the operator has not asked for the Certificate for three times its first pause. */
+    private static void awaitPause(String namespace) {
+        var asked = new AtomicLong();
+        await().during(RetryDelay.SHORTEST.multipliedBy(3)).until(() -> {
+            long now = Files.readAllLines(KubeFixture.AUDIT)
+                    .stream()
+                    .filter(request -> request.contains("/namespaces/" + namespace + "/certificates/"))
+                    .count();
+            return now > 0 && asked.getAndSet(now) == now;
+        });
     }
 
     private static String ready(KubernetesClient admin, String namespace) {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.local.controllers;
 
+import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.local.watch.Changes;
 import io.claudeflow.swarm.local.watch.Informers;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -59,7 +60,10 @@ final class KindWatcher implements Controller {
 
     private SharedIndexInformer<GenericKubernetesResource> watch(ResourceKind kind) {
         var informer = Informers
-                .persistent(client.genericKubernetesResources(kind.context()).inAnyNamespace().runnableInformer(0))
+                .persistent(client.genericKubernetesResources(kind.context())
+                        .inAnyNamespace()
+                        .withLimit(KubernetesClients.PAGE)
+                        .runnableInformer(0))
                 .itemStore(new MetadataStore())
                 .addEventHandler(handler.apply(kind));
         if (kind.kind().equals("CustomResourceDefinition")) {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.local.watch;
 
+import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -28,7 +29,8 @@ public final class Informers implements AutoCloseable {
     @SuppressWarnings("unchecked")
     public <T extends HasMetadata> SharedIndexInformer<T> of(Class<T> type) {
         return (SharedIndexInformer<T>) informers.computeIfAbsent(type,
-                _ -> persistent(client.resources(type).inAnyNamespace().runnableInformer(0)));
+                _ -> persistent(
+                        client.resources(type).inAnyNamespace().withLimit(KubernetesClients.PAGE).runnableInformer(0)));
     }
 
     /** Calls the listener when an object of that kind is added, changed or deleted. */

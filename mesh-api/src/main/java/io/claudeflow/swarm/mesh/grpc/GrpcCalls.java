@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.mesh.grpc;
 
+import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -42,7 +43,9 @@ public final class GrpcCalls {
     /** Opens a call; fails when there is no usable connection within a second. */
     public static <Q, R> Future<GrpcClientRequest<Q, R>> call(GrpcClient client, SocketAddress address,
             ServiceMethod<R, Q> method) {
-        var calling = client.request(address, method);
+        // Vert.x copies the host into the request's authority as it is, and servers refuse an IPv6 address without brackets there.
+        var calling = client
+                .request(SocketAddress.inetSocketAddress(address.port(), ServerAddress.inUrl(address.host())), method);
         return calling.timeout(CONNECT, TimeUnit.MILLISECONDS)
                 .onFailure(_ -> calling.onSuccess(GrpcClientRequest::cancel).onFailure(_ -> {}));
     }

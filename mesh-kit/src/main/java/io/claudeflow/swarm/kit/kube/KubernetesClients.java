@@ -1,5 +1,8 @@
 package io.claudeflow.swarm.kit.kube;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -10,8 +13,15 @@ import java.util.List;
  * which takes a large part of the start of a local swarm.
  */
 public final class KubernetesClients {
-    /** Reads and writes Kubernetes objects. */
-    public static final KubernetesSerialization JSON = new KubernetesSerialization();
+    /** Objects in one page of a list that may be long, as in client-go: the whole list may take longer than a request is allowed to. */
+    public static final long PAGE = 500;
+    /** Reads and writes Kubernetes objects, without their managedFields. */
+    public static final KubernetesSerialization JSON = new KubernetesSerialization(
+            new ObjectMapper().addMixIn(ObjectMeta.class, WithoutManagedFields.class), true);
+
+    /** No controller reads them, and in a cache they would take two thirds of the memory. An update without them leaves them as they are. */
+    @JsonIgnoreProperties("managedFields")
+    private interface WithoutManagedFields {}
 
     private KubernetesClients() {}
 

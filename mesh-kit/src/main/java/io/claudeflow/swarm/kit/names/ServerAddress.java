@@ -3,13 +3,19 @@ package io.claudeflow.swarm.kit.names;
 /** Addresses of servers, as text. */
 public final class ServerAddress {
     private static final String LOOPBACK = "127.";
+    private static final String LOOPBACK_6 = "::1";
     private static final String ANY = "0.0.0.0";
 
     private ServerAddress() {}
 
     /** {@code host:port}, with brackets around an IPv6 address. */
     public static String at(String host, int port) {
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return inUrl(host) + ":" + port;
+    }
+
+    /** A host as a URL has it: with brackets around an IPv6 address. */
+    public static String inUrl(String host) {
+        return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
     }
 
     /**
@@ -18,6 +24,6 @@ public final class ServerAddress {
      * on that alone.
      */
     public static String of(String podAddress) {
-        return podAddress.startsWith(LOOPBACK) ? podAddress : ANY;
+        return podAddress.startsWith(LOOPBACK) || podAddress.equals(LOOPBACK_6) ? podAddress : ANY;
     }
 }

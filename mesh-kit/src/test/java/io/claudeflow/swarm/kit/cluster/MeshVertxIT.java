@@ -3,6 +3,7 @@ package io.claudeflow.swarm.kit.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -14,6 +15,8 @@ import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import java.net.Inet6Address;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -84,6 +87,22 @@ class MeshVertxIT {
         join(new ClusterConfig.Seeds.Service("research-mesh.demo.svc"), null, 3);
 
         everyoneHearsEveryone(3);
+    }
+
+    @Test
+    void membersWithIpv6AddressesFindEachOther() throws Exception {
+        var own = NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .filter(address -> address instanceof Inet6Address && !address.isLinkLocalAddress())
+                .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
+                .limit(2)
+                .toList();
+        assumeTrue(own.size() == 2, "this machine has no two IPv6 addresses");
+        hosts("six-mesh.demo.svc", own);
+        for (var address : own) {
+            member("m" + members.size(), address, new ClusterConfig.Seeds.Service("six-mesh.demo.svc"), null);
+        }
+        eventually(() -> everyoneHearsEveryone(2));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.agent;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
+import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.operator.identity.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -28,6 +29,7 @@ final class AgentPodInformer extends InformerEventSource<Pod, SwarmAgent> implem
         super(InformerEventSourceConfiguration.from(Pod.class, SwarmAgent.class)
                 .withName("pods")
                 .withLabelSelector(Labels.COMPONENT + "=" + Labels.AGENT + "," + Labels.CLUSTER + "=" + cluster)
+                .withInformerListLimit(KubernetesClients.PAGE)
                 .withNamespacesInheritedFromController()
                 .withSecondaryToPrimaryMapper(pod -> Set.of(ResourceID.fromResource(pod)))
                 .build(), context);

@@ -19,13 +19,11 @@ import java.util.stream.IntStream;
 public record ScalePlan(SwarmClusterSpec spec, List<SwarmAgent> agents) {
     /** Keeps the status small. */
     private static final int MOST_AT_ONCE = 200;
-    /** The size at which every ratio is exact. */
-    private static final int ALL_RATIOS = 100;
 
     /** By type, the smallest sizes up to that one that have one agent of it, two, and so on. */
     public Map<String, List<Integer>> firstSizes(int most) {
         var first = new HashMap<String, List<Integer>>();
-        for (int size = 1; size <= Math.min(most, ALL_RATIOS); size++) {
+        for (int size = 1; size <= Math.min(most, AgentTypeAllocation.ALL_RATIOS); size++) {
             for (var type : AgentTypeAllocation.of(spec, size).entrySet()) {
                 var sizes = first.computeIfAbsent(type.getKey(), _ -> new ArrayList<>());
                 while (sizes.size() < type.getValue()) {

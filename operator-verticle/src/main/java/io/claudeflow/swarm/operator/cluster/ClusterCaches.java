@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator.cluster;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
 import io.claudeflow.swarm.operator.cluster.resources.PodCertificate;
 import io.claudeflow.swarm.operator.identity.ClusterNames;
@@ -55,6 +56,7 @@ final class ClusterCaches {
         return new InformerEventSource<>(InformerEventSourceConfiguration.from(kind, SwarmCluster.class)
                 .withName(kind.getSimpleName())
                 .withLabelSelector(SELECTOR)
+                .withInformerListLimit(KubernetesClients.PAGE)
                 .withNamespacesInheritedFromController()
                 .withSecondaryToPrimaryMapper(ClusterCaches::cluster)
                 .build(), context);

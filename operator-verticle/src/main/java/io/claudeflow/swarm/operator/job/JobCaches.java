@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.job;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.operator.identity.Labels;
 import io.claudeflow.swarm.operator.ledger.PodTerminations;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -30,6 +31,7 @@ final class JobCaches {
         return InformerEventSourceConfiguration.from(kind, SwarmTask.class)
                 .withName(name)
                 .withLabelSelector(Labels.COMPONENT + "=" + Labels.JOB + "," + Labels.CLUSTER + "=" + cluster)
+                .withInformerListLimit(KubernetesClients.PAGE)
                 .withNamespacesInheritedFromController()
                 .withSecondaryToPrimaryMapper(JobCaches::task)
                 .build();

@@ -15,10 +15,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Leader election while the API server is failing. */
+/** Leader election while the API server is failing. The tests mostly wait, so they run concurrently, each with its own server. */
+@Execution(ExecutionMode.CONCURRENT)
 class LeaseLossIT {
     private final LeaseServer server = new LeaseServer();
     private final List<KubernetesClient> clients = new ArrayList<>();

@@ -60,13 +60,24 @@ final class ApiServer {
 
     /** What is at a path, which has to be there. */
     JsonNode get(String path) {
-        var request = HttpRequest.newBuilder(URI.create(server + path))
+        return send(path, HttpRequest.newBuilder());
+    }
+
+    /** The answer to a request with a JSON body, which has to succeed. */
+    JsonNode send(String method, String path, String json) {
+        return send(path, HttpRequest.newBuilder()
+                .method(method, HttpRequest.BodyPublishers.ofString(json))
+                .header("Content-Type", "application/json"));
+    }
+
+    private JsonNode send(String path, HttpRequest.Builder begun) {
+        var request = begun.uri(URI.create(server + path))
                 .timeout(PATIENCE)
                 .header("Authorization", "Bearer " + token)
                 .build();
         try {
             var answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-            if (answer.statusCode() != 200) {
+            if (answer.statusCode() / 100 != 2) {
                 throw new AssertionError(path + ": " + answer.statusCode() + " " + answer.body());
             }
             return JSON.readTree(answer.body());

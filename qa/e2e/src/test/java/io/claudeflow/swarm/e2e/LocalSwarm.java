@@ -19,10 +19,13 @@ final class LocalSwarm implements AutoCloseable {
 
     private final Path dataDirectory;
     private final Place place;
+    private final List<String> javaOptions;
     private @Nullable Process up;
     private @Nullable ApiServer api;
 
-    LocalSwarm(Place place, Path dataDirectory) {
+    /** @param javaOptions for {@code swarm up}, as in {@code SWARM_JAVA_OPTS} */
+    LocalSwarm(Place place, Path dataDirectory, String... javaOptions) {
+        this.javaOptions = List.of(javaOptions);
         this.place = place;
         this.dataDirectory = dataDirectory;
     }
@@ -36,7 +39,7 @@ final class LocalSwarm implements AutoCloseable {
             words.add(file);
         }
         var log = dataDirectory.resolveSibling(dataDirectory.getFileName() + "-up.log");
-        var process = swarmCommand(words).startInto(log);
+        var process = swarmCommand(javaOptions, words).startInto(log);
         up = process;
         try {
             Awaitility.await("swarm up").atMost(START).pollInterval(Duration.ofMillis(100)).until(() -> {
@@ -60,7 +63,12 @@ final class LocalSwarm implements AutoCloseable {
     }
 
     static Command swarmCommand(List<String> words) {
+        return swarmCommand(List.of(), words);
+    }
+
+    private static Command swarmCommand(List<String> javaOptions, List<String> words) {
         var command = new ArrayList<>(Launch.java());
+        command.addAll(command.size() - 1, javaOptions);
         command.addAll(words);
         return new Command(command, Map.of("NO_COLOR", "1"), REPOSITORY);
     }

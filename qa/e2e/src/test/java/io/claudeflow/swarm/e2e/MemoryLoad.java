@@ -21,6 +21,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * the options.
  */
 final class MemoryLoad implements AutoCloseable {
-    /** All memories, and also the disruptions that take a minute each. */
+    /** All memories, the loss of each member instead of a random one, and also the disruptions that take a minute each. */
     static final boolean EVERYTHING = Boolean.getBoolean("memory.all");
 
     private static final Pattern GOOD = Pattern
@@ -101,8 +102,13 @@ final class MemoryLoad implements AutoCloseable {
      */
     void disrupt(@Nullable String dnsOutage) {
         var scripts = new ArrayList<>(List.of("each restart", "each resize", "wrong_images"));
-        for (int member = 0; member < memories.stream().mapToInt(MemoryUnderTest::copies).max().orElse(0); member++) {
-            scripts.addAll(List.of("each delete_member " + member, "each kill_member " + member));
+        long seed = Long.getLong("memory.seed", System.nanoTime());
+        System.out.println("memory.seed=" + seed);
+        var random = new Random(seed);
+        int copies = memories.stream().mapToInt(MemoryUnderTest::copies).max().orElseThrow();
+        for (var loss : List.of("each delete_member ", "each kill_member ")) {
+            var members = EVERYTHING ? IntStream.range(0, copies) : IntStream.of(random.nextInt(copies));
+            members.forEach(member -> scripts.add(loss + member));
         }
         if (dnsOutage != null) {
             scripts.add(dnsOutage);
@@ -110,9 +116,6 @@ final class MemoryLoad implements AutoCloseable {
         if (EVERYTHING) {
             scripts.add("each slow_member");
         }
-        long seed = Long.getLong("memory.seed", System.nanoTime());
-        System.out.println("memory.seed=" + seed);
-        var random = new Random(seed);
         for (int round = 0; round < Integer.getInteger("memory.rounds", 1); round++) {
             Collections.shuffle(scripts, random);
             for (var script : scripts) {

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.e2e;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@link MemoryLoad} in a local swarm. By default three copies are left to {@link RealMemoryIT}. */
 @Tag("thorough")
+@Order(1)
 class MemoryLoadIT {
     private static final String DNS_OUTAGE = """
             hosts=$(dirname "$KUBECONFIG")/hosts; mv "$hosts" "$hosts.away"; sleep 30; [ -e "$hosts" ] || mv "$hosts.away" "$hosts"\

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.adapter.kube;
 
+import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** Configures and runs JOSDK: bounded virtual threads, server-side apply, endless retries with a short first interval. */
 public final class Controllers {
     private static final int THREADS = 64;
-    private static final Duration CACHE_SYNC = Duration.ofSeconds(60);
+    /** For the first list of a kind, which may have hundreds of thousands of objects. */
+    static final Duration CACHE_SYNC = Duration.ofMinutes(10);
     private static final Duration TERMINATION = Duration.ofSeconds(5);
 
     /** Runs the reconciliations. Work that arrives after the stop is dropped, because the next start reconciles everything. */
@@ -61,6 +63,7 @@ public final class Controllers {
         operator.register(reconciler, config -> {
             config.withFieldManager(fieldManager)
                     .withGenerationAware(false)
+                    .withInformerListLimit(KubernetesClients.PAGE)
                     .withTriggerReconcilerOnAllEvents(true)
                     .withRetry(new GenericRetry().setInitialInterval(200)
                             .setIntervalMultiplier(2)

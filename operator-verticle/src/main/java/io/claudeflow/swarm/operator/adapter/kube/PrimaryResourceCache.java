@@ -30,7 +30,6 @@ import java.util.function.Function;
  * @param <T> the kind that the owning controller reconciles
  */
 public final class PrimaryResourceCache<T extends HasMetadata> {
-    private static final long SYNC_SECONDS = 60;
 
     private final Class<T> kind;
     private final Function<T, Object> matter;
@@ -141,9 +140,10 @@ public final class PrimaryResourceCache<T extends HasMetadata> {
         public void start() {
             super.start();
             try {
-                synced.get(SYNC_SECONDS, TimeUnit.SECONDS);
+                synced.get(Controllers.CACHE_SYNC.toSeconds(), TimeUnit.SECONDS);
             } catch (TimeoutException | ExecutionException e) {
-                throw new OperatorException("no list of " + kind.getSimpleName() + " in " + SYNC_SECONDS + " s", e);
+                throw new OperatorException(
+                        "no list of " + kind.getSimpleName() + " in " + Controllers.CACHE_SYNC.toSeconds() + " s", e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new OperatorException(e);

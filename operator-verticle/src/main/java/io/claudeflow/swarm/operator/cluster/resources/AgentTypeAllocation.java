@@ -18,6 +18,8 @@ import java.util.Map;
 public final class AgentTypeAllocation {
     /** The type at the root of a hierarchical topology and at the hub of a star. */
     public static final String COORDINATOR = "coordinator";
+    /** The size at which every ratio is exact, and so every type has an agent. */
+    public static final int ALL_RATIOS = 100;
 
     private AgentTypeAllocation() {}
 

@@ -16,8 +16,7 @@ public record WarmAgents(int count, List<String> types) {
             return new WarmAgents(0, List.of());
         }
         var own = AgentObjects.spec(cluster, WarmLabels.TYPE, WarmLabels.TYPE);
-        // A hundred agents have every type of the ratios.
-        var types = AgentTypeAllocation.of(cluster.getSpec(), 100)
+        var types = AgentTypeAllocation.of(cluster.getSpec(), AgentTypeAllocation.ALL_RATIOS)
                 .keySet()
                 .stream()
                 .filter(type -> !type.equals(AgentTypeAllocation.COORDINATOR)

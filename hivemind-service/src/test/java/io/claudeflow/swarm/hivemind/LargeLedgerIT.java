@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The largest permitted number of agents and tasks, over the real event bus and a real log of three replicas. */
 @Tag("thorough")
-class LargeSwarmIT {
+class LargeLedgerIT {
     private static final int AGENTS = 10_000;
     private static final int TASKS = 200_000;
     private static final int TOGETHER = 1_000;
