@@ -36,6 +36,7 @@ final class EndpointSliceController implements Controller {
         this.queue = new WorkQueue<>("endpoint-slices", 4, this::reconcile);
         var services = informers.of(Service.class);
         informers.onChange(Service.class, service -> queue.add(NamespacedName.of(service)));
+        informers.onChange(EndpointSlice.class, slice -> Owners.controller(slice, "Service").ifPresent(queue::add));
         informers.onChange(Pod.class, pod -> services.getStore()
                 .list()
                 .stream()
@@ -51,7 +52,7 @@ final class EndpointSliceController implements Controller {
     }
 
     private void reconcile(NamespacedName key) {
-        var service = client.services().inNamespace(key.namespace()).withName(key.name()).get();
+        var service = informers.of(Service.class).getStore().getByKey(key.toString());
         if (service == null || service.getMetadata().getDeletionTimestamp() != null
                 || PodTemplates.orEmpty(service.getSpec().getSelector()).isEmpty()) {
             return;
@@ -64,15 +65,21 @@ final class EndpointSliceController implements Controller {
                 .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
                 .toList();
         var wanted = slice(service, pods);
-        var present = client.discovery().v1().endpointSlices().inNamespace(key.namespace()).withName(key.name()).get();
+        var present = informers.of(EndpointSlice.class).getStore().getByKey(key.toString());
         try {
             if (present == null) {
                 client.discovery().v1().endpointSlices().resource(wanted).create();
             } else if (!Objects.equals(present.getEndpoints(), wanted.getEndpoints())
                     || !Objects.equals(present.getPorts(), wanted.getPorts())) {
-                present.setEndpoints(wanted.getEndpoints());
-                present.setPorts(wanted.getPorts());
-                client.discovery().v1().endpointSlices().resource(present).update();
+                // If the cache is behind, the conflict has this repeated.
+                client.discovery()
+                        .v1()
+                        .endpointSlices()
+                        .resource(present.edit()
+                                .withEndpoints(wanted.getEndpoints())
+                                .withPorts(wanted.getPorts())
+                                .build())
+                        .update();
             }
         } catch (KubernetesClientException e) {
             // 403: the namespace is being deleted.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
@@ -33,7 +34,7 @@ final class PodTemplates {
     /** Equal for equal templates, whatever hash label they have; 10 letters. */
     static String hash(PodTemplateSpec template) {
         try {
-            Map<?, ?> tree = CANONICAL.convertValue(template, Map.class);
+            Map<?, ?> tree = KubernetesClients.JSON.convertValue(template, Map.class);
             if (tree.get("metadata") instanceof Map<?, ?> metadata
                     && metadata.get("labels") instanceof Map<?, ?> labels) {
                 labels.remove(HASH_LABEL);
@@ -83,6 +84,13 @@ final class PodTemplates {
                 .withController(true)
                 .withBlockOwnerDeletion(true)
                 .build();
+    }
+
+    /** The part of a pod that its ReplicaSet or StatefulSet depends on. */
+    static Object standing(Pod pod) {
+        var meta = pod.getMetadata();
+        return List.of(meta.getUid(), orEmpty(meta.getLabels()), meta.getOwnerReferences(),
+                meta.getDeletionTimestamp() != null, ready(pod), ended(pod));
     }
 
     static boolean controlledBy(HasMetadata object, HasMetadata owner) {

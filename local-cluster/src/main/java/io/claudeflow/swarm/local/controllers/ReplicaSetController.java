@@ -23,7 +23,8 @@ final class ReplicaSetController implements Controller {
         this.pods = new OwnedPods(client, events);
         this.queue = new WorkQueue<>("replica-sets", 8, this::reconcile);
         informers.onChange(ReplicaSet.class, set -> queue.add(NamespacedName.of(set)));
-        informers.onChange(Pod.class, pod -> Owners.controller(pod, "ReplicaSet").ifPresent(queue::add));
+        informers.onChange(Pod.class, PodTemplates::standing,
+                pod -> Owners.controller(pod, "ReplicaSet").ifPresent(queue::add));
     }
 
     private void reconcile(NamespacedName key) {

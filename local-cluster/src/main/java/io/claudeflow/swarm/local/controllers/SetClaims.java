@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.informers.cache.Store;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,8 +22,10 @@ import java.util.List;
  */
 final class SetClaims {
     private final KubernetesClient client;
+    private final Store<PersistentVolumeClaim> cache;
 
-    SetClaims(KubernetesClient client) {
+    SetClaims(KubernetesClient client, Store<PersistentVolumeClaim> cache) {
+        this.cache = cache;
         this.client = client;
     }
 
@@ -85,10 +88,12 @@ final class SetClaims {
         int first = StatefulSetController.start(set);
         for (int ordinal = first; ordinal < first + StatefulSetController.replicas(set); ordinal++) {
             for (var template : set.getSpec().getVolumeClaimTemplates()) {
-                var claim = client.persistentVolumeClaims()
-                        .inNamespace(namespace(set))
-                        .withName(name(set, template, ordinal))
-                        .get();
+                var name = name(set, template, ordinal);
+                var cached = cache.getByKey(new NamespacedName(namespace(set), name).toString());
+                if (cached != null && owned(cached, set) == deletedWithSet(set)) {
+                    continue;
+                }
+                var claim = client.persistentVolumeClaims().inNamespace(namespace(set)).withName(name).get();
                 if (claim != null) {
                     own(claim, set);
                 }
@@ -96,9 +101,13 @@ final class SetClaims {
         }
     }
 
+    private static boolean owned(PersistentVolumeClaim claim, StatefulSet set) {
+        return claim.getOwnerReferenceFor(set).isPresent();
+    }
+
     private void own(PersistentVolumeClaim claim, StatefulSet set) {
         var owners = new ArrayList<OwnerReference>(claim.getMetadata().getOwnerReferences());
-        boolean owned = owners.stream().anyMatch(owner -> owner.getUid().equals(set.getMetadata().getUid()));
+        boolean owned = owned(claim, set);
         if (owned == deletedWithSet(set)) {
             return;
         }

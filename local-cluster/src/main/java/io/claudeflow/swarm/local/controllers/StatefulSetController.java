@@ -2,6 +2,7 @@ package io.claudeflow.swarm.local.controllers;
 
 import io.claudeflow.swarm.local.events.EventRecorder;
 import io.claudeflow.swarm.local.watch.Informers;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
@@ -30,10 +31,11 @@ final class StatefulSetController implements Controller {
     StatefulSetController(KubernetesClient client, Informers informers, EventRecorder events) {
         this.client = client;
         this.pods = new OwnedPods(client, events);
-        this.claims = new SetClaims(client);
+        this.claims = new SetClaims(client, informers.of(PersistentVolumeClaim.class).getStore());
         this.queue = new WorkQueue<>("stateful-sets", 8, this::reconcile);
         informers.onChange(StatefulSet.class, set -> queue.add(NamespacedName.of(set)));
-        informers.onChange(Pod.class, pod -> Owners.controller(pod, "StatefulSet").ifPresent(queue::add));
+        informers.onChange(Pod.class, PodTemplates::standing,
+                pod -> Owners.controller(pod, "StatefulSet").ifPresent(queue::add));
     }
 
     private void reconcile(NamespacedName key) {

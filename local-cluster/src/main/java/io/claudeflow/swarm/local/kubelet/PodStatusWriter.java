@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.local.kubelet;
 
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -35,9 +36,12 @@ final class PodStatusWriter {
         var body = client.getKubernetesSerialization().asJson(status);
         var patch = "{\"metadata\":{\"uid\":\"" + name.uid() + "\"},\"status\":" + body + "}";
         try {
-            client.pods()
-                    .inNamespace(name.namespace())
+            // Given only a name, the client would read the pod first.
+            client.resource(new PodBuilder().withNewMetadata()
+                    .withNamespace(name.namespace())
                     .withName(name.name())
+                    .endMetadata()
+                    .build())
                     .subresource("status")
                     .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
             last = status;

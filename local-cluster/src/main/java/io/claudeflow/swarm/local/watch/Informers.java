@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,11 @@ public final class Informers implements AutoCloseable {
     /** Calls the listener when an object of that kind is added, changed or deleted. */
     public <T extends HasMetadata> void onChange(Class<T> type, Consumer<T> listener) {
         of(type).addEventHandler(new Changes<>(listener));
+    }
+
+    /** Like {@link #onChange(Class, Consumer)}, but without the changes that leave the given part of an object as it was. */
+    public <T extends HasMetadata> void onChange(Class<T> type, Function<T, Object> part, Consumer<T> listener) {
+        of(type).addEventHandler(new Changes<>(listener, part));
     }
 
     /** An informer that reconnects without limit. */
