@@ -26,7 +26,8 @@ with subprocess.Popen(sys.argv[3:], stdin=subprocess.PIPE, stdout=subprocess.PIP
             print(name, seed, file=sys.stderr)
             work = traces.make(name, seed)
             file = Path(scratch.name, "trace.csv")
-            file.write_text("0,0\n" + "".join(map("{:.6f},{:.6f}\n".format, work["arr"].tolist(), work["svc"].tolist())))
+            # With all digits: KEDA's saw-tooth would amplify a rounding.
+            file.write_text("0,0\n" + "".join(map("{!r},{!r}\n".format, work["arr"].tolist(), work["svc"].tolist())))
             print(file, int(work["ev"]), int(work["period"]), file=java.stdin, flush=True)
             for _ in range(15):
                 delay, policy, late, agents, changes = java.stdout.readline().split(",")

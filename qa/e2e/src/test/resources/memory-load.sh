@@ -1,7 +1,8 @@
 # A task's script. Stores 10,000 entries and reports 50 % progress; writes and deletes more until the entry load/enough exists; reads all of them:
 #   N kept, N deleted, lost: KEY..., back: KEY..., slowest: SECONDS, outages: FROM-TO...
 # Lost: acknowledged, but missing or changed. Back: deleted, but present. The slowest answer counts from when the gateway was reached. An outage is a
-# time without an acknowledged write, in seconds since 1970. The notes are on a volume, so that a second attempt checks the first one's entries too.
+# time in which an attempt ran without an acknowledged write, in seconds since 1970. The notes are on a volume, so that a second attempt checks the
+# first one's entries too.
 # It needs curl 7.84. Keys are ROUND/N, and their value is ROUND.
 cd /notes
 touch written doomed deleted times acknowledged
@@ -36,7 +37,7 @@ swarm-agent progress 50
 until [ $((++round % 3)) = 0 ] && ask "$url/enough"; do
   keys=$(change 30 -X PUT -d $round --rate 10/s)
   [ -n "$keys" ] || { sleep 1; continue; }
-  date +%s >>acknowledged
+  date "+%s $SWARM_ATTEMPT" >>acknowledged
   seq -f "$round/%g" 5 >>doomed
   echo "$keys" >>written
   change 5 -X DELETE >>deleted
@@ -46,5 +47,5 @@ grep -vxFf doomed written >kept
 stored kept | awk 'index($1, $2 "/") == 1 { print $1 }' >found
 lost=$(grep -m 20 -vxFf found kept)
 back=$(stored deleted | head -n 20)
-outages=$(awk 'last && $1 - last > 10 { print last "-" $1 } { last = $1 }' acknowledged)
+outages=$(awk '$2 == attempt && $1 - last > 10 { print last "-" $1 } { last = $1; attempt = $2 }' acknowledged)
 echo "$(wc -l <kept) kept, $(wc -l <deleted) deleted, lost: $(echo $lost), back: $(echo $back), slowest: $(sort -g times | tail -n 1), outages:" $outages

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -12,21 +13,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The data directory of a local swarm as an older release left it: of two SwarmClusters one keeps its memory in one Redis, the other one in two that
- * Sentinels watch. Without the certificates, which would expire.
- */
+/** Data directories of local swarms as commit 7bfbc09 left them, without the certificates, which would expire. */
 @Tag("thorough")
 class StoredSwarmIT {
+    /** Of two SwarmClusters one keeps its memory in one Redis, the other one in two that Sentinels watch. */
     @Test
     void anOlderReleasesSwarmGoesOnWithAllThatItKept(@TempDir Path folder) throws URISyntaxException {
-        var archive = Path
-                .of(Objects.requireNonNull(StoredSwarmIT.class.getResource("/golden/swarm.zip"), "swarm.zip").toURI());
-        var data = folder.resolve("data");
-        assertEquals(0, ToolProvider.findFirst("jar")
-                .orElseThrow()
-                .run(System.out, System.err, "--extract", "--file", archive.toString(), "--dir", data.toString()));
-        try (var swarm = new LocalSwarm(new Place("embedded", "thread"), data).up()) {
+        try (var swarm = start("swarm.zip", folder)) {
             Awaitility.await("the pods of this release")
                     .atMost(Duration.ofMinutes(3))
                     .pollInterval(Duration.ofSeconds(1))
@@ -43,5 +36,30 @@ class StoredSwarmIT {
                     for key in n1 n20 motto; do get pair $key; done
                     """).ok().out().replace("\n", ""));
         }
+    }
+
+    /** Written by etcd 3.6: an entry that was overwritten, a compressed one, and one that was deleted. */
+    @Test
+    void anOlderReleasesEtcdKeepsItsEntries(@TempDir Path folder) throws URISyntaxException {
+        assumeTrue(Place.realBinaries().isPresent(), "KUBEBUILDER_ASSETS names no folder with etcd");
+        try (var swarm = start("swarm-etcd.zip", folder)) {
+            Awaitility.await("an entry")
+                    .atMost(Duration.ofMinutes(3))
+                    .until(() -> swarm.bash("swarm memory get team/n1").out().strip(), "value 2"::equals);
+            assertEquals("many hands ".repeat(400).strip(),
+                    swarm.bash("swarm memory get team/long").ok().out().strip());
+            assertEquals("KEY long n1",
+                    swarm.bash("echo $(swarm memory list team | cut -d ' ' -f 1)").ok().out().strip());
+        }
+    }
+
+    private static LocalSwarm start(String golden, Path folder) throws URISyntaxException {
+        var archive = Path
+                .of(Objects.requireNonNull(StoredSwarmIT.class.getResource("/golden/" + golden), golden).toURI());
+        var data = folder.resolve("data");
+        assertEquals(0, ToolProvider.findFirst("jar")
+                .orElseThrow()
+                .run(System.out, System.err, "--extract", "--file", archive.toString(), "--dir", data.toString()));
+        return new LocalSwarm(new Place("embedded", "thread"), data).up();
     }
 }
