@@ -121,6 +121,10 @@ final class SimulatedSwarm {
             double next = Math.min(Math.min(arrival, finish), Math.min(start, end));
             paid += numbers.cardinality() * (next - now);
             now = next;
+            // What happens in the very instant of a sample is not in it.
+            if (now == end) {
+                return meter.sample(now, arrived - started, Map.of());
+            }
             if (now == start) {
                 ready.add(starting.remove());
             } else if (now == finish) {
@@ -128,10 +132,8 @@ final class SimulatedSwarm {
                 run.pod().add(-1, now);
                 deleteIfDrained(run.pod());
                 meter.close(run.step(), false, now);
-            } else if (now == arrival) {
-                meter.open(arrived++, "", false, now);
             } else {
-                return meter.sample(now, arrived - started, Map.of());
+                meter.open(arrived++, "", false, now);
             }
             dispatch();
         }
