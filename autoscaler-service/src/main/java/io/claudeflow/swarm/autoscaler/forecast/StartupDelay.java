@@ -16,21 +16,21 @@ final class StartupDelay {
 
     void observe(int now, Fleet fleet) {
         for (int added = size; added < fleet.size(); added++) {
-            orders.add(now - 1);
+            orders.add(now);
         }
         for (int removed = fleet.size(); removed < size && !orders.isEmpty(); removed++) {
             orders.removeLast();
         }
         size = fleet.size();
         while (orders.size() > fleet.starting()) {
-            measured.add(now - orders.remove());
+            measured.add(Math.max(1, now - orders.remove()));
             if (measured.size() > KEPT) {
                 measured.remove();
             }
         }
     }
 
-    /** The median. */
+    /** The median, in whole seconds between the samples that showed order and readiness; at least 1. */
     int seconds() {
         return measured.stream().sorted().skip(measured.size() / 2).findFirst().orElse(ASSUMED);
     }

@@ -1,8 +1,5 @@
 package io.claudeflow.swarm.kit.kube;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -15,13 +12,8 @@ import java.util.List;
 public final class KubernetesClients {
     /** Objects in one page of a list that may be long, as in client-go: the whole list may take longer than a request is allowed to. */
     public static final long PAGE = 500;
-    /** Reads and writes Kubernetes objects, without their managedFields. */
-    public static final KubernetesSerialization JSON = new KubernetesSerialization(
-            new ObjectMapper().addMixIn(ObjectMeta.class, WithoutManagedFields.class), true);
-
-    /** No controller reads them, and in a cache they would take two thirds of the memory. An update without them leaves them as they are. */
-    @JsonIgnoreProperties("managedFields")
-    private interface WithoutManagedFields {}
+    /** Reads and writes Kubernetes objects. */
+    public static final KubernetesSerialization JSON = new KubernetesSerialization();
 
     private KubernetesClients() {}
 

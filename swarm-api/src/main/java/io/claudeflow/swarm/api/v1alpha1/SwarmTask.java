@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.api.v1alpha1;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.claudeflow.swarm.api.v1alpha1.schema.KindSchema;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
@@ -7,6 +8,7 @@ import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type;
 import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Categories;
 import io.fabric8.kubernetes.model.annotation.Group;
@@ -43,4 +45,14 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Message", jsonPath = ".status.message")
 public final class SwarmTask extends CustomResource<SwarmTaskSpec, SwarmTaskStatus> implements Namespaced {
     private static final long serialVersionUID = 1L;
+
+    /**
+     * A task is read without its managedFields, which would take two thirds of a cache of hundreds of thousands. An update without them
+     * leaves them as they are. Other kinds keep theirs: the operators compare what they have applied by them.
+     */
+    @Override
+    @JsonIgnoreProperties("managedFields")
+    public void setMetadata(ObjectMeta metadata) {
+        super.setMetadata(metadata);
+    }
 }
