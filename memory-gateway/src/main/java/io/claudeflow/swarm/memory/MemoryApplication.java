@@ -66,7 +66,7 @@ public final class MemoryApplication implements SteppedApplication {
         var hivemind = new HivemindLeader(bus, config.clusterUid());
         var leadership = new BusLeadership(hivemind);
         var backend = backend(config.store(), vertx, context, leadership, clock);
-        var probe = new WriteProbe(vertx, backend, config.store().timeoutScale());
+        var probe = new WriteProbe(vertx, backend::probe, config.store().timeoutScale());
         var store = new EncodedStore(backend, keyring, config.compressed(), metrics);
         var rotation = new Rotation(context, store, keyring, clock);
         metrics.outdated(rotation::outdated);

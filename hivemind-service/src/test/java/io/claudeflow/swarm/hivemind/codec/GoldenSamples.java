@@ -182,6 +182,11 @@ final class GoldenSamples {
         return new LedgerEntry(3, 6, 1_000, 2_000, -3, commands);
     }
 
+    static LedgerEntry entry2WithModel() {
+        return new LedgerEntry(2, 6, 1_000, 2_000, -3,
+                List.of(new LedgerCommand.Assign(STEP, ASSIGNMENT.placedBy("costs/7"))));
+    }
+
     private static TaskSpec spec2(StepPlace place) {
         return spec(Duration.ofSeconds(9), Duration.ofHours(1),
                 new Resume(true, Duration.ofSeconds(5), List.of("/checkpoint", "/more")), place, FLOW);

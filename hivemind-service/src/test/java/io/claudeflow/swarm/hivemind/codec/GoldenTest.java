@@ -34,8 +34,12 @@ class GoldenTest {
     @Test
     void entries() throws IOException {
         assertEquals(GoldenSamples.entry1(), EntryCodec.read(ByteBuffer.wrap(golden("entry-1.bin", null))));
-        for (var entry : List.of(GoldenSamples.entry2(), GoldenSamples.entry3())) {
-            var golden = golden("entry-" + entry.featureLevel() + ".bin", EntryCodec.write(entry));
+        for (var sample : Map
+                .of("entry-2.bin", GoldenSamples.entry2(), "entry-3.bin", GoldenSamples.entry3(), "entry-2-model.bin",
+                        GoldenSamples.entry2WithModel())
+                .entrySet()) {
+            var entry = sample.getValue();
+            var golden = golden(sample.getKey(), EntryCodec.write(entry));
             assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden)));
             assertArrayEquals(golden, EntryCodec.write(entry));
         }

@@ -2,10 +2,10 @@ package io.claudeflow.swarm.memory.adapter.probe;
 
 import io.claudeflow.swarm.kit.app.AlignedTimers;
 import io.claudeflow.swarm.kit.config.TimeoutScale;
-import io.claudeflow.swarm.memory.port.EntryStore;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /** Checks whether the store accepts writes, by writing a small value every second, and sooner after a failure. */
 public final class WriteProbe {
@@ -15,16 +15,16 @@ public final class WriteProbe {
     private static final long LATE_MS = 2_000;
 
     private final Vertx vertx;
-    private final EntryStore store;
+    private final Supplier<Future<Void>> write;
     private final long period;
     private long timer;
     private boolean asked;
     private boolean stopped;
     private volatile long acknowledged;
 
-    public WriteProbe(Vertx vertx, EntryStore store, TimeoutScale timeoutScale) {
+    public WriteProbe(Vertx vertx, Supplier<Future<Void>> write, TimeoutScale timeoutScale) {
         this.vertx = vertx;
-        this.store = store;
+        this.write = write;
         period = timeoutScale.of(PERIOD_MS);
         acknowledged = System.nanoTime() - latest();
     }
@@ -41,7 +41,7 @@ public final class WriteProbe {
         }
         asked = true;
         long now = System.nanoTime();
-        store.probe().onSuccess(_ -> {
+        write.get().onSuccess(_ -> {
             acknowledged = now;
             asked = false;
         }).onFailure(_ -> vertx.setTimer(AGAIN_MS, _ -> {
