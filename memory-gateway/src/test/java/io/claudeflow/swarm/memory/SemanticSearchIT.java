@@ -29,8 +29,19 @@ class SemanticSearchIT {
                 0);
     }
 
+    private void serveEmbeddings(TestGateway gateway) {
+        gateway.bus
+                .serve(NeuralChannels.SERVICE,
+                        (request, _) -> Future.succeededFuture(embed((NeuralCommand.Embed) request.command())))
+                .await();
+    }
+
     private static List<String> keys(TestGateway gateway, String token) throws IOException {
-        return Json.MAPPER.readTree(gateway.send("GET", "/v1/memory/n?near=a", token, "").body())
+        return keys(gateway, token, "a");
+    }
+
+    private static List<String> keys(TestGateway gateway, String token, String words) throws IOException {
+        return Json.MAPPER.readTree(gateway.send("GET", "/v1/memory/n?near=" + words, token, "").body())
                 .findValuesAsText("key");
     }
 
@@ -47,10 +58,7 @@ class SemanticSearchIT {
                     gateway.send("PUT", "/v1/memory/n/4", person, "a secret", "Swarm-Encryption", "true").statusCode());
             assertTrue(gateway.send("GET", "/v1/memory/n?near=a", bob, "").body().contains("spec.neural"));
             assertEquals(400, gateway.send("GET", "/v1/memory/n?near=", bob, "").statusCode());
-            gateway.bus
-                    .serve(NeuralChannels.SERVICE,
-                            (request, _) -> Future.succeededFuture(embed((NeuralCommand.Embed) request.command())))
-                    .await();
+            serveEmbeddings(gateway);
 
             assertEquals(List.of("2", "3", "1"), keys(gateway, person));
             assertEquals(List.of("2", "1"), keys(gateway, bob));
@@ -58,6 +66,24 @@ class SemanticSearchIT {
             gateway.send("DELETE", "/v1/memory/n/2", person, "");
             assertEquals(List.of("1", "3"), keys(gateway, person));
             assertEquals(List.of("a", "pear", "apple", "apricot", "a", "a", "almond"), embedded);
+        }
+    }
+
+    @Test
+    void amongEqualMeaningsRareWordsOfTheQueryDecide(@TempDir Path folder) throws IOException {
+        try (var gateway = new TestGateway(folder)) {
+            var person = gateway.tokens.ofUser();
+            gateway.publish();
+            gateway.awaitReady();
+            serveEmbeddings(gateway);
+            var values = List.of("none of them", "ticket 1", "ticket 2", "see CAFE\u0301.",
+                    "a meaning without its words");
+            for (int key = 0; key < values.size(); key++) {
+                gateway.send("PUT", "/v1/memory/n/" + key, person, values.get(key));
+            }
+
+            assertEquals(List.of("4", "3", "1", "2", "0"), keys(gateway, person, "any+ticket+caf%C3%A9"));
+            assertEquals(List.of("4", "0", "1", "2", "3"), keys(gateway, person, "apple"));
         }
     }
 }

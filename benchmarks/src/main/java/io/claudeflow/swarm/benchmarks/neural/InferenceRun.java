@@ -36,12 +36,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -55,6 +55,7 @@ import java.util.stream.Stream;
 public final class InferenceRun {
     private static final String HOST = "127.50.0.1";
     private static final Duration ROUND = Duration.ofSeconds(2);
+    private static final int TURNS = 40;
     private static final String UNBATCHED = "unbatched";
 
     private final Vertx vertx = Vertx.vertx();
@@ -62,6 +63,11 @@ public final class InferenceRun {
     private final HttpClient http = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(64));
     private final Path folder;
     private final String token;
+
+    /** Calls a model for that time, and gives the nanoseconds of each call. */
+    private interface Way {
+        LongStream call(int callers, Duration time);
+    }
 
     private InferenceRun(Path folder) throws JOSEException {
         this.folder = folder;
@@ -117,20 +123,28 @@ public final class InferenceRun {
         long begin = System.nanoTime();
         ask(command).await();
         System.out.println(name + ",first request with its import,1,," + (System.nanoTime() - begin) / 1_000 + ",");
-        measure(name + ",bus", callers -> closedLoop(callers, () -> ask(command)));
+        var ways = new LinkedHashMap<String, Way>();
+        ways.put("bus", (callers, time) -> closedLoop(callers, time, () -> ask(command)));
         if (name.equals(UNBATCHED)) {
+            measure(name, ways);
             return;
         }
-        raw(name, inputs);
         var body = Buffer.buffer(
                 inputs.stream().map(InferenceRun::json).collect(Collectors.joining(",", "{\"inputs\":[", "]}")));
-        measure(name + ",http",
-                callers -> closedLoop(callers,
-                        () -> http.request(HttpMethod.POST, MeshPorts.NEURAL, HOST, "/v2/models/" + name + "/infer")
-                                .compose(request -> request.putHeader("Authorization", "Bearer " + token)
-                                        .send(body)
-                                        .expecting(HttpResponseExpectation.SC_OK)
-                                        .compose(HttpClientResponse::body))));
+        ways.put("http", (callers, time) -> closedLoop(callers, time, () -> post(name, body)));
+        var tensors = tensors(inputs);
+        try (var session = session(name)) {
+            ways.put("raw", (callers, time) -> raw(callers, time, session, tensors));
+            measure(name, ways);
+        }
+    }
+
+    private Future<Buffer> post(String name, Buffer body) {
+        return http.request(HttpMethod.POST, MeshPorts.NEURAL, HOST, "/v2/models/" + name + "/infer")
+                .compose(request -> request.putHeader("Authorization", "Bearer " + token)
+                        .send(body)
+                        .expecting(HttpResponseExpectation.SC_OK)
+                        .compose(HttpClientResponse::body));
     }
 
     private static String json(Tensor tensor) {
@@ -140,7 +154,7 @@ public final class InferenceRun {
                 Stream.generate(() -> tensor.datatype().get(data)).limit(tensor.shape()[1]).toList());
     }
 
-    private void raw(String name, List<Tensor> inputs) throws IOException, OrtException {
+    private static Map<String, OnnxTensor> tensors(List<Tensor> inputs) throws OrtException {
         var environment = OrtEnvironment.getEnvironment();
         var tensors = new HashMap<String, OnnxTensor>();
         for (var input : inputs) {
@@ -149,26 +163,30 @@ public final class InferenceRun {
                             ? OnnxTensor.createTensor(environment, input.buffer().asFloatBuffer(), input.shape())
                             : OnnxTensor.createTensor(environment, input.buffer().asLongBuffer(), input.shape()));
         }
+        return tensors;
+    }
+
+    private OrtSession session(String name) throws IOException, OrtException {
         try (var files = Files.list(folder.resolve("models").resolve(name).resolve("files"));
                 var options = new OrtSession.SessionOptions()) {
             options.setIntraOpNumThreads(1);
-            try (var session = environment.createSession(
-                    files.max(Comparator.comparing(file -> file.toFile().length())).orElseThrow().toString(),
-                    options)) {
-                measure(name + ",raw",
-                        callers -> IntStream.range(0, Math.min(callers, Runtime.getRuntime().availableProcessors()))
-                                .mapToObj(_ -> CompletableFuture.supplyAsync(() -> rawLoop(session, tensors),
-                                        Thread.ofPlatform()::start))
-                                .toList()
-                                .stream()
-                                .flatMapToLong(CompletableFuture::join));
-            }
+            var largest = files.max(Comparator.comparing(file -> file.toFile().length())).orElseThrow();
+            return OrtEnvironment.getEnvironment().createSession(largest.toString(), options);
         }
     }
 
-    private static LongStream rawLoop(OrtSession session, Map<String, OnnxTensor> tensors) {
+    private static LongStream raw(int callers, Duration time, OrtSession session, Map<String, OnnxTensor> tensors) {
+        return IntStream.range(0, Math.min(callers, Runtime.getRuntime().availableProcessors()))
+                .mapToObj(_ -> CompletableFuture.supplyAsync(() -> rawLoop(time, session, tensors),
+                        Thread.ofPlatform()::start))
+                .toList()
+                .stream()
+                .flatMapToLong(CompletableFuture::join);
+    }
+
+    private static LongStream rawLoop(Duration time, OrtSession session, Map<String, OnnxTensor> tensors) {
         var times = LongStream.builder();
-        for (long begin = System.nanoTime(), end = begin + ROUND.toNanos(); begin < end; begin = System.nanoTime()) {
+        for (long begin = System.nanoTime(), end = begin + time.toNanos(); begin < end; begin = System.nanoTime()) {
             try (var result = session.run(tensors)) {
                 ((OnnxTensor) result.get(0)).getFloatBuffer();
             } catch (OrtException e) {
@@ -179,9 +197,9 @@ public final class InferenceRun {
         return times.build();
     }
 
-    private LongStream closedLoop(int callers, Supplier<Future<?>> call) {
+    private LongStream closedLoop(int callers, Duration time, Supplier<Future<?>> call) {
         var times = LongStream.builder();
-        long end = System.nanoTime() + ROUND.toNanos();
+        long end = System.nanoTime() + time.toNanos();
         var all = Stream.generate(Promise::<Void>promise).limit(callers).toList();
         vertx.runOnContext(_ -> all.forEach(done -> repeat(call, end, times, done)));
         all.forEach(done -> done.future().await());
@@ -200,15 +218,30 @@ public final class InferenceRun {
         }).onFailure(done::fail);
     }
 
-    private static void measure(String what, IntFunction<LongStream> round) {
-        IntStream.of(64, 1, 8).forEach(warmUp -> round.apply(warmUp).forEach(_ -> {}));
-        for (int callers : new int[]{1, 8, 64}) {
-            long begin = System.nanoTime();
-            var measured = round.apply(callers).toArray();
-            double seconds = (System.nanoTime() - begin) / 1e9;
-            Arrays.sort(measured);
-            System.out.printf(Locale.ROOT, "%s,%d,%.0f,%.1f,%.1f%n", what, callers, measured.length / seconds,
-                    measured[measured.length / 2] / 1e3, measured[(int) (measured.length * 0.99)] / 1e3);
+    private static void measure(String model, Map<String, Way> ways) {
+        ways.values()
+                .forEach(way -> IntStream.of(64, 1, 8).forEach(warmUp -> way.call(warmUp, ROUND).forEach(_ -> {})));
+        // In short turns, because the speed of a shared machine drifts by more than the ways differ. Many callers need longer to fill the queue.
+        measure(model, ways, 1, TURNS, ROUND.dividedBy(TURNS / 2));
+        measure(model, ways, 8, 1, ROUND);
+        measure(model, ways, 64, 1, ROUND);
+    }
+
+    private static void measure(String model, Map<String, Way> ways, int callers, int turns, Duration each) {
+        var times = new LinkedHashMap<String, LongStream.Builder>();
+        var nanos = new HashMap<String, Long>();
+        for (int turn = 0; turn < turns; turn++) {
+            ways.forEach((name, way) -> {
+                long begin = System.nanoTime();
+                way.call(callers, each).forEach(times.computeIfAbsent(name, _ -> LongStream.builder()));
+                nanos.merge(name, System.nanoTime() - begin, Long::sum);
+            });
         }
+        times.forEach((name, all) -> {
+            var sorted = all.build().sorted().toArray();
+            System.out.printf(Locale.ROOT, "%s,%s,%d,%.0f,%.1f,%.1f%n", model, name, callers,
+                    sorted.length * 1e9 / nanos.getOrDefault(name, 1L),
+                    sorted[sorted.length / 2] / 1e3, sorted[(int) (sorted.length * 0.99)] / 1e3);
+        });
     }
 }

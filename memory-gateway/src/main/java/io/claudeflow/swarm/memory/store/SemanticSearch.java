@@ -7,7 +7,6 @@ import io.claudeflow.swarm.memory.entry.Filter;
 import io.claudeflow.swarm.memory.entry.Listed;
 import io.claudeflow.swarm.memory.entry.Stored;
 import io.claudeflow.swarm.memory.port.Embeddings;
-import io.claudeflow.swarm.mesh.neural.NeuralReply;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
@@ -17,14 +16,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Finds the entries that are closest in meaning to some words. Each search lists what its caller may read, so rights, deletions and expiry
- * need no index; only the vectors are kept, for as long as entry and model stay the same. Encrypted values never leave the gateway and are
+ * need no index; only vectors and words are kept, for as long as entry and model stay the same. Encrypted values never leave the gateway and are
  * not searched. Used on one Vert.x context.
  */
 public final class SemanticSearch {
@@ -39,12 +37,12 @@ public final class SemanticSearch {
     private final Embeddings embeddings;
     private final InstantSource clock;
     /** The least recently used first. */
-    private final LinkedHashMap<Key, float[]> vectors = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<Key, Ranking.Features> known = new LinkedHashMap<>(16, 0.75f, true);
     private Future<Void> lastTurn = Future.succeededFuture();
 
     private record Key(String model, EntryId id, long version, Instant updated) {}
 
-    /** @param score the cosine of the two vectors: 1 for the same meaning, near 0 for none in common */
+    /** @param score 1 for the same meaning, near 0 for nothing in common ({@link Ranking}) */
     public record Match(Listed entry, float score) {}
 
     public SemanticSearch(Embeddings embeddings, InstantSource clock) {
@@ -57,31 +55,27 @@ public final class SemanticSearch {
             int most) {
         var deadline = clock.instant().plus(LONGEST);
         return embeddings.of(List.of(words)).compose(query -> {
-            var search = new Search(memory, caller, query, deadline);
-            return search.list(namespace, filter, "")
-                    .compose(_ -> search.embedInTurn())
-                    .map(_ -> search.matches.stream()
-                            .sorted(Comparator.comparing(Match::score)
-                                    .reversed()
-                                    .thenComparing(match -> match.entry().id().key()))
-                            .limit(most)
-                            .toList());
+            var ranking = new Ranking(new Ranking.Features(query.vectors().getFirst(), new Words(words)));
+            var search = new Search(memory, caller, query.digest(), ranking, deadline);
+            return search.list(namespace, filter, "").compose(_ -> search.embedInTurn()).map(_ -> ranking.best(most));
         });
     }
 
     private final class Search {
         private final Memory memory;
         private final Caller caller;
-        private final NeuralReply.Embeddings query;
+        /** The digest of the model that has embedded the query. */
+        private final String model;
+        private final Ranking ranking;
         private final Instant deadline;
-        private final List<Match> matches = new ArrayList<>();
         private final List<Listed> unknown = new ArrayList<>();
         private int listed;
 
-        Search(Memory memory, Caller caller, NeuralReply.Embeddings query, Instant deadline) {
+        Search(Memory memory, Caller caller, String model, Ranking ranking, Instant deadline) {
             this.memory = memory;
             this.caller = caller;
-            this.query = query;
+            this.model = model;
+            this.ranking = ranking;
             this.deadline = deadline;
         }
 
@@ -102,11 +96,11 @@ public final class SemanticSearch {
         }
 
         private boolean matchKnown(Listed entry) {
-            var vector = vectors.get(key(entry));
-            if (vector != null) {
-                match(entry, vector);
+            var features = known.get(key(entry));
+            if (features != null) {
+                match(entry, features);
             }
-            return vector != null;
+            return features != null;
         }
 
         /** After earlier searches, which often embed the same entries. */
@@ -133,40 +127,36 @@ public final class SemanticSearch {
                 var found = read.<Optional<Stored>>list();
                 var texts = found.stream().map(stored -> stored.map(SemanticSearch::text).orElse("")).toList();
                 return embeddings.of(texts).compose(embedded -> {
-                    if (!embedded.digest().equals(query.digest())) {
+                    if (!embedded.digest().equals(model)) {
                         return unavailable("the embedding model has just changed");
                     }
                     for (int at = 0; at < some.size(); at++) {
                         var vector = texts.get(at).isBlank() ? NO_TEXT : embedded.vectors().get(at);
+                        var features = new Ranking.Features(vector, new Words(texts.get(at)));
                         var id = some.get(at).id();
-                        found.get(at).ifPresent(stored -> remember(new Listed(id, stored), vector));
-                        match(some.get(at), vector);
+                        found.get(at).ifPresent(stored -> remember(new Listed(id, stored), features));
+                        match(some.get(at), features);
                     }
                     return embed(from + AT_ONCE);
                 });
             });
         }
 
-        private void remember(Listed entry, float[] vector) {
-            vectors.put(key(entry), vector);
-            if (vectors.size() > 2 * MOST_ENTRIES) {
-                vectors.pollFirstEntry();
+        private void remember(Listed entry, Ranking.Features features) {
+            known.put(key(entry), features);
+            if (known.size() > 2 * MOST_ENTRIES) {
+                known.pollFirstEntry();
             }
         }
 
-        private void match(Listed entry, float[] vector) {
-            var wanted = query.vectors().getFirst();
-            float score = 0;
-            for (int at = 0; at < vector.length; at++) {
-                score += vector[at] * wanted[at];
-            }
-            if (vector.length > 0) {
-                matches.add(new Match(entry, score));
+        private void match(Listed entry, Ranking.Features features) {
+            if (features.vector().length > 0) {
+                ranking.add(entry, features);
             }
         }
 
         private Key key(Listed entry) {
-            return new Key(query.digest(), entry.id(), entry.stored().version(), entry.stored().entry().updated());
+            return new Key(model, entry.id(), entry.stored().version(), entry.stored().entry().updated());
         }
     }
 
