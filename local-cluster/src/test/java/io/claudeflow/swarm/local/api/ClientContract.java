@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.local.api;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -20,6 +22,7 @@ import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewBuilder;
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewStatus;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
+import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -27,12 +30,14 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,6 +111,36 @@ abstract class ClientContract {
         assertEquals("Conflict", refused.getStatus().getReason());
         assertEquals(409, assertThrows(KubernetesClientException.class,
                 () -> maps.resource(configMap("a", Map.of())).create()).getCode());
+    }
+
+    @Test
+    void aWatchWithoutWebSocketRunsBeforeItsFirstEventAndKeepsAllText() {
+        var text = "größer € 🐝".repeat(20_000);
+        var failures = new CopyOnWriteArrayList<String>();
+        try (var plain = KubernetesClients
+                .with(new ConfigBuilder(client.getConfiguration()).withOnlyHttpWatches(true).build())
+                .build();
+                var informer = plain.configMaps()
+                        .inNamespace(namespace("text"))
+                        .withLabel("watched")
+                        .runnableInformer(0)) {
+            informer.exceptionHandler((_, cause) -> failures.add(cause.toString())).run();
+            await("a running watch").atMost(Duration.ofSeconds(20)).until(informer::isWatching);
+            for (var name : List.of("a", "b")) {
+                client.configMaps()
+                        .inNamespace("text")
+                        .resource(configMap(name, Map.of("k", text)).edit()
+                                .editMetadata()
+                                .addToLabels("watched", "yes")
+                                .endMetadata()
+                                .build())
+                        .create();
+            }
+
+            await("both objects").until(() -> informer.getStore().list().size() == 2);
+            informer.getStore().list().forEach(map -> assertTrue(text.equals(map.getData().get("k"))));
+            assertEquals(List.of(), failures);
+        }
     }
 
     @Test

@@ -2,8 +2,10 @@ package io.claudeflow.swarm.kit.kube;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Creates the clients of the Kubernetes API. All clients of a process share one JSON mapper: each mapper reads Kubernetes' classes anew,
@@ -27,6 +29,14 @@ public final class KubernetesClients {
 
     /** A builder for a client with that configuration. */
     public static KubernetesClientBuilder with(Config config) {
-        return new KubernetesClientBuilder().withConfig(config).withKubernetesSerialization(JSON);
+        return with(config, _ -> {});
+    }
+
+    /** The same, with further settings of its HTTP client. */
+    public static KubernetesClientBuilder with(Config config, Consumer<HttpClient.Builder> settings) {
+        return new KubernetesClientBuilder().withConfig(config)
+                .withKubernetesSerialization(JSON)
+                .withHttpClientBuilderConsumer(http -> settings
+                        .accept(http.addOrReplaceInterceptor("http-watch", new HttpWatchInterceptor())));
     }
 }

@@ -74,10 +74,9 @@ public record ApiServer(KubernetesClient client, LongAdder writes) implements Au
     /** Creates a client with that configuration that counts its writes. */
     public static ApiServer open(Config config) {
         var writes = new LongAdder();
-        var client = KubernetesClients.with(config)
+        var client = KubernetesClients
+                .with(config, http -> http.addOrReplaceInterceptor("writes", new CountingWrites(writes)))
                 .withHttpClientFactory(new JdkHttpClientFactory())
-                .withHttpClientBuilderConsumer(
-                        http -> http.addOrReplaceInterceptor("writes", new CountingWrites(writes)))
                 .build();
         return new ApiServer(client, writes);
     }
