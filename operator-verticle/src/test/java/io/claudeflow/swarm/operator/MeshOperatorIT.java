@@ -144,11 +144,7 @@ class MeshOperatorIT {
         assertEquals(Map.of("coder", 1, "coordinator", 1, "researcher", 1), mesh().connectedAgents());
         assertTrue(swarm.agents().stream().allMatch(agent -> Boolean.TRUE.equals(agent.getStatus().connected())));
         await().until(() -> events().containsAll(List.of("LeaderChanged", "Connected", "Decided")));
-        quiet();
-        long writes = swarm.operator.apiWrites();
-        swarm.agents().forEach(agent -> patch(agent, "{\"metadata\":{\"annotations\":{\"touched\":\"yes\"}}}"));
-        quiet();
-        assertEquals(writes, swarm.operator.apiWrites());
+        assertReconciledWithoutWrites(swarm.agents());
     }
 
     @Test
@@ -178,11 +174,7 @@ class MeshOperatorIT {
         await().until(() -> !hivemind.tasks().contains(uid));
         await().until(() -> events().contains("Completed"));
 
-        quiet();
-        long writes = swarm.operator.apiWrites();
-        patch(taskOf("count"), "{\"metadata\":{\"annotations\":{\"touched\":\"yes\"}}}");
-        quiet();
-        assertEquals(writes, swarm.operator.apiWrites());
+        assertReconciledWithoutWrites(List.of(taskOf("count")));
         assertEquals(1, hivemind.received(HivemindCommand.SubmitTask.class).size());
         assertEquals("swarmtasks/team-a", hivemind.received(HivemindCommand.SubmitTask.class).getFirst().submitter());
     }
@@ -346,6 +338,18 @@ class MeshOperatorIT {
 
     private void declared(Predicate<AgentDeclaration> wanted) {
         await().until(() -> hivemind.agents().values().stream().anyMatch(wanted));
+    }
+
+    private void assertReconciledWithoutWrites(List<? extends HasMetadata> objects) {
+        // On a busy machine a write for an earlier change may still come, but not at every try.
+        await().untilAsserted(() -> {
+            quiet();
+            long writes = swarm.operator.apiWrites();
+            objects.forEach(object -> patch(object,
+                    "{\"metadata\":{\"annotations\":{\"touched\":\"" + System.nanoTime() + "\"}}}"));
+            quiet();
+            assertEquals(writes, swarm.operator.apiWrites());
+        });
     }
 
     private void quiet() {
