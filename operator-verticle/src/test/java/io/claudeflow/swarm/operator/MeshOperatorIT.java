@@ -144,7 +144,11 @@ class MeshOperatorIT {
         assertEquals(Map.of("coder", 1, "coordinator", 1, "researcher", 1), mesh().connectedAgents());
         assertTrue(swarm.agents().stream().allMatch(agent -> Boolean.TRUE.equals(agent.getStatus().connected())));
         await().until(() -> events().containsAll(List.of("LeaderChanged", "Connected", "Decided")));
-        assertReconciledWithoutWrites(swarm.agents());
+        quiet();
+        long writes = swarm.operator.apiWrites();
+        swarm.agents().forEach(agent -> patch(agent, "{\"metadata\":{\"annotations\":{\"touched\":\"yes\"}}}"));
+        quiet();
+        assertEquals(writes, swarm.operator.apiWrites());
     }
 
     @Test
@@ -174,7 +178,11 @@ class MeshOperatorIT {
         await().until(() -> !hivemind.tasks().contains(uid));
         await().until(() -> events().contains("Completed"));
 
-        assertReconciledWithoutWrites(List.of(taskOf("count")));
+        quiet();
+        long writes = swarm.operator.apiWrites();
+        patch(taskOf("count"), "{\"metadata\":{\"annotations\":{\"touched\":\"yes\"}}}");
+        quiet();
+        assertEquals(writes, swarm.operator.apiWrites());
         assertEquals(1, hivemind.received(HivemindCommand.SubmitTask.class).size());
         assertEquals("swarmtasks/team-a", hivemind.received(HivemindCommand.SubmitTask.class).getFirst().submitter());
     }
@@ -338,18 +346,6 @@ class MeshOperatorIT {
 
     private void declared(Predicate<AgentDeclaration> wanted) {
         await().until(() -> hivemind.agents().values().stream().anyMatch(wanted));
-    }
-
-    private void assertReconciledWithoutWrites(List<? extends HasMetadata> objects) {
-        // On a busy machine a write for an earlier change may still come, but not at every try.
-        await().untilAsserted(() -> {
-            quiet();
-            long writes = swarm.operator.apiWrites();
-            objects.forEach(object -> patch(object,
-                    "{\"metadata\":{\"annotations\":{\"touched\":\"" + System.nanoTime() + "\"}}}"));
-            quiet();
-            assertEquals(writes, swarm.operator.apiWrites());
-        });
     }
 
     private void quiet() {

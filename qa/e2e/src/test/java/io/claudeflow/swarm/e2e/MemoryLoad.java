@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * the options.
  */
 final class MemoryLoad implements AutoCloseable {
-    /** All memories, each member and each kind of rolling update instead of a random one, and the disruptions that take a minute each. */
+    /** All memories, the loss of each member instead of a random one, and also the disruptions that take a minute each. */
     static final boolean EVERYTHING = Boolean.getBoolean("memory.all");
 
     private static final Pattern GOOD = Pattern
@@ -101,15 +101,10 @@ final class MemoryLoad implements AutoCloseable {
      * @param dnsOutage a script that makes names unknown for half a minute; null: none
      */
     void disrupt(@Nullable String dnsOutage) {
+        var scripts = new ArrayList<>(List.of("each restart", "each resize", "wrong_images"));
         long seed = Long.getLong("memory.seed", System.nanoTime());
         System.out.println("memory.seed=" + seed);
         var random = new Random(seed);
-        var scripts = new ArrayList<>(List.of("each restart", "each resize"));
-        if (!EVERYTHING) {
-            // Both are rolling updates.
-            scripts.remove(random.nextInt(scripts.size()));
-        }
-        scripts.add("wrong_images");
         int copies = memories.stream().mapToInt(MemoryUnderTest::copies).max().orElseThrow();
         for (var loss : List.of("each delete_member ", "each kill_member ")) {
             var members = EVERYTHING ? IntStream.range(0, copies) : IntStream.of(random.nextInt(copies));
