@@ -68,8 +68,8 @@
     <!-- What an everyday build leaves to -Dthorough. -->
     <excludedGroups>thorough</excludedGroups>
     <sim.seeds>40</sim.seeds>
-    <!-- A test's JVM lives for seconds: what it compiles late it never earns back. -->
-    <jvm.short>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${jvm.tls}</jvm.short>
+    <!-- A test's JVM lives for seconds: what it compiles late it never earns back. Classes are verified in the end-to-end tests' swarms. -->
+    <jvm.short>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${jvm.tls}</jvm.short>
     <!-- What C1 compiles knows no AES instructions, and ChaCha20 needs none. The password of a key that only memory holds need not be slow to try. -->
     <jvm.tls>-Dkeystore.pkcs12.keyPbeIterationCount=1 -Djdk.tls.client.cipherSuites=${tls.suites} -Djdk.tls.server.cipherSuites=${tls.suites}</jvm.tls>
     <tls.suites>TLS_CHACHA20_POLY1305_SHA256,TLS_AES_256_GCM_SHA384,TLS_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256,TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256</tls.suites>
@@ -241,6 +241,8 @@
             <!-- As in tests: a compiler that runs for seconds never earns back what it compiles of itself late. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
+            <arg>-J-XX:-BytecodeVerificationRemote</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <!-- A check that matters fails the build; what only warns is read by nobody, and takes a quarter of the time. -->

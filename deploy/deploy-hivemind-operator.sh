@@ -113,9 +113,18 @@ The operator runs. Next:
 END
 }
 
+# KIND SCOPE...: with one request for each namespace; `kubectl delete --all` deletes five objects a second.
+delete_all() {
+  local home
+  for home in $(kubectl get "$@" --no-headers -o custom-columns=:metadata.namespace 2>/dev/null | sort -u); do
+    [ ${#dry[@]} -gt 0 ] || kubectl delete --raw "/apis/swarm.claudeflow.io/v1alpha1/namespaces/$home/$1" >/dev/null
+    echo "$1 of namespace $home deleted${dry:+ (dry run)}"
+  done
+}
+
 uninstall() {
   if [ -n "$purge" ]; then
-    local clusters scope=(-A)
+    local clusters kind scope=(-A)
     [ -z "$alone" ] || scope=(-n "$namespace")
     clusters=$(kubectl get swarmclusters "${scope[@]}" --no-headers -o custom-columns=:metadata.namespace,:metadata.name 2>/dev/null || true)
     [ -z "$clusters" ] || kubectl -n "$namespace" get $deployment >/dev/null 2>&1 ||
@@ -124,7 +133,7 @@ uninstall() {
     while read -r in name; do
       [ -z "$name" ] || kubectl delete swarmcluster -n "$in" "$name" --timeout="$timeout" "${dry[@]}"
     done <<<"$clusters"
-    kubectl delete swarmtasks,swarmagents,swarmmemories --all "${scope[@]}" --timeout="$timeout" "${dry[@]}" 2>/dev/null || true
+    for kind in swarmtasks swarmagents swarmmemories; do delete_all $kind "${scope[@]}"; done
     # What belongs to them goes only as long as Kubernetes knows their kinds.
     [ ${#dry[@]} -gt 0 ] || kubectl wait --for=delete pods,jobs,deployments,statefulsets "${scope[@]}" \
       -l swarm.claudeflow.io/cluster --timeout="$timeout" >/dev/null || true

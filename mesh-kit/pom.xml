@@ -58,11 +58,6 @@
           </ignoredUnusedDeclaredDependencies>
         </configuration>
       </plugin>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <!-- For the JVMs that tests start themselves. -->
-        <configuration><systemPropertyVariables><swarm.jvm.options>${jvm.opens}</swarm.jvm.options></systemPropertyVariables></configuration>
-      </plugin>
     </plugins>
   </build>
 </project>

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -51,7 +52,7 @@ final class TestCluster implements AutoCloseable {
                 System.getProperty("java.class.path"),
                 RealApiServer.path());
         var image = new Image.Service(EchoApplication::new, EchoMain.class.getName(),
-                List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+                ManagementFactory.getRuntimeMXBean().getInputArguments());
         var programs = api == ApiServerKind.EMBEDDED ? List.<Path>of() : List.of(RealApiServer.programs());
         return new LocalClusterConfig("swarm-test", folder.resolve("data"), api, new SearchPath(programs), isolation,
                 Map.of("swarm.test/echo", image), java, _ -> {});

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.e2e;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,54 +13,51 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
-/** How the {@code swarm} launcher starts Java: the same options, and a cache of classes that is made once for all tests. */
+/** How the {@code swarm} launcher starts Java: the same options, and caches of classes that are made once for all tests. */
 final class Launch {
     private static final String MAIN = "io.claudeflow.swarm.cli.Main";
     private static final String OPTIONS = "/io/claudeflow/swarm/cli/jvm.args";
     private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
     private static final Path FOLDER = Path.of(System.getProperty("launch.folder"));
     private static final Duration TRAINING = Duration.ofMinutes(5);
-    private static final AtomicBoolean ASKED = new AtomicBoolean();
-    private static volatile List<String> quickest = javaWithoutCache();
+    private static final Path UP = FOLDER.resolve("up.aot");
+    private static final Path CLIENT = FOLDER.resolve("client.aot");
 
     private Launch() {}
 
-    /** The words up to and with the main class. Who asks first makes the cache; meanwhile others do without. */
-    static List<String> java() {
-        if (ASKED.compareAndSet(false, true)) {
-            quickest = withCache();
+    /** The words up to and with the main class, for {@code swarm up}. Who asks first makes the caches, and all others wait for them. */
+    static synchronized List<String> swarm() {
+        if (!current(UP)) {
+            train();
         }
-        return quickest;
+        return words(List.of("-XX:AOTCache=" + UP));
     }
 
-    /** The same without a cache, which takes longer to make than a few commands without it. */
-    static List<String> javaWithoutCache() {
-        return words(List.of());
+    /** The same for all other commands. It makes no cache, which takes longer than a few commands without it. */
+    static synchronized List<String> client() {
+        return words(current(CLIENT) ? List.of("-XX:AOTCache=" + CLIENT, "-XX:CompileThresholdScaling=10") : List.of());
     }
 
-    private static List<String> withCache() {
-        var cache = FOLDER.resolve("swarm.aot");
+    /** An earlier run may have made it from the same jars. */
+    private static boolean current(Path cache) {
+        return Arrays.stream(jars().split(File.pathSeparator))
+                .allMatch(jar -> new File(jar).lastModified() < cache.toFile().lastModified());
+    }
+
+    private static void train() {
         try {
-            // An earlier run may have made it from the same jars.
-            if (Arrays.stream(jars().split(File.pathSeparator))
-                    .allMatch(jar -> new File(jar).lastModified() < cache.toFile().lastModified())) {
-                return words(List.of("-XX:AOTCache=" + cache));
-            }
             Files.createDirectories(FOLDER);
-            Files.deleteIfExists(cache);
+            var training = new ArrayList<>(words(List.of("-XX:AOTCacheOutput=" + UP)));
+            training.addAll(List.of("train", Files.createTempDirectory(FOLDER, "training").toString(), "--"));
+            training.addAll(words(List.of("-XX:AOTCacheOutput=" + CLIENT)));
+            var answer = new Command(training, Map.of(), FOLDER).run(TRAINING, "");
+            assertTrue(current(UP) && current(CLIENT),
+                    () -> "the launcher's caches of classes are not made: " + answer);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        var training = new ArrayList<>(words(List.of("-XX:AOTCacheOutput=" + cache)));
-        training.addAll(List.of("train", FOLDER.resolve("training").toString()));
-        var answer = new Command(training, Map.of(), FOLDER).run(TRAINING, "");
-        if (!Files.exists(cache)) {
-            throw new AssertionError("the launcher's cache of classes is not made: " + answer);
-        }
-        return words(List.of("-XX:AOTCache=" + cache));
     }
 
     private static List<String> words(List<String> cache) {

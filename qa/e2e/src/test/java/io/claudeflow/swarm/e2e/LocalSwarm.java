@@ -67,7 +67,7 @@ final class LocalSwarm implements AutoCloseable {
     }
 
     private static Command swarmCommand(List<String> javaOptions, List<String> words) {
-        var command = new ArrayList<>(Launch.java());
+        var command = new ArrayList<>(words.getFirst().equals("up") ? Launch.swarm() : Launch.client());
         command.addAll(command.size() - 1, javaOptions);
         command.addAll(words);
         return new Command(command, Map.of("NO_COLOR", "1"), REPOSITORY);
@@ -79,7 +79,7 @@ final class LocalSwarm implements AutoCloseable {
                 "java=(\"$@\")\nswarm() { \"${java[@]}\" \"$@\"; }\n"
                         + "kubectl() { command " + Place.kubectl() + " \"$@\"; }\n" + script,
                 "bash"));
-        words.addAll(Launch.java());
+        words.addAll(Launch.client());
         return new Command(words, Map.of("NO_COLOR", "1", "KUBECONFIG", kubeconfig().toString()), REPOSITORY)
                 .run(Duration.ofMinutes(3), "");
     }

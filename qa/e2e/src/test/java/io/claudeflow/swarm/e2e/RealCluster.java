@@ -27,7 +27,7 @@ final class RealCluster {
 
     /** The {@code swarm} command, whose user knows the cluster by its kubeconfig alone. */
     static Command.Answer swarm(String... words) {
-        var typed = new ArrayList<>(Launch.javaWithoutCache());
+        var typed = new ArrayList<>(Launch.client());
         typed.addAll(List.of(words));
         typed.addAll(List.of("--kubeconfig", System.getenv(KUBECONFIG)));
         return new Command(typed, Map.of("NO_COLOR", "1"), LocalSwarm.REPOSITORY).run();

@@ -220,9 +220,7 @@ class RealClusterIT {
         var answer = bash(
                 """
                         of="-n %1$s get pods -l swarm.claudeflow.io/cluster=%2$s,component"
-                        targets=$(for to in agent hivemind memory memory-gateway neural autoscaler operator; do
-                          kubectl $of=$to --no-headers -o custom-columns=:metadata.labels.component,:status.podIP | tail -n 1
-                        done)
+                        targets=$(kubectl $of!=job --no-headers -o custom-columns=:metadata.labels.component,:status.podIP | tac | awk '!seen[$1]++')
                         pod=$(kubectl $of=%3$s -o name | head -n 1)
                         where=%1$s
                         if [ %3$s = outsider ]; then where=elsewhere; fi
