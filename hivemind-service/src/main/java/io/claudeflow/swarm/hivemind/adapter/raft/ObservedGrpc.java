@@ -4,7 +4,6 @@ import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcFactory;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -36,23 +35,8 @@ final class ObservedGrpc implements RpcType {
             @Override
             public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
                 answers.follows(follower);
-                return new Appender(server, state, follower);
+                return new WaitingLogAppender(server, state, follower);
             }
         };
-    }
-
-    /**
-     * When a follower has closed its stream, the appender of Ratis 3.3.0 wants to send at once, finds nothing to send, and so spins until the
-     * next heartbeat is due. This one waits for an entry or that heartbeat.
-     */
-    private static final class Appender extends GrpcLogAppender {
-        Appender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-            super(server, state, follower);
-        }
-
-        @Override
-        public boolean shouldSendAppendEntries() {
-            return hasAppendEntries() || getHeartbeatWaitTimeMs() <= 0;
-        }
     }
 }
