@@ -240,6 +240,8 @@
           <compilerArgs>
             <!-- As in tests: a compiler that runs for seconds never earns back what it compiles of itself late. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:C1MaxInlineSize=12</arg>
+            <arg>-J-XX:C1MaxInlineLevel=3</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
             <arg>-J-XX:-BytecodeVerificationRemote</arg>

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.memory.adapter.hazelcast.member.Main;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -19,10 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 
 /** A real Hazelcast member of the shared memory, as a process. */
 public final class HazelcastProcess extends ServerProcess {
+    private static @Nullable Path cache;
+
     private final URI ready;
 
     private HazelcastProcess(String host, int port, int monitoring, List<String> command) {
@@ -46,6 +51,31 @@ public final class HazelcastProcess extends ServerProcess {
 
     /** @param names the host names by which they find each other */
     public static List<HazelcastProcess> start(Path folder, long room, List<String> hosts, List<String> names,
+            String... options) {
+        var cached = Stream.concat(Stream.of("-XX:AOTCache=" + cache()), Stream.of(options));
+        return launch(folder, room, hosts, names, cached.toArray(String[]::new));
+    }
+
+    /** The classes of a member, written down once by one that runs for a moment. A test starts up to fifteen, and this halves each start. */
+    private static synchronized Path cache() {
+        var made = cache;
+        if (made == null) {
+            try {
+                var folder = Files.createTempDirectory(Path.of(System.getProperty("basedir"), "target"), "member");
+                var alone = List.of("127.0.0.1");
+                made = folder.resolve("member.aot");
+                launch(folder, 1 << 20, alone, alone, "-XX:AOTCacheOutput=" + made, "-XX:-AOTRecordTraining").getFirst()
+                        .end();
+                made.toFile().deleteOnExit();
+                cache = made;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return made;
+    }
+
+    private static List<HazelcastProcess> launch(Path folder, long room, List<String> hosts, List<String> names,
             String... options) {
         int port = freePort();
         int monitoring = freePort();
@@ -97,7 +127,10 @@ public final class HazelcastProcess extends ServerProcess {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(List.of(options));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        // A cache holds classes from jars alone, and a member needs none of the tests'.
+        var classes = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(path -> !path.endsWith("test-classes"));
+        command.addAll(List.of("-cp", classes.collect(Collectors.joining(File.pathSeparator)), Main.class.getName()));
         return command;
     }
 }

@@ -1,9 +1,11 @@
 package io.claudeflow.swarm.e2e;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Order(1)
 class AutoscalingIT {
     @Test
     void theGuidesSwarmGrowsToTwentyAndBackAndKeepsItsRunningTask(@TempDir Path folder) {

@@ -2,15 +2,14 @@ package io.claudeflow.swarm.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same four steps on the clusters of the user guide: their topologies give them to others. */
-@Tag("deeper-with-kube-apiserver")
 class GuideShapesIT {
     private static final List<String> CLUSTERS = List.of("infra-automation", "ml-trainer", "code-analyzer");
 
@@ -31,22 +30,22 @@ class GuideShapesIT {
             assertEquals(List.of("planner", "validator", "executor", "monitor"), doers(swarm, "infra-automation"));
             assertEquals(List.of("executor", "executor", "executor", "coordinator"), doers(swarm, "ml-trainer"));
             assertEquals(List.of("coder", "coder", "coder", "coder"), doers(swarm, "code-analyzer"));
-            if (Place.realBinaries().isPresent()) {
-                etcdKeepsWhatIsWritten(swarm);
-            }
         }
     }
 
-    private static void etcdKeepsWhatIsWritten(LocalSwarm swarm) {
-        swarm.kubectl("-n", "infra-automation", "wait", "--for=condition=MemoryReady", "swarmcluster/infra-automation",
-                "--timeout=2m")
-                .ok();
-        assertEquals("eu-west-1", swarm.bash("""
-                url=$(swarm endpoint memory -n infra-automation)/v1/memory/terraform/region
-                auth="Authorization: Bearer $(swarm token -n infra-automation)"
-                curl -sS --fail-with-body -H "$auth" -X PUT "$url" -d eu-west-1
-                curl -sS --fail-with-body -H "$auth" "$url"
-                """).ok().out().strip());
+    @Test
+    void theGuidesEtcdKeepsWhatIsWritten(@TempDir Path folder) {
+        assumeTrue(Place.realBinaries().isPresent(), "KUBEBUILDER_ASSETS names no folder with etcd");
+        try (var swarm = new LocalSwarm(new Place("embedded", "thread"), folder.resolve("data"))
+                .up("examples/infra-automation-cluster.yaml")) {
+            assertEquals("eu-west-1", swarm.bash("""
+                    kubectl wait --for=condition=MemoryReady swarmcluster/infra-automation --timeout=2m >&2
+                    url=$(swarm endpoint memory)/v1/memory/terraform/region
+                    auth="Authorization: Bearer $(swarm token)"
+                    curl -sS --fail-with-body -H "$auth" -X PUT "$url" -d eu-west-1
+                    curl -sS --fail-with-body -H "$auth" "$url"
+                    """).ok().out().strip());
+        }
     }
 
     /** The types of the agents that did plan, check, apply and verify. */

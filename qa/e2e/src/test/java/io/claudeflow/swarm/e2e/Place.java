@@ -3,7 +3,6 @@ package io.claudeflow.swarm.e2e;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Where a swarm runs: which API server, which isolation.
@@ -12,11 +11,6 @@ import java.util.stream.Stream;
  * @param isolation {@code thread} or {@code process}
  */
 record Place(String apiServer, String isolation) {
-    /** Everything in one process; and, where this machine has one, a real kube-apiserver with a process for each pod. */
-    static Stream<Place> extremes() {
-        return Stream.of(new Place("embedded", "thread"), new Place(realest().apiServer, "process")).distinct();
-    }
-
     /** The truest API server that this machine has, with all pods in one process. */
     static Place realest() {
         if (realBinaries().isPresent()) {

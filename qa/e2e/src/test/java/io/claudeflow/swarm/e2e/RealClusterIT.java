@@ -96,7 +96,8 @@ class RealClusterIT {
             }
             // The line before it goes on in another window.
             var script = typed.startsWith("curl")
-                    ? "kubectl port-forward -n swarm-system svc/swarm-operator 8080:8080 & sleep 2; " + typed
+                    ? "$KUBECTL port-forward -n swarm-system svc/swarm-operator 8080:8080 & trap 'kill $!' EXIT; sleep 2; "
+                            + typed
                     : typed;
             var wanted = Pattern.compile(command.getValue());
             Awaitility.await(typed).atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {

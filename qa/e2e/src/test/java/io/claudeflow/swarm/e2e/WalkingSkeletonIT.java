@@ -9,15 +9,21 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** One SwarmTask flows kubectl -> operator -> hive-mind -> agent -> status, by one command; and what a newcomer types next. */
-@Tag("deeper-with-kube-apiserver")
 class WalkingSkeletonIT {
-    @ParameterizedTest
-    @MethodSource("io.claudeflow.swarm.e2e.Place#extremes")
-    void aTaskIsDoneByAnAgentAndItsStatusTellsTheTruth(Place place, @TempDir Path folder) {
+    @Test
+    void aTaskIsDoneInOneProcess(@TempDir Path folder) {
+        aTaskIsDoneAndItsStatusTellsTheTruth(new Place("embedded", "thread"), folder);
+    }
+
+    @Test
+    @Tag("deeper-with-kube-apiserver")
+    void aTaskIsDoneWithAProcessForEachPod(@TempDir Path folder) {
+        aTaskIsDoneAndItsStatusTellsTheTruth(new Place(Place.realest().apiServer(), "process"), folder);
+    }
+
+    private static void aTaskIsDoneAndItsStatusTellsTheTruth(Place place, Path folder) {
         try (var swarm = new LocalSwarm(place, folder.resolve("data")).up("examples/memory-cluster.yaml")) {
             swarm.kubectl("apply", "-f", "examples/word-count-task.yaml").ok();
             swarm.kubectl("wait", "--for=condition=Complete", "swarmtask/word-count", "--timeout=2m").ok();
@@ -67,6 +73,7 @@ class WalkingSkeletonIT {
     }
 
     @Test
+    @Tag("deeper-with-kube-apiserver")
     void theResearchSwarmAnswersWhatANewcomerTypes(@TempDir Path folder) {
         try (var swarm = new LocalSwarm(Place.realest(), folder.resolve("data"))
                 .up("examples/hivemind-cluster.yaml")) {
