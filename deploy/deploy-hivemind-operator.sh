@@ -117,8 +117,9 @@ END
 delete_all() {
   local home
   for home in $(kubectl get "$@" --no-headers -o custom-columns=:metadata.namespace 2>/dev/null | sort -u); do
-    [ ${#dry[@]} -gt 0 ] || kubectl delete --raw "/apis/swarm.claudeflow.io/v1alpha1/namespaces/$home/$1" >/dev/null
-    echo "$1 of namespace $home deleted${dry:+ (dry run)}"
+    if kubectl delete --request-timeout="$timeout" --raw "/apis/swarm.claudeflow.io/v1alpha1/namespaces/$home/$1${dry:+?dryRun=All}" >/dev/null; then
+      echo "$1 of namespace $home deleted${dry:+ (dry run)}"
+    fi
   done
 }
 

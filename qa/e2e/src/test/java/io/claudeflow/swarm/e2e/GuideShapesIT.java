@@ -36,12 +36,13 @@ class GuideShapesIT {
     @Test
     void theGuidesEtcdKeepsWhatIsWritten(@TempDir Path folder) {
         assumeTrue(Place.realBinaries().isPresent(), "KUBEBUILDER_ASSETS names no folder with etcd");
-        try (var swarm = new LocalSwarm(new Place("embedded", "thread"), folder.resolve("data"))
-                .up("examples/infra-automation-cluster.yaml")) {
+        try (var swarm = new LocalSwarm(new Place("embedded", "thread"), folder.resolve("data")).up()) {
+            swarm.kubectl("create", "namespace", "infra").ok();
+            swarm.kubectl("-n", "infra", "apply", "-f", "examples/infra-automation-cluster.yaml").ok();
             assertEquals("eu-west-1", swarm.bash("""
-                    kubectl wait --for=condition=MemoryReady swarmcluster/infra-automation --timeout=2m >&2
-                    url=$(swarm endpoint memory)/v1/memory/terraform/region
-                    auth="Authorization: Bearer $(swarm token)"
+                    kubectl -n infra wait --for=condition=MemoryReady swarmcluster/infra-automation --timeout=2m >&2
+                    url=$(swarm endpoint memory -n infra)/v1/memory/terraform/region
+                    auth="Authorization: Bearer $(swarm token -n infra)"
                     curl -sS --fail-with-body -H "$auth" -X PUT "$url" -d eu-west-1
                     curl -sS --fail-with-body -H "$auth" "$url"
                     """).ok().out().strip());

@@ -32,7 +32,7 @@ final class Launch {
         if (!current(UP)) {
             train();
         }
-        return words(List.of("-XX:AOTCache=" + UP));
+        return words(List.of("-Xms128m", "-Xmn64m", "-XX:AOTCache=" + UP));
     }
 
     /** The same for all other commands. It makes no cache, which takes longer than a few commands without it. */

@@ -252,6 +252,12 @@ class RealClusterIT {
     @Test
     @Order(8)
     void everythingGoesThatWasInstalled() {
+        var list = "kubectl get swarmtasks -o custom-columns=:metadata.name,:metadata.deletionTimestamp";
+        var tasks = bash(list).ok().out();
+        var tried = bash("./deploy/deploy-hivemind-operator.sh --uninstall --purge --dry-run").ok();
+        assertTrue(tried.out().contains("swarmtasks of namespace default deleted (dry run)"), tried::toString);
+        assertEquals(tasks, bash(list).ok().out());
+
         var gone = bash("./deploy/deploy-hivemind-operator.sh --uninstall --purge").ok();
         assertTrue(gone.out().matches("(?s).*default +research-swarm.*"), gone::toString);
         assertEquals("", bash("kubectl get pods,pvc,secrets -l swarm.claudeflow.io/cluster -o name").ok().out());
