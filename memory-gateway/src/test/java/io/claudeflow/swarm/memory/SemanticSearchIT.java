@@ -3,7 +3,10 @@ package io.claudeflow.swarm.memory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.neural.NeuralChannels;
 import io.claudeflow.swarm.mesh.neural.NeuralCommand;
 import io.claudeflow.swarm.mesh.neural.NeuralReply;
@@ -12,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,10 +33,18 @@ class SemanticSearchIT {
                 0);
     }
 
+    /** Like a release that cannot rerank. */
     private void serveEmbeddings(TestGateway gateway) {
-        gateway.bus
-                .serve(NeuralChannels.SERVICE,
-                        (request, _) -> Future.succeededFuture(embed((NeuralCommand.Embed) request.command())))
+        serve(gateway, _ -> {
+            throw new SwarmException(ErrorCode.INVALID, "not a Request");
+        });
+    }
+
+    private void serve(TestGateway gateway, Function<NeuralCommand.Rerank, List<Float>> reranker) {
+        gateway.bus.serve(NeuralChannels.SERVICE,
+                (request, _) -> Future.succeededFuture(request.command() instanceof NeuralCommand.Rerank rerank
+                        ? new NeuralReply.Relevance("m", 1, reranker.apply(rerank))
+                        : embed((NeuralCommand.Embed) request.command())))
                 .await();
     }
 
@@ -84,6 +96,37 @@ class SemanticSearchIT {
 
             assertEquals(List.of("4", "3", "1", "2", "0"), keys(gateway, person, "any+ticket+caf%C3%A9"));
             assertEquals(List.of("4", "0", "1", "2", "3"), keys(gateway, person, "apple"));
+        }
+    }
+
+    @Test
+    void theEightClosestAreRerankedAndScoresStillDescend(@TempDir Path folder) throws IOException {
+        try (var gateway = new TestGateway(folder)) {
+            var person = gateway.tokens.ofUser();
+            gateway.publish();
+            gateway.awaitReady();
+            var reranked = new CopyOnWriteArrayList<List<String>>();
+            serve(gateway, command -> {
+                reranked.add(command.input());
+                return command.input().stream().map(text -> text.length() / 10f).toList();
+            });
+            gateway.send("PUT", "/v1/memory/n/far", person, "pear");
+            gateway.send("PUT", "/v1/memory/n/1", person, "a");
+            assertEquals(List.of("1", "far"), keys(gateway, person, "any"));
+            assertEquals(List.of(), reranked, "a clear winner costs no second look");
+
+            for (int key = 2; key <= 9; key++) {
+                gateway.send("PUT", "/v1/memory/n/" + key, person, "a".repeat(key));
+            }
+
+            assertEquals(List.of("8", "7", "6", "5", "4", "3", "2", "1", "9", "far"), keys(gateway, person, "any"));
+            assertEquals(List.of("8"), keys(gateway, person, "any&limit=1"));
+            var scores = Json.MAPPER.readTree(gateway.send("GET", "/v1/memory/n?near=any", person, "").body())
+                    .findValues("score")
+                    .stream()
+                    .map(JsonNode::doubleValue)
+                    .toList();
+            assertEquals(scores.stream().sorted().toList().reversed(), scores);
         }
     }
 }

@@ -56,6 +56,9 @@ import java.util.Map;
 
 /** The composition root of the neural service. */
 public final class NeuralApplication implements SteppedApplication {
+    /** After the start, which the pods of a swarm share their processors for. */
+    private static final long WARMUP_MILLIS = 1_000;
+
     private final StartupSteps steps;
 
     /** Reads the configuration and wires the service, without starting it. */
@@ -147,6 +150,12 @@ public final class NeuralApplication implements SteppedApplication {
                 .every("synchronisation", config.primary() ? config.syncInterval() : Duration.ZERO, sync::tick)
                 .step("http", () -> http.start(config.host(), MeshPorts.NEURAL, config.certificates()),
                         _ -> http.stop())
+                .step("warm-up", () -> {
+                    // If it fails, so does the first model, whose condition says why.
+                    var _ = vertx.timer(config.timeoutScale().of(WARMUP_MILLIS))
+                            .compose(_ -> loaders.run(engine::warmUp));
+                    return Future.succeededFuture();
+                }, _ -> Future.succeededFuture())
                 .build();
     }
 

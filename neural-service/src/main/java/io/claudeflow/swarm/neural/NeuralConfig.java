@@ -2,6 +2,7 @@ package io.claudeflow.swarm.neural;
 
 import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
+import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.OtlpTracer;
 import io.claudeflow.swarm.kit.trace.Tracer;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record NeuralConfig(String cluster, String clusterUid, String host, int monitoringPort, Path data, String acceleration,
         boolean training, int ordinal, Duration syncInterval, @Nullable S3Storage storage, Certificates certificates,
-        Tracer tracer) {
+        Tracer tracer, TimeoutScale timeoutScale) {
     /** Throws ConfigException, which names every problem at once. */
     static NeuralConfig from(Environment environment) {
         var settings = Settings.of(environment.variables(), NeuralVariables.PREFIX);
@@ -36,7 +37,7 @@ record NeuralConfig(String cluster, String clusterUid, String host, int monitori
                         pod -> Integer.valueOf(pod.substring(pod.lastIndexOf('-') + 1))),
                 settings.duration(NeuralVariables.SYNC_INTERVAL, Duration.ZERO),
                 storage(settings, environment), Certificates.from(settings, environment),
-                OtlpTracer.from(settings, "swarm-neural"));
+                OtlpTracer.from(settings, "swarm-neural"), TimeoutScale.from(settings));
         settings.check();
         return config;
     }

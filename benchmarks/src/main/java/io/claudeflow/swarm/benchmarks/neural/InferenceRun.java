@@ -9,6 +9,7 @@ import io.claudeflow.swarm.benchmarks.ledger.FakeHivemind;
 import io.claudeflow.swarm.benchmarks.ledger.Layout;
 import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
@@ -30,6 +31,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpResponseExpectation;
 import io.vertx.core.http.PoolOptions;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,11 +44,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The service and its callers in one JVM; each caller sends one row when it has the last answer. Raw is a thread per caller, up to one per
@@ -54,8 +58,10 @@ import java.util.stream.Stream;
  */
 public final class InferenceRun {
     private static final String HOST = "127.50.0.1";
-    private static final Duration ROUND = Duration.ofSeconds(2);
-    private static final int TURNS = 40;
+    private static final Duration MEASURED = Duration.ofSeconds(4);
+    private static final Duration TURN = Duration.ofMillis(100);
+    private static final int CALLS_PER_TURN = 10;
+    private static final long QUIET_MILLIS = 60;
     private static final String UNBATCHED = "unbatched";
 
     private final Vertx vertx = Vertx.vertx();
@@ -94,17 +100,21 @@ public final class InferenceRun {
                         .start()
                         .await())
                 .join();
-        ask(new NeuralCommand.DeclareModels(
-                List.of(new DeclaredModel(UNBATCHED, "", "s3://models/pattern-v1", "", 1, Set.of())))).await();
+        // As JSON, like the mesh operator's: a pod has loaded Jackson before its first model.
+        var declaration = Json.MAPPER.writerFor(NeuralCommand.class)
+                .writeValueAsBytes(new NeuralCommand.DeclareModels(List.of()));
+        ask(Json.MAPPER.readValue(declaration, NeuralCommand.class)).await();
+        // The service loads the native library a second after its start.
+        vertx.timer(3, TimeUnit.SECONDS).await();
         System.out.println("model,through,callers,per_second,p50_us,p99_us");
-        model("pattern-recognition-v1", List.of(row(48)));
-        model(UNBATCHED, List.of(row(48)));
-        model("prediction-v1", List.of(row(192)));
+        model("pattern-recognition-v1", List.of(row(48)), "s3://models/pattern-v1");
+        model("prediction-v1", List.of(row(192)), null);
         var ones = LongStream.generate(() -> 1).limit(16).toArray();
         model("all-minilm-l6-v2",
                 Stream.of("input_ids", "attention_mask", "token_type_ids")
                         .map(name -> Tensor.of(name, ones, 1, ones.length))
-                        .toList());
+                        .toList(),
+                null);
     }
 
     private static Tensor row(int width) {
@@ -118,16 +128,19 @@ public final class InferenceRun {
                 TraceContext.unsampled());
     }
 
-    private void model(String name, List<Tensor> inputs) throws IOException, OrtException {
+    /** @param path from which the same model is also declared with batches of one row; null: it is not */
+    private void model(String name, List<Tensor> inputs, @Nullable String path) throws IOException, OrtException {
         var command = new NeuralCommand.Infer(name, null, inputs, List.of());
         long begin = System.nanoTime();
         ask(command).await();
         System.out.println(name + ",first request with its import,1,," + (System.nanoTime() - begin) / 1_000 + ",");
         var ways = new LinkedHashMap<String, Way>();
         ways.put("bus", (callers, time) -> closedLoop(callers, time, () -> ask(command)));
-        if (name.equals(UNBATCHED)) {
-            measure(name, ways);
-            return;
+        if (path != null) {
+            ask(new NeuralCommand.DeclareModels(List.of(new DeclaredModel(UNBATCHED, "", path, "", 1, Set.of()))))
+                    .await();
+            var alone = new NeuralCommand.Infer(UNBATCHED, null, inputs, List.of());
+            ways.put("bus without batches", (callers, time) -> closedLoop(callers, time, () -> ask(alone)));
         }
         var body = Buffer.buffer(
                 inputs.stream().map(InferenceRun::json).collect(Collectors.joining(",", "{\"inputs\":[", "]}")));
@@ -135,7 +148,8 @@ public final class InferenceRun {
         var tensors = tensors(inputs);
         try (var session = session(name)) {
             ways.put("raw", (callers, time) -> raw(callers, time, session, tensors));
-            measure(name, ways);
+            ways.values().forEach(InferenceRun::warmUp);
+            IntStream.of(1, 8, 64).forEach(callers -> measure(name, ways, callers));
         }
     }
 
@@ -218,16 +232,21 @@ public final class InferenceRun {
         }).onFailure(done::fail);
     }
 
-    private static void measure(String model, Map<String, Way> ways) {
-        ways.values()
-                .forEach(way -> IntStream.of(64, 1, 8).forEach(warmUp -> way.call(warmUp, ROUND).forEach(_ -> {})));
-        // In short turns, because the speed of a shared machine drifts by more than the ways differ. Many callers need longer to fill the queue.
-        measure(model, ways, 1, TURNS, ROUND.dividedBy(TURNS / 2));
-        measure(model, ways, 8, 1, ROUND);
-        measure(model, ways, 64, 1, ROUND);
+    /** Until the JIT compiler is quiet: on two cores it would take one of them from the measurement. */
+    private static void warmUp(Way way) {
+        var compiler = ManagementFactory.getCompilationMXBean();
+        long before;
+        do {
+            before = compiler.getTotalCompilationTime();
+            IntStream.of(64, 1, 8).forEach(callers -> way.call(callers, Duration.ofSeconds(1)).forEach(_ -> {}));
+        } while (compiler.getTotalCompilationTime() - before > QUIET_MILLIS);
     }
 
-    private static void measure(String model, Map<String, Way> ways, int callers, int turns, Duration each) {
+    /** In short turns, because the speed of a shared machine drifts by more than the ways differ. A turn has many calls of each caller. */
+    private static void measure(String model, Map<String, Way> ways, int callers) {
+        long call = (long) ways.values().iterator().next().call(callers, TURN).average().orElseThrow();
+        var each = Duration.ofNanos(Math.max(TURN.toNanos(), CALLS_PER_TURN * call));
+        long turns = Math.max(1, MEASURED.dividedBy(each));
         var times = new LinkedHashMap<String, LongStream.Builder>();
         var nanos = new HashMap<String, Long>();
         for (int turn = 0; turn < turns; turn++) {

@@ -8,4 +8,7 @@ import java.util.List;
 public interface Embeddings {
     /** Completes on the caller's Vert.x context. */
     Future<NeuralReply.Embeddings> of(List<String> texts);
+
+    /** How well each text matches the query, token by token, from 0 to 1. Completes on the caller's Vert.x context. */
+    Future<List<Float>> rerank(String query, List<String> texts);
 }

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.memory.entry.Listed;
 import io.claudeflow.swarm.memory.entry.Stored;
 import io.claudeflow.swarm.memory.port.Embeddings;
 import io.claudeflow.swarm.mesh.token.Caller;
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -57,7 +58,9 @@ public final class SemanticSearch {
         return embeddings.of(List.of(words)).compose(query -> {
             var ranking = new Ranking(new Ranking.Features(query.vectors().getFirst(), new Words(words)));
             var search = new Search(memory, caller, query.digest(), ranking, deadline);
-            return search.list(namespace, filter, "").compose(_ -> search.embedInTurn()).map(_ -> ranking.best(most));
+            return search.list(namespace, filter, "")
+                    .compose(_ -> search.embedInTurn())
+                    .compose(_ -> search.best(words, most));
         });
     }
 
@@ -123,9 +126,8 @@ public final class SemanticSearch {
                 return unavailable(unknown.size() - from + " of " + listed + " entries are still to be read");
             }
             var some = unknown.subList(from, Math.min(from + AT_ONCE, unknown.size()));
-            return Future.all(some.stream().map(entry -> memory.find(caller, entry.id())).toList()).compose(read -> {
-                var found = read.<Optional<Stored>>list();
-                var texts = found.stream().map(stored -> stored.map(SemanticSearch::text).orElse("")).toList();
+            return read(some).compose(found -> {
+                var texts = texts(found);
                 return embeddings.of(texts).compose(embedded -> {
                     if (!embedded.digest().equals(model)) {
                         return unavailable("the embedding model has just changed");
@@ -140,6 +142,21 @@ public final class SemanticSearch {
                     return embed(from + AT_ONCE);
                 });
             });
+        }
+
+        /** If close calls cannot be reranked, as by a neural service of an older release, they keep their order. */
+        Future<List<Match>> best(String words, int most) {
+            var ranked = ranking.ranked();
+            var close = Ranking.closeCalls(ranked).stream().map(Ranking.Scored::entry).toList();
+            Future<List<Float>> similarities = close.size() < 2
+                    ? Future.succeededFuture(List.of())
+                    : read(close).compose(found -> embeddings.rerank(words, texts(found)).otherwise(List.of()));
+            return similarities.map(exact -> Ranking.reranked(ranked, exact, most));
+        }
+
+        private Future<List<Optional<Stored>>> read(List<Listed> entries) {
+            return Future.all(entries.stream().map(entry -> memory.find(caller, entry.id())).toList())
+                    .map(CompositeFuture::list);
         }
 
         private void remember(Listed entry, Ranking.Features features) {
@@ -162,6 +179,10 @@ public final class SemanticSearch {
 
     private static Future<Void> unavailable(String why) {
         return Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE, "near: " + why + "; ask again"));
+    }
+
+    private static List<String> texts(List<Optional<Stored>> found) {
+        return found.stream().map(stored -> stored.map(SemanticSearch::text).orElse("")).toList();
     }
 
     /** The beginning of a value; empty unless it is UTF-8 and may be searched. */

@@ -32,6 +32,9 @@ public sealed interface NeuralCommand {
     /** Turns texts into vectors. Answer: Embeddings. */
     record Embed(@Nullable String model, List<String> input) implements NeuralCommand {}
 
+    /** Compares a query with each text, token by token: more exact than their vectors, but nothing of it can be kept. Answer: Relevance. */
+    record Rerank(@Nullable String model, String query, List<String> input) implements NeuralCommand {}
+
     /** Values at equal intervals, the oldest first. */
     sealed interface Series {
         record Values(double[] values) implements Series {}

@@ -44,4 +44,7 @@ public sealed interface NeuralReply {
      * @param vectors one per text, of length 1
      */
     record Embeddings(String model, String digest, List<float[]> vectors, int tokens) implements NeuralReply {}
+
+    /** @param scores one per text, from 0 to 1 */
+    record Relevance(String model, int version, List<Float> scores) implements NeuralReply {}
 }

@@ -1,8 +1,7 @@
 package io.claudeflow.swarm.kit.trace;
 
-import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.regex.Pattern;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record TraceContext(String traceId, String spanId, boolean sampled) {
     public static final String HEADER = "traceparent";
 
-    private static final Pattern FORMAT = Pattern.compile("00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})");
-    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final int HEADER_LENGTH = 55;
 
     public TraceContext {
         if (!isId(traceId, 32) || !isId(spanId, 16)) {
@@ -28,34 +26,36 @@ public record TraceContext(String traceId, String spanId, boolean sampled) {
 
     /** A new trace with a root span. */
     public static TraceContext root() {
-        return new TraceContext(hex(16), hex(8), true);
+        return new TraceContext(random() + random(), random(), true);
     }
 
     /** A new trace whose spans are not exported, for work that a service does all the time. */
     public static TraceContext unsampled() {
-        return new TraceContext(hex(16), hex(8), false);
+        return new TraceContext(random() + random(), random(), false);
     }
 
     /** A new span in the trace whose ID consists of a UUID's 32 digits (a SwarmTask's UID), so that a restart continues the trace. */
     public static TraceContext ofUid(String uid) {
-        return new TraceContext(uid.replace("-", "").toLowerCase(java.util.Locale.ROOT), hex(8), true);
+        return new TraceContext(uid.replace("-", "").toLowerCase(java.util.Locale.ROOT), random(), true);
     }
 
     /** Reads a header, or starts a new trace when it is absent or malformed, as the specification asks. */
     public static TraceContext parse(@Nullable String header) {
-        if (header != null) {
-            var match = FORMAT.matcher(header);
-            if (match.matches() && isId(match.group(1), 32) && isId(match.group(2), 16)) {
-                return new TraceContext(match.group(1), match.group(2),
-                        (Integer.parseInt(match.group(3), 16) & 1) == 1);
-            }
+        if (header == null || header.length() != HEADER_LENGTH || !header.startsWith("00-") || header.charAt(35) != '-'
+                || header.charAt(52) != '-' || !isDigit(header.charAt(53)) || !isDigit(header.charAt(54))) {
+            return root();
         }
-        return root();
+        try {
+            return new TraceContext(header.substring(3, 35), header.substring(36, 52),
+                    HexFormat.fromHexDigit(header.charAt(54)) % 2 == 1);
+        } catch (IllegalArgumentException malformed) {
+            return root();
+        }
     }
 
     /** A new span of the same trace. */
     public TraceContext child() {
-        return new TraceContext(traceId, hex(8), sampled);
+        return new TraceContext(traceId, random(), sampled);
     }
 
     /** The header's value. */
@@ -63,16 +63,23 @@ public record TraceContext(String traceId, String spanId, boolean sampled) {
         return "00-" + traceId + "-" + spanId + (sampled ? "-01" : "-00");
     }
 
+    /** Without streams and patterns, because every request on the bus comes through here twice. */
     private static boolean isId(String text, int digits) {
-        return text.length() == digits
-                && text.chars().allMatch(c -> c >= '0' && c <= '9' || c >= 'a' && c <= 'f')
-                && text.chars().anyMatch(c -> c != '0');
+        boolean hex = text.length() == digits;
+        boolean zero = true;
+        for (int at = 0; hex && at < digits; at++) {
+            hex = isDigit(text.charAt(at));
+            zero &= text.charAt(at) == '0';
+        }
+        return hex && !zero;
     }
 
-    private static String hex(int bytes) {
-        var random = new byte[bytes];
-        RANDOM.nextBytes(random);
-        random[0] |= 1;
-        return HexFormat.of().formatHex(random);
+    private static boolean isDigit(char c) {
+        return HexFormat.isHexDigit(c) && (c < 'A' | c > 'F');
+    }
+
+    /** 16 digits, not all zero. IDs are no secrets. */
+    private static String random() {
+        return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong() | 1);
     }
 }

@@ -26,6 +26,7 @@ import io.claudeflow.swarm.neural.work.Deadline;
 import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +82,12 @@ public final class CommandHandler {
                     Embedder.check(texts);
                     yield compute(ModelType.EMBEDDING, name, agent, model -> embedder.embed(model, texts, deadline));
                 }
+                case NeuralCommand.Rerank(var name, var query, var texts) -> {
+                    Embedder.check("query", query);
+                    Embedder.check(texts);
+                    yield compute(ModelType.EMBEDDING, name, agent,
+                            model -> embedder.rerank(model, query, texts, deadline));
+                }
             };
         } catch (RuntimeException e) {
             return Future.failedFuture(e);
@@ -88,8 +95,10 @@ public final class CommandHandler {
     }
 
     private Future<NeuralReply> infer(ServedModel model, NeuralCommand.Infer command, Deadline deadline) {
-        var names = model.version().signature().outputs().stream().map(Signature.TensorSpec::name).toList();
         var wanted = command.outputs();
+        List<String> names = wanted.isEmpty()
+                ? List.of()
+                : model.version().signature().outputs().stream().map(Signature.TensorSpec::name).toList();
         if (!names.containsAll(wanted) || wanted.size() > names.size()) {
             throw Limits.invalid("outputs", "is " + wanted + "; the model has " + names);
         }

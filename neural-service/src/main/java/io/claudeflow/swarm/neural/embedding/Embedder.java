@@ -16,8 +16,9 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Embeds texts as sentence-transformers does: the mean of the tokens' vectors, scaled to length 1. */
+/** Runs texts through an embedding model. */
 public final class Embedder {
     public static final int MOST_TEXTS = 256;
     public static final int LONGEST_TEXT = 65_536;
@@ -37,26 +38,45 @@ public final class Embedder {
     /** Throws Invalid. */
     public static void check(List<String> texts) {
         Limits.count("input", texts.size(), 1, MOST_TEXTS);
-        for (int at = 0; at < texts.size(); at++) {
-            if (texts.get(at).length() > LONGEST_TEXT) {
-                throw Limits.invalid("input[" + at + "]",
-                        "has " + texts.get(at).length() + " characters, allowed are " + LONGEST_TEXT);
-            }
+        IntStream.range(0, texts.size()).forEach(at -> check("input[" + at + "]", texts.get(at)));
+    }
+
+    /** Throws Invalid. */
+    public static void check(String field, String text) {
+        if (text.length() > LONGEST_TEXT) {
+            throw Limits.invalid(field, "has " + text.length() + " characters, allowed are " + LONGEST_TEXT);
         }
     }
 
+    /** Blocks. */
     public NeuralReply.Embeddings embed(ServedModel model, List<String> texts, Deadline deadline) {
-        var tokenizer = tokenizers.computeIfAbsent(Objects.requireNonNull(model.version().vocabulary()),
+        var tokens = texts.stream().map(tokenizer(model)::encode).toList();
+        return new NeuralReply.Embeddings(model.name(), model.version().digest(),
+                run(model, tokens.stream(), deadline).map(TokenVectors::pooled).toList(),
+                tokens.stream().mapToInt(ids -> ids.length).sum());
+    }
+
+    /** Blocks. */
+    public NeuralReply.Relevance rerank(ServedModel model, String query, List<String> texts, Deadline deadline) {
+        var all = run(model, Stream.concat(Stream.of(query), texts.stream()).map(tokenizer(model)::encode), deadline)
+                .iterator();
+        var asked = all.next();
+        var scores = new ArrayList<Float>();
+        all.forEachRemaining(text -> scores.add(asked.foundIn(text)));
+        return new NeuralReply.Relevance(model.name(), model.version().number(), scores);
+    }
+
+    private WordPieceTokenizer tokenizer(ServedModel model) {
+        return tokenizers.computeIfAbsent(Objects.requireNonNull(model.version().vocabulary()),
                 digest -> new WordPieceTokenizer(
                         new String(store.content(model.name(), digest), StandardCharsets.UTF_8)));
-        var tokens = texts.stream().map(tokenizer::encode).toList();
-        var vectors = new ArrayList<float[]>();
-        tokens.stream()
-                .map(ids -> inference.infer(model, inputs(model, ids), deadline))
+    }
+
+    private Stream<TokenVectors> run(ServedModel model, Stream<long[]> texts, Deadline deadline) {
+        return texts.map(ids -> inference.infer(model, inputs(model, ids), deadline))
                 .gather(Gatherers.windowFixed(AT_ONCE))
-                .forEach(running -> running.forEach(outputs -> vectors.add(pooled(outputs.await().getFirst()))));
-        return new NeuralReply.Embeddings(model.name(), model.version().digest(), vectors,
-                tokens.stream().mapToInt(ids -> ids.length).sum());
+                .flatMap(List::stream)
+                .map(outputs -> new TokenVectors(outputs.await().getFirst()));
     }
 
     private static List<Tensor> inputs(ServedModel model, long[] ids) {
@@ -70,18 +90,5 @@ public final class Embedder {
                     default -> new long[ids.length];
                 }, 1, ids.length))
                 .toList();
-    }
-
-    private static float[] pooled(Tensor tokens) {
-        var vector = new float[(int) tokens.shape()[2]];
-        var all = tokens.floats();
-        for (int at = 0; at < all.length; at++) {
-            vector[at % vector.length] += all[at];
-        }
-        double length = Math.sqrt(IntStream.range(0, vector.length).mapToDouble(at -> vector[at] * vector[at]).sum());
-        for (int at = 0; length > 0 && at < vector.length; at++) {
-            vector[at] /= (float) length;
-        }
-        return vector;
     }
 }

@@ -57,8 +57,8 @@ final class Batcher {
             return Future.failedFuture(new SwarmException(ErrorCode.EXHAUSTED, "the model's queue is full with "
                     + MOST_WAITING + " requests or " + (MOST_WAITING_BYTES >> 20) + " MiB; try again"));
         }
-        var request = new Request(inputs, Batches.rows(inputs),
-                inputs.stream().mapToLong(input -> input.data().length).sum(), maxBatch, deadline, Promise.promise());
+        var request = new Request(inputs, Batches.rows(inputs), Batches.bytes(inputs), maxBatch, deadline,
+                Promise.promise());
         waiting.add(request);
         waitingBytes += request.bytes();
         lastUsed = System.nanoTime();

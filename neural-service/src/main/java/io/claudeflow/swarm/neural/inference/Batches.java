@@ -19,6 +19,14 @@ final class Batches {
         return Math.max(0, rows);
     }
 
+    static long bytes(List<Tensor> tensors) {
+        long bytes = 0;
+        for (var tensor : tensors) {
+            bytes += tensor.data().length;
+        }
+        return bytes;
+    }
+
     /** Whether the inputs of two requests differ in nothing but their number of rows. */
     static boolean joinable(List<Tensor> one, List<Tensor> other) {
         for (int at = 0; at < one.size(); at++) {

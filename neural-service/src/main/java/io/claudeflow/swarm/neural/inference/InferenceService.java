@@ -51,7 +51,7 @@ public final class InferenceService implements AutoCloseable {
     private synchronized Future<List<Tensor>> submit(ServedModel model, List<Tensor> inputs, Deadline deadline) {
         return batchers.computeIfAbsent(new Key(model.name(), model.version().digest()),
                 key -> new Batcher(() -> engine.open(store.file(key.model(), key.digest())), threads, threads.size()))
-                .submit(inputs, model.version().signature().batches() ? model.maxBatch() : 1, deadline);
+                .submit(inputs, model.maxBatch(), deadline);
     }
 
     /** The model as a function that blocks, for worker threads. */

@@ -13,6 +13,7 @@ public record ServedModel(String name, ModelVersion version, int maxBatch) {
     /** The rows of an unknown model may depend on each other, and those of an embedding model cost as much together as apart. */
     static ServedModel of(DeclaredModel model, ModelVersion version) {
         int usual = version.type() == ModelType.OTHER || version.type() == ModelType.EMBEDDING ? 1 : BATCH;
-        return new ServedModel(model.name(), version, model.maxBatch() > 0 ? model.maxBatch() : usual);
+        int asked = model.maxBatch() > 0 ? model.maxBatch() : usual;
+        return new ServedModel(model.name(), version, version.signature().batches() ? asked : 1);
     }
 }

@@ -34,20 +34,30 @@ public record Signature(List<TensorSpec> inputs, List<TensorSpec> outputs) {
 
     /** Whether inputs can be joined, and outputs split, along their first dimension. */
     public boolean batches() {
-        return !inputs.isEmpty() && inputs.stream().allMatch(TensorSpec::hasRows)
-                && outputs.stream().allMatch(TensorSpec::hasRows);
+        return !inputs.isEmpty() && haveRows(inputs) && haveRows(outputs);
+    }
+
+    private static boolean haveRows(List<TensorSpec> specs) {
+        for (var spec : specs) {
+            if (!spec.hasRows()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The given inputs in the model's order. Throws Invalid unless they are complete, of the right type and shape, and finite. */
     public List<Tensor> check(List<Tensor> given) {
-        var names = given.stream().map(Tensor::name).toList();
         var ordered = new ArrayList<Tensor>(inputs.size());
         for (var spec : inputs) {
-            int at = names.indexOf(spec.name());
-            if (at < 0) {
+            int at = 0;
+            while (at < given.size() && !given.get(at).name().equals(spec.name())) {
+                at++;
+            }
+            if (at == given.size()) {
                 throw Limits.invalid("inputs", "lacks '" + spec.name() + "'; the model takes " + inputs);
             }
-            check("inputs[" + at + "]", given.get(at), spec);
+            check(at, given.get(at), spec);
             ordered.add(given.get(at));
         }
         if (given.size() != inputs.size()) {
@@ -56,10 +66,10 @@ public record Signature(List<TensorSpec> inputs, List<TensorSpec> outputs) {
         return ordered;
     }
 
-    private static void check(String field, Tensor tensor, TensorSpec spec) {
+    private static void check(int index, Tensor tensor, TensorSpec spec) {
         var type = tensor.datatype();
         if (type != spec.datatype()) {
-            throw Limits.invalid(field + ".datatype", "is " + type + "; the model takes " + spec.datatype());
+            throw Limits.invalid(field(index) + ".datatype", "is " + type + "; the model takes " + spec.datatype());
         }
         var shape = tensor.shape();
         boolean fits = shape.length == spec.shape().size();
@@ -70,19 +80,24 @@ public record Signature(List<TensorSpec> inputs, List<TensorSpec> outputs) {
             elements *= shape[axis];
         }
         if (!fits) {
-            throw Limits.invalid(field + ".shape", "is " + Arrays.toString(shape) + "; the model takes " + spec.shape()
-                    + ", where -1 is any size from 1");
+            throw Limits.invalid(field(index) + ".shape",
+                    "is " + Arrays.toString(shape) + "; the model takes " + spec.shape()
+                            + ", where -1 is any size from 1");
         }
         if (elements * type.bytes() != tensor.data().length) {
-            throw Limits.invalid(field + ".data",
+            throw Limits.invalid(field(index) + ".data",
                     "has " + tensor.data().length / type.bytes() + " elements; its shape needs " + (long) elements);
         }
         var data = tensor.buffer();
         for (int at = 0; type.floating() && data.hasRemaining(); at++) {
             double value = type == DataType.FP32 ? data.getFloat() : data.getDouble();
             if (!Double.isFinite(value)) {
-                throw Limits.invalid(field + ".data[" + at + "]", "is " + value + ", and has to be finite");
+                throw Limits.invalid(field(index) + ".data[" + at + "]", "is " + value + ", and has to be finite");
             }
         }
+    }
+
+    private static String field(int index) {
+        return "inputs[" + index + "]";
     }
 }

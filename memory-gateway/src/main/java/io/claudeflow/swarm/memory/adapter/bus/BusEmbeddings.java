@@ -15,9 +15,18 @@ import java.util.List;
 public record BusEmbeddings(Bus bus, String clusterUid) implements Embeddings {
     @Override
     public Future<NeuralReply.Embeddings> of(List<String> texts) {
-        return bus.request(NeuralChannels.SERVICE,
-                new NeuralCommand.Request(clusterUid, new NeuralCommand.Embed(null, texts)), TraceContext.unsampled())
-                .map(NeuralReply.Embeddings.class::cast)
+        return ask(new NeuralCommand.Embed(null, texts)).map(NeuralReply.Embeddings.class::cast);
+    }
+
+    @Override
+    public Future<List<Float>> rerank(String query, List<String> texts) {
+        return ask(new NeuralCommand.Rerank(null, query, texts)).map(reply -> ((NeuralReply.Relevance) reply).scores());
+    }
+
+    private Future<NeuralReply> ask(NeuralCommand command) {
+        return bus
+                .request(NeuralChannels.SERVICE, new NeuralCommand.Request(clusterUid, command),
+                        TraceContext.unsampled())
                 .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
                         "near: needs the swarm's neural service (spec.neural) and its embedding model: "
                                 + cause.getMessage(),

@@ -30,15 +30,22 @@ public final class OnnxEngine implements Engine {
         if (!cuda) {
             return;
         }
-        var graph = new GraphBuilder();
-        graph.output("y", graph.apply("Relu", graph.input("x", 1)), 1);
-        try (var session = open(graph.build())) {
-            session.run(List.of(Tensor.of("x", new float[1], 1)));
+        try {
+            warmUp();
         } catch (SwarmException e) {
             throw new SwarmException(ErrorCode.UNAVAILABLE,
                     "spec.neural.acceleration is gpu, but this pod cannot use one; choose cpu, or an image with CUDA. "
                             + e.getMessage(),
                     e);
+        }
+    }
+
+    /** Runs a tiny model. The first one of a process waits some tenths of a second for the native library. Blocks. */
+    public void warmUp() {
+        var graph = new GraphBuilder();
+        graph.output("y", graph.apply("Relu", graph.input("x", 1)), 1);
+        try (var session = open(graph.build())) {
+            session.run(List.of(Tensor.of("x", new float[1], 1)));
         }
     }
 
