@@ -751,6 +751,34 @@ spec:
                     minimum: 0.0
                     pattern: ^([0-9]{1,4}|([0-9]{1,2}|100)%)$
                     x-kubernetes-int-or-string: true
+                  warmResources:
+                    description: 'What each warm agent requests; it then also acts
+                      as types that request another cpu or memory. Default: the same
+                      as its types.'
+                    properties:
+                      cpu:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: Processor time, for example 500m or 2.
+                        pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
+                        x-kubernetes-int-or-string: true
+                      gpu:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: Whole graphics processors (nvidia.com/gpu), for
+                          example 1.
+                        pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
+                        x-kubernetes-int-or-string: true
+                      memory:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: Memory, for example 512Mi or 4Gi.
+                        pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
+                        x-kubernetes-int-or-string: true
+                    type: object
                 type: object
                 x-kubernetes-validations:
                 - message: minAgents must not be larger than maxAgents

@@ -77,6 +77,12 @@ final class SimulatedSwarm {
         return paid;
     }
 
+    /** The part of {@link #paid} for which warm agents had nothing to do; an agent with half of its slots free counts half. */
+    double standingBy() {
+        warm.forEach(pod -> pod.add(0, now));
+        return warm.stream().mapToDouble(pod -> now - pod.worked / slots).sum();
+    }
+
     /** Infinite if the step has not begun. */
     double waited(int step) {
         return waits[step];

@@ -20,10 +20,12 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
 
     /**
      * @param late the share of steps that waited more than 2 s
+     * @param standbyHours those of the agent hours in which warm agents had nothing to do
      * @param sizes in each second
      * @param queued in each second
      */
-    public record Result(String policy, double late, double agentHours, int changes, int[] sizes, int[] queued) {}
+    public record Result(String policy, double late, double agentHours, double standbyHours, int changes, int[] sizes,
+            int[] queued) {}
 
     /** The metrics of the policy that a trace says nothing about; they are left out. */
     public List<ScalingPolicy.Metric> unknown() {
@@ -55,12 +57,14 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
         var sizes = IntStream.builder();
         var queued = IntStream.builder();
         double paidBefore = 0;
+        double standbyBefore = 0;
         int changes = 0;
         for (int now = 1; !swarm.done() && now < steps.getLast().time() + TAIL; now++) {
             var load = swarm.runUntil(now);
             int size = Math.clamp(scaler.size(now, load, swarm), policy.min(), policy.max());
             if (now <= warmUp) {
                 paidBefore = swarm.paid();
+                standbyBefore = swarm.standingBy();
             } else {
                 changes += size == swarm.size() ? 0 : 1;
                 sizes.add(size);
@@ -73,7 +77,8 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
                 .map(at -> swarm.waited(at) > LATE ? 1 : 0)
                 .average()
                 .orElse(0);
-        return new Result(name, late, (swarm.paid() - paidBefore) / 3_600, changes, sizes.build().toArray(),
+        return new Result(name, late, (swarm.paid() - paidBefore) / 3_600, (swarm.standingBy() - standbyBefore) / 3_600,
+                changes, sizes.build().toArray(),
                 queued.build().toArray());
     }
 }

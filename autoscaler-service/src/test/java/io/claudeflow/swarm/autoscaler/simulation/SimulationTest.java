@@ -33,6 +33,8 @@ class SimulationTest {
 
         assertEquals(Math.exp(-1) / 3, result.late(), 0.01);
         assertEquals(40, result.agentHours(), 0.02);
+        // Both are busy for a third of the time, and the warm one alone for a twelfth.
+        assertEquals(20 * (1 - 1 / 3.0 - 1 / 12.0), result.standbyHours(), 0.2);
     }
 
     @Test

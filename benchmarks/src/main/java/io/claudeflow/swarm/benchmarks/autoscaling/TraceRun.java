@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/** For each line "file warm-up season" of its input, prints "delay,policy,late,agents,changes" fifteen times. */
+/** For each line "file warm-up season" of its input, prints "delay,policy,late,agents,standby,changes" fifteen times. */
 public final class TraceRun {
+    private static final int WARM = 30;
+
     private TraceRun() {}
 
     public static void main(String[] args) throws IOException {
@@ -18,11 +21,11 @@ public final class TraceRun {
             var trace = Trace.parse(Files.readString(Path.of(words[0])));
             int warmUp = Integer.parseInt(words[1]);
             int season = Integer.parseInt(words[2]);
-            for (int delay : new int[]{5, 20, 60}) {
+            IntStream.of(5, 20, 60).parallel().forEach(delay -> {
                 new Simulation(trace, policy(season, 0), delay, 4, 25, warmUp).all()
                         .forEach(result -> print(delay, result.policy(), result));
-                print(delay, "warm", new Simulation(trace, policy(season, 2), delay, 4, 25, warmUp).own());
-            }
+                print(delay, "warm", new Simulation(trace, policy(season, WARM), delay, 4, 25, warmUp).own());
+            });
         }
     }
 
@@ -32,7 +35,8 @@ public final class TraceRun {
     }
 
     private static void print(int delay, String policy, Simulation.Result result) {
-        IO.println(delay + "," + policy + "," + result.late() + ","
-                + result.agentHours() * 3_600 / result.sizes().length + "," + result.changes());
+        double hours = result.sizes().length / 3_600.0;
+        IO.println(delay + "," + policy + "," + result.late() + "," + result.agentHours() / hours + ","
+                + result.standbyHours() / hours + "," + result.changes());
     }
 }

@@ -137,6 +137,30 @@ class AutoscalingTest {
         assertEquals(List.of(count, types), List.of(warm.count(), warm.types().toString()));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"{} | [a] | 500m 1Gi", "{cpu: 10m} | [a, b] | 10m 1Gi",
+        "{cpu: 10m, memory: 128Mi} | [a, b, c] | 10m 128Mi", "{gpu: 1} | [d] | 500m 1Gi"})
+    void warmAgentsMayRequestLessThanTheirTypesButNeedTheirGpus(String resources, String types, String requests) {
+        var cluster = KubernetesClients.JSON.unmarshal(
+                """
+                        metadata: {name: c, namespace: n, uid: u}
+                        spec:
+                          topology: mesh
+                          resourceProfile: production
+                          autoscaling: {warm: 1, warmResources: %s, topologyRatios: {a: 25, b: 25, c: 25, d: 25}}
+                          agentTemplate: {types: {b: {resources: {cpu: 2}}, c: {resources: {memory: 4Gi}}, d: {resources: {gpu: 1}}}}
+                        """
+                        .formatted(resources),
+                SwarmCluster.class);
+
+        assertEquals(types, WarmAgents.of(cluster).types().toString());
+        assertEquals(List.of(requests), agents(cluster).stream()
+                .filter(agent -> AgentKind.of(agent) == AgentKind.WARM)
+                .map(agent -> Objects.requireNonNull(agent.getSpec().resources()))
+                .map(asked -> asked.cpu() + " " + asked.memory())
+                .toList());
+    }
+
     @Test
     void aShareOfTheAgentsPrefersOrNeedsSpotNodes() {
         var spot = "cost: {spot: {share: 0.5, nodeSelector: {capacity: spot}, fallback: %s}}";

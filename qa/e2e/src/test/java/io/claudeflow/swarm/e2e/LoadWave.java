@@ -68,7 +68,7 @@ record LoadWave(Function<String, Command.Answer> bash) {
 
     /** Three agents have no analyst, so only a warm one can do its work. */
     void standIn() {
-        patch("{maxAgents: 3, warm: 1}");
+        patch("{maxAgents: 3, warm: 1, warmResources: {cpu: 10m}}");
         await("echo $(kubectl get swarmagents -o name | sed s/.*swarm-//).",
                 "^coder-. coordinator-. researcher-. warm-0\\.");
         bash.apply("""
@@ -80,6 +80,8 @@ record LoadWave(Function<String, Command.Answer> bash) {
                 END
                 """).ok();
         await("kubectl get swarmtask analysis -o 'jsonpath={.status.result}'", "^research-swarm-warm-0 as analyst");
+        await("kubectl get pod research-swarm-warm-0 -o 'jsonpath={.spec.containers[0].resources.requests.cpu}'",
+                "^10m$");
         await("kubectl get swarmcluster research-swarm -o 'jsonpath={.status.phase} {.status.replicas} {.status.mesh.connectedAgents.warm} {.status.agents.connected}'",
                 "^Ready 3 1 3$");
     }

@@ -42,6 +42,10 @@ public final class ScalingPrinter {
         results.forEach(one -> rows.add(List.of(one.policy(), number(100 * one.late()) + "%", number(one.agentHours()),
                 String.valueOf(one.changes()))));
         Columns.print(terminal, rows);
+        results.stream()
+                .filter(one -> one.standbyHours() > 0)
+                .forEach(one -> terminal.line("\nOf the agent hours of " + one.policy() + ", warm agents were idle for "
+                        + number(one.standbyHours()) + "."));
     }
 
     static String number(double value) {

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.agent.SwarmAgentSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.AgentTemplateSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.AgentTypeSpec;
+import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
 import io.claudeflow.swarm.api.v1alpha1.pod.ResourcesSpec;
 import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.operator.identity.Labels;
@@ -16,6 +17,8 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Desired SwarmAgents of a SwarmCluster, from its agent template and the overrides for their type. */
@@ -28,8 +31,28 @@ final class AgentObjects {
 
     /** With the lowest priority, so that it is the last to become queen. */
     static HasMetadata warm(SwarmCluster cluster, AgentPlan.Agent agent, List<String> types) {
-        return object(cluster, agent, WarmLabels.of(types),
-                spec(cluster, agent.type(), agent.type()).toBuilder().priority(0).build());
+        return object(cluster, agent, WarmLabels.of(types), warmSpec(cluster).toBuilder().priority(0).build());
+    }
+
+    /** Whether a warm agent's pod is like that of the type, but for the processor time and memory that {@code warmResources} requests. */
+    static boolean warmIsLike(SwarmCluster cluster, String type) {
+        var asked = warmResources(cluster);
+        return requesting(spec(cluster, WarmLabels.TYPE, type), new ResourcesSpec(asked.cpu(), asked.memory(), null))
+                .equals(warmSpec(cluster));
+    }
+
+    private static SwarmAgentSpec warmSpec(SwarmCluster cluster) {
+        return requesting(spec(cluster, WarmLabels.TYPE, WarmLabels.TYPE), warmResources(cluster));
+    }
+
+    private static ResourcesSpec warmResources(SwarmCluster cluster) {
+        return Optional.ofNullable(cluster.getSpec().autoscaling())
+                .map(AutoscalingSpec::warmResources)
+                .orElse(new ResourcesSpec(null, null, null));
+    }
+
+    private static SwarmAgentSpec requesting(SwarmAgentSpec spec, ResourcesSpec resources) {
+        return spec.toBuilder().resources(filled(resources, Objects.requireNonNull(spec.resources()))).build();
     }
 
     private static HasMetadata object(SwarmCluster cluster, AgentPlan.Agent agent, Map<String, String> role,
@@ -48,7 +71,7 @@ final class AgentObjects {
     }
 
     /** @param like the type whose settings it gets */
-    static SwarmAgentSpec spec(SwarmCluster cluster, String type, String like) {
+    private static SwarmAgentSpec spec(SwarmCluster cluster, String type, String like) {
         var builder = SwarmAgentSpec.builder(type).clusterRef(cluster.getMetadata().getName());
         var standard = ResourceRequests.agent(cluster.getSpec(), like);
         var template = cluster.getSpec().agentTemplate();

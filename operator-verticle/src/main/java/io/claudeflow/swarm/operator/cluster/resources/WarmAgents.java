@@ -1,13 +1,12 @@
 package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
-import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import java.util.List;
 
 /**
  * The warm agents of a SwarmCluster. They do not count towards {@code spec.replicas}.
  *
- * @param types those that they act as. A running pod cannot change, so these are the types whose pods are the same as theirs
+ * @param types those that they act as. A running pod cannot change, so these are the types whose pods are like theirs
  */
 public record WarmAgents(int count, List<String> types) {
     public static WarmAgents of(SwarmCluster cluster) {
@@ -15,12 +14,11 @@ public record WarmAgents(int count, List<String> types) {
         if (autoscaling == null || !autoscaling.on() || autoscaling.warmAgents() == 0) {
             return new WarmAgents(0, List.of());
         }
-        var own = AgentObjects.spec(cluster, WarmLabels.TYPE, WarmLabels.TYPE);
         var types = AgentTypeAllocation.of(cluster.getSpec(), AgentTypeAllocation.ALL_RATIOS)
                 .keySet()
                 .stream()
                 .filter(type -> !type.equals(AgentTypeAllocation.COORDINATOR)
-                        && AgentObjects.spec(cluster, WarmLabels.TYPE, type).equals(own))
+                        && AgentObjects.warmIsLike(cluster, type))
                 .toList();
         return new WarmAgents(types.isEmpty() ? 0 : autoscaling.warmAgents(), types);
     }

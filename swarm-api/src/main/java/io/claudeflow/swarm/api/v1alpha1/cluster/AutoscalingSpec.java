@@ -3,6 +3,7 @@ package io.claudeflow.swarm.api.v1alpha1.cluster;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.claudeflow.swarm.api.v1alpha1.pod.ResourcesSpec;
 import io.claudeflow.swarm.api.v1alpha1.schema.Absent;
 import io.claudeflow.swarm.api.v1alpha1.schema.Patterns;
 import io.claudeflow.swarm.api.v1alpha1.schema.PropertyValues;
@@ -53,6 +54,8 @@ public record AutoscalingSpec(
         @Nullable CostSpec cost,
         @JsonPropertyDescription("Further agents that take steps of any type while no other is free: a number, or a share of maxAgents such as 20%.") //
         @Nullable IntOrString warm,
+        @JsonPropertyDescription("What each warm agent requests; it then also acts as types that request another cpu or memory. Default: the same as its types.") //
+        @Nullable ResourcesSpec warmResources,
         @JsonPropertyDescription("How long a size holds that was set by hand, for example 1h. Default 10m.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String manualHold,
         @JsonPropertyDescription("The Prometheus that answers the queries of metrics.") //
