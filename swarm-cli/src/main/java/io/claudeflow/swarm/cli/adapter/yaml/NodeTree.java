@@ -126,7 +126,11 @@ final class NodeTree {
         }
         try {
             if (tag.equals(Tag.INT)) {
-                return NODES.numberNode(integer(text.replace("_", "")));
+                var number = integer(text.replace("_", ""));
+                // Kubernetes' IntOrString takes only an int.
+                return number.bitLength() < Integer.SIZE
+                        ? NODES.numberNode(number.intValue())
+                        : NODES.numberNode(number);
             }
             if (tag.equals(Tag.FLOAT)) {
                 return NODES.numberNode(new BigDecimal(text.replace("_", "")));

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,6 +57,14 @@ class ManifestReaderTest {
         assertEquals("f.yaml:2", first.place("status"));
         assertEquals("n", manifests.getLast().namespace());
         assertEquals("f.yaml:13", manifests.getLast().place());
+    }
+
+    @Test
+    void wholeNumbersFitTheApisTypesAndKeepTheirDigits() {
+        var section = ManifestReader.parse("f", HEAD + "data: {warm: 2}").getFirst().json().path("data");
+
+        assertEquals(2, KubernetesClients.JSON.convertValue(section, AutoscalingSpec.class).warmAgents());
+        assertEquals("[2147483647,2147483648,-2147483649]", json("data: [2147483647, 2147483648, -2147483649]"));
     }
 
     @Test
