@@ -56,7 +56,7 @@ import java.util.Map;
 
 /** The composition root of the neural service. */
 public final class NeuralApplication implements SteppedApplication {
-    /** After the start, which the pods of a swarm share their processors for. */
+    /** Delay of the warm-up, because the pods of a swarm need the processors for their start. */
     private static final long WARMUP_MILLIS = 1_000;
 
     private final StartupSteps steps;

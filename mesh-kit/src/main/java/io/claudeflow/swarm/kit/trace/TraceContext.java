@@ -42,7 +42,7 @@ public record TraceContext(String traceId, String spanId, boolean sampled) {
     /** Reads a header, or starts a new trace when it is absent or malformed, as the specification asks. */
     public static TraceContext parse(@Nullable String header) {
         if (header == null || header.length() != HEADER_LENGTH || !header.startsWith("00-") || header.charAt(35) != '-'
-                || header.charAt(52) != '-' || !isDigit(header.charAt(53)) || !isDigit(header.charAt(54))) {
+                || header.charAt(52) != '-' || !isLowerHex(header.charAt(53)) || !isLowerHex(header.charAt(54))) {
             return root();
         }
         try {
@@ -68,14 +68,14 @@ public record TraceContext(String traceId, String spanId, boolean sampled) {
         boolean hex = text.length() == digits;
         boolean zero = true;
         for (int at = 0; hex && at < digits; at++) {
-            hex = isDigit(text.charAt(at));
+            hex = isLowerHex(text.charAt(at));
             zero &= text.charAt(at) == '0';
         }
         return hex && !zero;
     }
 
-    private static boolean isDigit(char c) {
-        return HexFormat.isHexDigit(c) && (c < 'A' | c > 'F');
+    private static boolean isLowerHex(char c) {
+        return HexFormat.isHexDigit(c) && !Character.isUpperCase(c);
     }
 
     /** 16 digits, not all zero. IDs are no secrets. */

@@ -25,7 +25,10 @@ class TraceContextTest {
         var zero = "0".repeat(16);
         for (var header : new String[]{"", "00", "01-" + TRACE + "-00f067aa0ba902b7-01",
             "00-" + TRACE.toUpperCase(java.util.Locale.ROOT) + "-00f067aa0ba902b7-01",
-            "00-" + zero + zero + "-00f067aa0ba902b7-01", "00-" + TRACE + "-" + zero + "-01"}) {
+            "00-" + zero + zero + "-00f067aa0ba902b7-01", "00-" + TRACE + "-" + zero + "-01",
+            "00-" + TRACE + "_00f067aa0ba902b7-01", "00-" + TRACE + "-00f067aa0ba902b7_01",
+            "00-" + TRACE + "-00f067aa0ba902b7-x1", "00-" + TRACE + "-00f067aa0ba902b7-0A",
+            "00-" + TRACE + "-00f067aa0ba902b7-011"}) {
             assertNotEquals(TRACE, TraceContext.parse(header).traceId(), header);
         }
         assertTrue(TraceContext.parse(null).sampled());
