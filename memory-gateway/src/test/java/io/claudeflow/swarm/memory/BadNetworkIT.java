@@ -10,6 +10,7 @@ import io.claudeflow.swarm.memory.adapter.redis.RedisStore;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
 import io.claudeflow.swarm.memory.port.Load;
+import io.claudeflow.swarm.memory.port.OpenStore;
 import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Context;
@@ -20,7 +21,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,14 +35,6 @@ class BadNetworkIT {
     private static final Duration FAULT = Duration.ofSeconds(2);
     private static final Set<String> HONEST = Set.of("Unavailable", "Indeterminate");
 
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
-
-    @AfterEach
-    void close() {
-        vertx.close().toCompletionStage().toCompletableFuture().join();
-    }
-
     @ParameterizedTest
     @EnumSource(MemoryBackend.class)
     void whatWasAcknowledgedIsThereAndNothingHangs(MemoryBackend backend, @TempDir Path folder) {
@@ -50,23 +42,27 @@ class BadNetworkIT {
                 "no etcd on the PATH or in KUBEBUILDER_ASSETS");
         try (var network = new BadNetwork(); var server = server(backend, folder, network)) {
             network.leadsTo(server.address());
-            var store = store(new StoreConfig(backend, network.address(), ServerProcess.PASSWORD, DEADLINE));
-            context.runOnContext(_ -> store.start().onFailure(_ -> {}));
-            var load = new Load(vertx, context, store);
-            load.start();
-            load.goOn(100);
-            for (var fault : Fault.values()) {
-                network.set(fault);
-                Awaitility.await().pollDelay(FAULT).until(() -> true);
-                network.set(Fault.NONE);
-                load.goOn(100);
+            var config = new StoreConfig(backend, network.address(), ServerProcess.PASSWORD, DEADLINE);
+            try (var store = new OpenStore<>((vertx, context) -> store(vertx, context, config))) {
+                var report = writeThroughFaults(store.load(), network);
+
+                report.check(backend + " behind a bad network");
+                assertTrue(HONEST.containsAll(report.errors().keySet()), () -> report.errors().toString());
+                assertTrue(report.slowest().compareTo(SLOWEST) < 0, () -> "a call took " + report.slowest());
             }
-            var report = load.stop();
-            report.check(backend + " behind a bad network");
-            assertTrue(HONEST.containsAll(report.errors().keySet()), () -> report.errors().toString());
-            assertTrue(report.slowest().compareTo(SLOWEST) < 0, () -> "a call took " + report.slowest());
-            store.stop().toCompletionStage().toCompletableFuture().join();
         }
+    }
+
+    private static Load.Report writeThroughFaults(Load load, BadNetwork network) {
+        load.start();
+        load.goOn(100);
+        for (var fault : Fault.values()) {
+            network.set(fault);
+            Awaitility.await().pollDelay(FAULT).until(() -> true);
+            network.set(Fault.NONE);
+            load.goOn(100);
+        }
+        return load.stop();
     }
 
     private static ServerProcess server(MemoryBackend backend, Path folder, BadNetwork network) {
@@ -79,7 +75,7 @@ class BadNetworkIT {
         };
     }
 
-    private EntryStore store(StoreConfig config) {
+    private static EntryStore store(Vertx vertx, Context context, StoreConfig config) {
         return switch (config.backend()) {
             case REDIS -> new RedisStore(vertx, context, config, new FakeLeadershipLedger(), InstantSource.system());
             case HAZELCAST -> new HazelcastStore(vertx, context, config, InstantSource.system());

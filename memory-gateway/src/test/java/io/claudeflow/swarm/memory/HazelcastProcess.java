@@ -1,6 +1,9 @@
 package io.claudeflow.swarm.memory;
 
+import io.claudeflow.swarm.memory.adapter.hazelcast.HazelcastStore;
 import io.claudeflow.swarm.memory.adapter.hazelcast.member.Main;
+import io.claudeflow.swarm.memory.port.OpenStore;
+import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
@@ -16,6 +19,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -91,6 +95,13 @@ public final class HazelcastProcess extends ServerProcess {
             started.forEach(ServerProcess::close);
             throw e;
         }
+    }
+
+    /** A gateway's store, connected to these members. */
+    public static OpenStore<HazelcastStore> store(List<HazelcastProcess> members) {
+        var addresses = members.stream().map(ServerProcess::address).collect(Collectors.joining(","));
+        var config = new StoreConfig(MemoryBackend.HAZELCAST, addresses, PASSWORD, Duration.ofSeconds(5));
+        return new OpenStore<>((vertx, context) -> new HazelcastStore(vertx, context, config, InstantSource.system()));
     }
 
     /** Waits until it has joined the others and all backups are complete. */

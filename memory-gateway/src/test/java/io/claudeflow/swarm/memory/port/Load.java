@@ -31,8 +31,12 @@ public final class Load {
     /** The pause of a writer between two writes, because this tests durability, not throughput. */
     public static final Duration PAUSE = Duration.ofMillis(20);
 
+    /** A failover takes some seconds, and more on a busy machine. */
+    public static final Duration LONGEST_OUTAGE = Duration.ofSeconds(30);
+
     private static final int WRITERS = 32;
-    private static final int AT_ONCE = 1_000;
+    /** Reads at the end. So few that a busy server answers them in time: repeated ones would queue behind those that have timed out. */
+    private static final int AT_ONCE = 100;
     /** One of this many entries is deleted again. */
     private static final int DELETED = 4;
 
@@ -69,12 +73,9 @@ public final class Load {
      */
     public record Report(int acknowledged, Duration outage, Duration slowest, Map<String, Integer> errors,
             List<EntryId> lost, List<EntryId> back) {
-        /** A failover takes some seconds, and more on a busy machine. */
-        private static final Duration BACK = Duration.ofSeconds(30);
-
         /** Prints the result, and checks that nothing was lost and that writes continued. */
         public void check(String what) {
-            check(what, BACK);
+            check(what, LONGEST_OUTAGE);
         }
 
         /** @param most the longest allowed time without an acknowledgement */

@@ -11,18 +11,13 @@ import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.OpenStore;
-import io.claudeflow.swarm.memory.port.StoreConfig;
-import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -40,13 +35,6 @@ class SplitIT {
     @AfterEach
     void stop() {
         members.forEach(ServerProcess::close);
-    }
-
-    private OpenStore<HazelcastStore> store() {
-        var addresses = members.stream().map(ServerProcess::address).collect(Collectors.joining(","));
-        return new OpenStore<>(
-                (vertx, context) -> new HazelcastStore(vertx, context, new StoreConfig(MemoryBackend.HAZELCAST,
-                        addresses, ServerProcess.PASSWORD, Duration.ofSeconds(5)), InstantSource.system()));
     }
 
     private static EntryId id(int number) {
@@ -83,7 +71,7 @@ class SplitIT {
         members = HazelcastProcess.start(folder, 64 << 20, HOSTS.subList(0, 2), List.of("first", "second"),
                 "-D" + HostsFileResolverProvider.PROPERTY + "=" + folder.resolve("hosts"),
                 "-Dsun.net.inetaddr.ttl=0", "-Dsun.net.inetaddr.negative.ttl=0");
-        try (var store = store()) {
+        try (var store = HazelcastProcess.store(members)) {
             fill(store, 3_000);
             names(HOSTS.getFirst() + " first\n");
             members.getFirst().restart();
@@ -97,7 +85,7 @@ class SplitIT {
     @Test
     void whatWasDeletedWithoutAMemberStaysDeleted() {
         members = HazelcastProcess.start(folder, 64 << 20, HOSTS);
-        try (var store = store()) {
+        try (var store = HazelcastProcess.store(members)) {
             fill(store, 100);
             members.getFirst().freeze();
             store.insistOnEach(50, (open, number) -> delete(open, id(number)));
@@ -113,7 +101,7 @@ class SplitIT {
     @Test
     void whoDoesNotSeeMostOfTheOthersAnswersNothing() {
         members = HazelcastProcess.start(folder, 64 << 20, HOSTS.subList(0, 2));
-        try (var store = store()) {
+        try (var store = HazelcastProcess.store(members)) {
             fill(store, 100);
             store.insist(HazelcastStore::probe);
             members.getFirst().close();
