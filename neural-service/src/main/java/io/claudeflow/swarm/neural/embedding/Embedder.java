@@ -5,6 +5,7 @@ import io.claudeflow.swarm.mesh.neural.Tensor;
 import io.claudeflow.swarm.neural.inference.InferenceService;
 import io.claudeflow.swarm.neural.model.Limits;
 import io.claudeflow.swarm.neural.model.ServedModel;
+import io.claudeflow.swarm.neural.model.WordPieceTokenizer;
 import io.claudeflow.swarm.neural.port.ModelStore;
 import io.claudeflow.swarm.neural.work.Deadline;
 import java.nio.charset.StandardCharsets;

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.neural.port.ModelSource;
 import io.claudeflow.swarm.neural.port.ModelStore;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +35,15 @@ public final class ModelImporter {
         }
         var type = ModelType.of(model.type());
         var signature = signature(model.name(), digest, type);
-        var vocabulary = type == ModelType.EMBEDDING
-                ? fetch(model.name(), model.path().replaceFirst("(/onnx)?/[^/?]*(?=\\?|$)", "/vocab.txt"),
-                        LARGEST_VOCABULARY)
-                : null;
+        var vocabulary = type == ModelType.EMBEDDING ? vocabulary(model) : null;
         return new ModelVersion(number, type, digest, vocabulary, signature, model.shownPath(), clock.instant(), null);
+    }
+
+    private String vocabulary(DeclaredModel model) {
+        var path = model.path().replaceFirst("(/onnx)?/[^/?]*(?=\\?|$)", "/vocab.txt");
+        var digest = fetch(model.name(), path, LARGEST_VOCABULARY);
+        var _ = new WordPieceTokenizer(new String(store.content(model.name(), digest), StandardCharsets.UTF_8));
+        return digest;
     }
 
     private String fetch(String model, String path, long most) {

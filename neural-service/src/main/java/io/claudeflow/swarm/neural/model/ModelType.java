@@ -39,10 +39,12 @@ public enum ModelType {
             case OPTIMIZATION -> rows && in.getFirst().width() == COST_FEATURES && out.getFirst().width() == 1
                     ? ""
                     : "FP32[-1, " + COST_FEATURES + "] to FP32[-1, 1]";
-            case EMBEDDING -> !in.isEmpty() && in.stream().allMatch(spec -> BERT_INPUTS.contains(spec.name()))
+            case EMBEDDING -> !in.isEmpty()
+                    && in.stream()
+                            .allMatch(spec -> BERT_INPUTS.contains(spec.name()) && spec.datatype() == DataType.INT64)
                     && !out.isEmpty() && out.getFirst().hasRows(DataType.FP32, 3)
                             ? ""
-                            : "the inputs of BERT to FP32[-1, -1, dimensions]";
+                            : "the INT64 inputs of BERT to FP32[-1, -1, dimensions]";
             case OTHER -> "";
         };
         if (!needed.isEmpty()) {

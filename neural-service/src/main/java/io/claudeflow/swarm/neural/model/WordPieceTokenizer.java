@@ -1,7 +1,6 @@
-package io.claudeflow.swarm.neural.embedding;
+package io.claudeflow.swarm.neural.model;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.neural.model.NeuralCodes;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,11 +21,21 @@ public final class WordPieceTokenizer {
     private static final Pattern ACCENT = Pattern.compile("\\p{Mn}");
 
     private final Map<String, Integer> ids = new HashMap<>();
+    private final int first;
+    private final int last;
+    private final int unknown;
 
-    /** @param vocabulary a {@code vocab.txt}: one token per line */
+    /**
+     * Throws InvalidModel if one of BERT's marks is missing.
+     *
+     * @param vocabulary a {@code vocab.txt}: one token per line
+     */
     public WordPieceTokenizer(String vocabulary) {
         var lines = vocabulary.lines().toList();
         IntStream.range(0, lines.size()).forEach(id -> ids.put(lines.get(id), id));
+        first = mark("[CLS]");
+        last = mark("[SEP]");
+        unknown = mark("[UNK]");
     }
 
     /** The ids of the text's first tokens, between the marks of begin and end. */
@@ -40,13 +49,13 @@ public final class WordPieceTokenizer {
                     .toArray();
             plain = new String(lower, 0, lower.length);
         }
-        var tokens = new ArrayList<>(List.of(mark("[CLS]")));
+        var tokens = new ArrayList<>(List.of(first));
         WORD.matcher(plain)
                 .results()
                 .flatMap(word -> pieces(word.group()).stream())
                 .limit(MOST_TOKENS - 2)
                 .forEach(tokens::add);
-        tokens.add(mark("[SEP]"));
+        tokens.add(last);
         return tokens.stream().mapToLong(Integer::longValue).toArray();
     }
 
@@ -64,7 +73,7 @@ public final class WordPieceTokenizer {
                 end = word.length();
             }
         }
-        return begin == word.length() ? pieces : List.of(mark("[UNK]"));
+        return begin == word.length() ? pieces : List.of(unknown);
     }
 
     private int mark(String token) {

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.neural.embedding;
+package io.claudeflow.swarm.neural.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

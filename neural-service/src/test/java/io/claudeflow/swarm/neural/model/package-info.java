@@ -1,0 +1,4 @@
+@NullMarked
+package io.claudeflow.swarm.neural.model;
+
+import org.jspecify.annotations.NullMarked;
