@@ -41,9 +41,7 @@ class LostMemberIT {
 
     private static final Logger LOG = LoggerFactory.getLogger(LostMemberIT.class);
     private static final int WRITERS = 32;
-    private static final Duration BEFORE = Duration.ofSeconds(3);
-    private static final Duration AFTER = Duration.ofSeconds(6);
-    /** The writes that each writer has to add once the members have settled. */
+    /** The writes that each writer has to add before an event, after it, and once the members have settled. */
     private static final int FURTHER = 20;
 
     private List<HazelcastProcess> members;
@@ -107,24 +105,26 @@ class LostMemberIT {
         }
     }
 
-    /** Runs an action among many writers. Each of them has to get through afterwards, and to find its last acknowledged write. */
-    private void writeAround(String what, Runnable action) throws InterruptedException {
+    private static void goOn(List<Writer> writers) {
+        var goals = writers.stream()
+                .collect(Collectors.toMap(writer -> writer, writer -> writer.writes.get() + FURTHER));
+        Awaitility.await("further writes")
+                .until(() -> goals.entrySet().stream().allMatch(goal -> goal.getKey().writes.get() >= goal.getValue()));
+    }
+
+    /** Many write until the remaining members have settled after an event. Each has to get through, and to find its last acknowledged write. */
+    private void writeAround(String what, Runnable event, List<HazelcastProcess> remaining)
+            throws InterruptedException {
         var errors = new ConcurrentHashMap<ErrorCode, AtomicLong>();
         var stopped = new AtomicBoolean();
         var writers = IntStream.range(0, WRITERS).mapToObj(number -> new Writer(number, errors)).toList();
         var threads = writers.stream().map(writer -> Thread.startVirtualThread(() -> writer.write(stopped))).toList();
         try {
-            Awaitility.await("first writes")
-                    .pollDelay(BEFORE)
-                    .until(() -> writers.stream().allMatch(writer -> writer.writes.get() > 0));
-            action.run();
-            Thread.sleep(AFTER);
-            var goals = writers.stream()
-                    .collect(Collectors.toMap(writer -> writer, writer -> writer.writes.get() + FURTHER));
-            Awaitility.await("further writes")
-                    .until(() -> goals.entrySet()
-                            .stream()
-                            .allMatch(goal -> goal.getKey().writes.get() >= goal.getValue()));
+            goOn(writers);
+            event.run();
+            goOn(writers);
+            remaining.forEach(HazelcastProcess::awaitReady);
+            goOn(writers);
         } finally {
             stopped.set(true);
         }
@@ -145,12 +145,9 @@ class LostMemberIT {
 
     @Test
     void nothingAcknowledgedIsLostWithMembers() throws InterruptedException {
-        writeAround("a member was killed", members.getFirst()::close);
-
-        members.getFirst().restart();
-        members.getFirst().awaitReady();
-        writeAround("it came back", () -> {});
-        writeAround("another one was killed", members.getLast()::close);
+        writeAround("a member was killed", members.getFirst()::close, members.subList(1, 3));
+        writeAround("it came back", members.getFirst()::restart, members);
+        writeAround("another one was killed", members.getLast()::close, members.subList(0, 2));
 
         members.getFirst().close();
         Awaitility.await("one of three, who writes nothing").until(this::refused);
@@ -168,9 +165,7 @@ class LostMemberIT {
     /** With Hazelcast's own settings they would wait for a minute. */
     @Test
     void theOthersGoOnWithoutAFrozenMember() throws InterruptedException {
-        writeAround("a member was frozen", members.getFirst()::freeze);
-
-        writeAround("it was thawed", members.getFirst()::thaw);
-        members.getFirst().awaitReady();
+        writeAround("a member was frozen", members.getFirst()::freeze, members.subList(1, 3));
+        writeAround("it was thawed", members.getFirst()::thaw, members);
     }
 }
