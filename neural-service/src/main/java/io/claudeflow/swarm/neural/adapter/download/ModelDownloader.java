@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +20,8 @@ import software.amazon.awssdk.utils.http.SdkHttpUtils;
 /** Opens the path of a model by its scheme. */
 public final class ModelDownloader implements ModelSource {
     private static final Pattern HUB = Pattern.compile("([\\w.-]+/[\\w.-]+)(?:@([\\w.-]+))?/(.+)");
+    private static final Pattern S3_ERROR = Pattern.compile("<Code>(\\w{1,64})</Code>");
+    private static final int ERROR_HEAD = 1_024;
     private static final Set<String> BUNDLED = Set.of("pattern-v1", "task-predictor-v2", "resource-opt-v1");
     private static final String BUNDLED_BUCKET = "models/";
     private static final int CONNECT_MS = 10_000;
@@ -104,9 +107,20 @@ public final class ModelDownloader implements ModelSource {
         }
         if (status != HttpURLConnection.HTTP_OK) {
             var answer = status + " " + Objects.requireNonNullElse(connection.getResponseMessage(), "");
+            var code = s3ErrorCode(connection);
             connection.disconnect();
-            throw new IOException(uri.getHost() + " answers " + answer.strip() + " for " + uri.getPath());
+            throw new IOException(uri.getHost() + " answers " + answer.strip() + " for " + uri.getPath() + code);
         }
         return connection.getInputStream();
+    }
+
+    /** In brackets, or empty. S3 answers 403 for a wrong key, a wrong clock and a missing right alike; only the body tells them apart. */
+    private static String s3ErrorCode(HttpURLConnection connection) {
+        try (var body = Objects.requireNonNullElseGet(connection.getErrorStream(), InputStream::nullInputStream)) {
+            var code = S3_ERROR.matcher(new String(body.readNBytes(ERROR_HEAD), StandardCharsets.UTF_8));
+            return code.find() ? " (" + code.group(1) + ")" : "";
+        } catch (IOException e) {
+            return "";
+        }
     }
 }

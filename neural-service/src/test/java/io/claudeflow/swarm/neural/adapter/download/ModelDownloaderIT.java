@@ -37,6 +37,7 @@ class ModelDownloaderIT {
                 Files.writeString(folder.resolve("accessKey"), "me\n");
                 Files.writeString(folder.resolve("secretKey"), "wrong");
                 assertFails(downloader, key, "answers 403");
+                assertFails(downloader, key, "(SignatureDoesNotMatch)");
                 Files.writeString(folder.resolve("secretKey"), "secret");
                 assertFails(downloader, "pattern-v1", "answers 404");
                 try (var content = downloader.open("s3://models/" + key)) {
