@@ -66,7 +66,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <jmh.version>1.37</jmh.version>
     <!-- What an everyday build leaves to -Dthorough. -->
-    <excludedGroups>thorough</excludedGroups>
+    <excludedGroups>thorough,fault</excludedGroups>
     <sim.seeds>40</sim.seeds>
     <!-- A test's JVM lives for seconds: what it compiles late it never earns back. Classes are verified in the end-to-end tests' swarms. -->
     <jvm.short>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${jvm.tls}</jvm.short>
