@@ -19,7 +19,8 @@ import sys
 HERE = os.path.dirname(os.path.abspath(__file__))
 SURFACE = HERE + "/src/main/resources/io/claudeflow/swarm/local/api/resource/surface.json"
 # Besides the kinds of the surface: the bodies of subresources and of deletions.
-BODIES = [("v1", "Binding"), ("v1", "DeleteOptions"), ("autoscaling/v1", "Scale"), ("authentication.k8s.io/v1", "TokenRequest")]
+BODIES = [("v1", "Binding"), ("v1", "DeleteOptions"), ("autoscaling/v1", "Scale"), ("authentication.k8s.io/v1", "TokenRequest"),
+          ("policy/v1", "Eviction")]
 REF = "#/components/schemas/"
 
 

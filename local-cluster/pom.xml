@@ -26,6 +26,7 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>zjsonpatch</artifactId></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>common</artifactId></dependency>

@@ -21,7 +21,7 @@ import io.claudeflow.swarm.local.api.rest.EventExpiry;
 import io.claudeflow.swarm.local.api.rest.Listing;
 import io.claudeflow.swarm.local.api.rest.NamespaceFinalizing;
 import io.claudeflow.swarm.local.api.rest.Patching;
-import io.claudeflow.swarm.local.api.rest.PodBinding;
+import io.claudeflow.swarm.local.api.rest.PodActions;
 import io.claudeflow.swarm.local.api.rest.Scaling;
 import io.claudeflow.swarm.local.api.rest.Updating;
 import io.claudeflow.swarm.local.api.schema.Schemas;
@@ -168,7 +168,7 @@ public final class ApiServer {
             var updating = new Updating(cluster);
             var deletion = new Deletion(cluster);
             return new Verbs(creation, updating, new Patching(cluster, creation, updating), deletion,
-                    new Listing(cluster), new Scaling(updating), new PodBinding(cluster, updating),
+                    new Listing(cluster), new Scaling(updating), new PodActions(cluster, updating, deletion),
                     new NamespaceFinalizing(updating), reviews, tokens);
         }
 

@@ -123,8 +123,8 @@ class ApiServerIT {
             refuses(404, "NotFound", server, "/nope", "/apis/example.io/v1/widgets", "/api/v1/things",
                     "/api/v1/namespaces/default/pods/p/things", "/apis/batch/v9/jobs");
             // Discovery of optional groups, OpenAPI of unserved ones, and kinds that kubectl describe namespace asks for.
-            refuses(404, "NotFound", server, "/apis/custom.metrics.k8s.io/v1beta2", "/apis/events.k8s.io/v1",
-                    "/apis/certificates.k8s.io", "/openapi/v3/apis/events.k8s.io/v1",
+            refuses(404, "NotFound", server, "/apis/custom.metrics.k8s.io/v1beta2", "/apis/node.k8s.io/v1",
+                    "/apis/certificates.k8s.io", "/openapi/v3/apis/node.k8s.io/v1",
                     "/api/v1/namespaces/default/limitranges", "/api/v1/namespaces/default/resourcequotas");
         }
     }

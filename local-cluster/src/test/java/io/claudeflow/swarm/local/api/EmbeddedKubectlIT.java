@@ -13,6 +13,6 @@ class EmbeddedKubectlIT extends KubectlContract {
     void namesWhatItDoesNotServe() {
         refuses("the embedded API does not serve v1/resourcequotas: use a real Kubernetes", "create", "quota", "q",
                 "--hard=pods=1");
-        refuses("the server doesn't have a resource type \"endpoints\"", "get", "endpoints");
+        refuses("the server doesn't have a resource type \"daemonsets\"", "get", "daemonsets");
     }
 }

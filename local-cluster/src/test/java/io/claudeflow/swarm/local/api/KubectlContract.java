@@ -238,4 +238,75 @@ abstract class KubectlContract {
         says("Status:       Active", "describe", "namespace", "default");
         says("widgets", "api-resources", "--api-group=example.io");
     }
+
+    /** Sends a document to that path of the API. */
+    private String[] post(String path, String json) throws IOException {
+        return new String[]{"create", "--raw", path, "-f", file("body.json", json).toString()};
+    }
+
+    @Test
+    void eventsAreOneInBothGroups() throws IOException {
+        says("created", "create", "namespace", "groups");
+        says("event.events.k8s.io/e created", "create", "-f", file("event.yaml", """
+                apiVersion: events.k8s.io/v1
+                kind: Event
+                metadata: {name: e, namespace: groups}
+                type: Normal
+                eventTime: "2026-01-01T00:00:00.000000Z"
+                reason: Scaled
+                note: to five
+                action: Scale
+                reportingController: swarm
+                reportingInstance: swarm-0
+                regarding: {kind: Widget, name: demo, namespace: groups}
+                """).toString());
+        says("v1: to five", "get", "events", "-n", "groups", "--field-selector=involvedObject.name=demo", "-o",
+                "jsonpath={.items[0].apiVersion}: {.items[0].message}");
+        says("events.k8s.io/v1: to five", "get", "events.events.k8s.io", "-n", "groups",
+                "--field-selector=regarding.name=demo", "-o", "jsonpath={.items[0].apiVersion}: {.items[0].note}");
+        says("widget/demo   to five", "get", "events.events.k8s.io", "-n", "groups");
+        says("deleted", "delete", "events.events.k8s.io", "e", "-n", "groups");
+        says("No resources found", "get", "events", "-n", "groups");
+    }
+
+    @Test
+    void evictionsObeyBudgets() throws IOException {
+        says("created", "create", "namespace", "evict");
+        says("created", "create", "serviceaccount", "default", "-n", "evict");
+        says("created", "create", "pdb", "budget", "-n", "evict", "--selector=app=a", "--min-available=1");
+        says("created", "run", "pending", "-n", "evict", "--image=i", "--labels=app=a");
+        says("created", "run", "running", "-n", "evict", "--image=i", "--labels=app=a");
+        status("pod/running",
+                "{\"phase\": \"Running\", \"conditions\": [{\"type\": \"Ready\", \"status\": \"True\"}]}");
+        status("pdb/budget", "{\"observedGeneration\": 1, \"disruptionsAllowed\": 0}");
+
+        says("Success", eviction("pending"));
+        refuses("Cannot evict pod as it would violate the pod's disruption budget", eviction("running"));
+        status("pdb/budget", "{\"disruptionsAllowed\": 1}");
+        says("Success", eviction("running"));
+
+        says("No resources found", "get", "pods", "-n", "evict");
+        refuses("pods \"running\" not found", eviction("running"));
+    }
+
+    private void status(String object, String status) {
+        says("patched", "patch", object, "-n", "evict", "--subresource=status", "--type=merge", "-p",
+                "{\"status\": " + status + "}");
+    }
+
+    private String[] eviction(String pod) throws IOException {
+        return post("/api/v1/namespaces/evict/pods/" + pod + "/eviction",
+                "{\"apiVersion\": \"policy/v1\", \"kind\": \"Eviction\", \"metadata\": {\"name\": \"" + pod + "\"}}");
+    }
+
+    @Test
+    void theAccessOfOthersIsReviewed() throws IOException {
+        var review = """
+                {"apiVersion": "authorization.k8s.io/v1", "kind": "%s", "spec": {"groups": ["system:masters"],
+                 "resourceAttributes": {"namespace": "default", "verb": "get", "resource": "pods"}}}""";
+        says("\"allowed\":true",
+                post("/apis/authorization.k8s.io/v1/subjectaccessreviews", review.formatted("SubjectAccessReview")));
+        says("\"allowed\":true", post("/apis/authorization.k8s.io/v1/namespaces/default/localsubjectaccessreviews",
+                review.formatted("LocalSubjectAccessReview")));
+    }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public final class Discovery {
     /** Not in the catalog, because nothing of it is stored. */
     private static final ResourceType POD_METRICS = new ResourceType(new GroupResource("metrics.k8s.io", "pods"),
-            "v1beta1", "PodMetrics", "", true,
+            "metrics.k8s.io", "v1beta1", "PodMetrics", "", true,
             List.of(), List.of(), Set.of(), Set.of("get", "list"), Set.of(), "", () -> {
                 throw new IllegalStateException("PodMetrics has no schema");
             }, null);
@@ -214,6 +214,7 @@ public final class Discovery {
                 case "exec" -> Optional.of(new Subresource("", "v1", "PodExecOptions", CONNECT));
                 case "portforward" -> Optional.of(new Subresource("", "v1", "PodPortForwardOptions", CONNECT));
                 case "binding" -> Optional.of(new Subresource("", "v1", "Binding", CREATE));
+                case "eviction" -> Optional.of(new Subresource("policy", "v1", "Eviction", CREATE));
                 case "token" -> Optional.of(new Subresource("authentication.k8s.io", "v1", "TokenRequest", CREATE));
                 default -> Optional.empty();
             };

@@ -209,6 +209,13 @@ public final class ApiException extends RuntimeException {
                 + current, details);
     }
 
+    /** A temporary rejection, for example of an eviction. */
+    public static ApiException tooManyRequests(String sentence, String cause) {
+        var details = KubeJson.object();
+        details.putArray("causes").addObject().put("reason", "DisruptionBudget").put("message", cause);
+        return new ApiException(429, "TooManyRequests", sentence, details);
+    }
+
     public static ApiException notImplemented(String sentence) {
         return plain(501, "NotImplemented", sentence);
     }

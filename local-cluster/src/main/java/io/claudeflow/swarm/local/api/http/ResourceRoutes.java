@@ -135,6 +135,7 @@ final class ResourceRoutes {
             case "log" -> only("GET", request, new Answer.Log(call));
             case "exec", "portforward" -> new Answer.Connection(call);
             case "binding" -> posted(call, request, verbs.pods()::bind);
+            case "eviction" -> posted(call, request, verbs.pods()::evict);
             case "token" -> posted(call, request,
                     (c, body) -> verbs.tokens().request(c.namespace(), c.name(), body));
             case "finalize" -> {

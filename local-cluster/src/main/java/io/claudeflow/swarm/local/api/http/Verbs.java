@@ -7,11 +7,11 @@ import io.claudeflow.swarm.local.api.rest.Deletion;
 import io.claudeflow.swarm.local.api.rest.Listing;
 import io.claudeflow.swarm.local.api.rest.NamespaceFinalizing;
 import io.claudeflow.swarm.local.api.rest.Patching;
-import io.claudeflow.swarm.local.api.rest.PodBinding;
+import io.claudeflow.swarm.local.api.rest.PodActions;
 import io.claudeflow.swarm.local.api.rest.Scaling;
 import io.claudeflow.swarm.local.api.rest.Updating;
 
 /** The implementations of all verbs for resource requests. */
 public record Verbs(Creation creation, Updating updating, Patching patching, Deletion deletion, Listing listing,
-        Scaling scaling, PodBinding pods, NamespaceFinalizing namespaces, Reviews reviews,
+        Scaling scaling, PodActions pods, NamespaceFinalizing namespaces, Reviews reviews,
         ServiceAccountTokens tokens) {}

@@ -52,7 +52,9 @@ public final class BuiltInKinds {
                 ? "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions."
                 : "io.k8s.api." + (group.isEmpty() ? "core" : group.split("\\.")[0]) + ".") + version + "." + kind;
         var verbs = KubeJson.strings(row.path("verbs"));
-        return new ResourceType(new GroupResource(group, KubeJson.string(row, "plural")), version, kind,
+        // The Events of both groups are the same objects.
+        var stored = kind.equals("Event") ? EVENTS : new GroupResource(group, KubeJson.string(row, "plural"));
+        return new ResourceType(stored, group, version, kind,
                 kind.toLowerCase(Locale.ROOT), !KubeJson.string(row, "scope").equals("Cluster"),
                 KubeJson.strings(row.path("shortNames")), KubeJson.strings(row.path("categories")),
                 Set.copyOf(KubeJson.strings(row.path("subresources"))),

@@ -48,7 +48,7 @@ public final class CustomKinds {
         version.path("selectableFields").forEach(f -> selectable.add(KubeJson.string(f, "jsonPath").substring(1)));
         var resource = new GroupResource(group, KubeJson.string(names, "plural"));
         var schema = schema(version, schemas);
-        return new ResourceType(resource, KubeJson.string(version, "name"), kind,
+        return new ResourceType(resource, group, KubeJson.string(version, "name"), kind,
                 singular.isEmpty() ? kind.toLowerCase(Locale.ROOT) : singular,
                 KubeJson.string(spec, "scope").equals("Namespaced"), KubeJson.strings(names.path("shortNames")),
                 KubeJson.strings(names.path("categories")), Set.copyOf(subresources), ResourceType.ALL_VERBS,

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A resource in one version, built-in or custom.
  *
- * @param stored       identifies its objects in the store
+ * @param stored       identifies its objects in the store; events of both groups are stored together
+ * @param group        the API group, empty for the core group
  * @param version      such as {@code v1}
  * @param singular     lower case
  * @param subresources such as {@code status}, {@code scale}
@@ -22,17 +23,12 @@ import org.jspecify.annotations.Nullable;
  * @param schemaSource creates the schema on first use
  * @param custom       the entry in the CustomResourceDefinition's {@code versions}, or null for built-in kinds
  */
-public record ResourceType(GroupResource stored, String version, String kind, String singular,
+public record ResourceType(GroupResource stored, String group, String version, String kind, String singular,
         boolean namespaced,
         List<String> shortNames, List<String> categories, Set<String> subresources, Set<String> verbs,
         Set<String> selectable, String definition, Supplier<Schema> schemaSource, @Nullable ObjectNode custom) {
     public static final Set<String> ALL_VERBS = Set.of("create", "delete", "deletecollection", "get", "list", "patch",
             "update", "watch");
-
-    /** The API group, empty for the core group. */
-    public String group() {
-        return stored.group();
-    }
 
     public String plural() {
         return stored.plural();

@@ -24,8 +24,6 @@ public final class Surface {
         SUBRESOURCES(""),
         /** Query parameters. */
         PARAMETERS("the query parameter "),
-        /** Media types of request bodies. */
-        BODIES("request bodies of type "),
         /** Media types of answers. */
         ANSWERS("answers of type "),
         /** The first segment of paths that belong to no resource. */

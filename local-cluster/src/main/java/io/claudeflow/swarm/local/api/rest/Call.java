@@ -56,4 +56,9 @@ public record Call(ResourceType type, String namespace, String name, String subr
     public Call named(String other) {
         return new Call(type, namespace, other, subresource, query, user, userAgent, warnings);
     }
+
+    /** The same call for the object itself instead of the subresource. */
+    public Call main() {
+        return new Call(type, namespace, name, "", query, user, userAgent, warnings);
+    }
 }

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.local.api.rest;
 
-import io.claudeflow.swarm.local.api.kind.EventTimes;
+import io.claudeflow.swarm.local.api.kind.EventForms;
 import io.claudeflow.swarm.local.api.resource.BuiltInKinds;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -20,7 +20,7 @@ public final class EventExpiry {
     public void sweep() {
         var oldest = cluster.clock().instant().minus(KEPT);
         for (var event : cluster.store().list(BuiltInKinds.EVENTS, "")) {
-            if (before(EventTimes.lastSeen(event), oldest)) {
+            if (before(EventForms.lastSeen(event), oldest)) {
                 cluster.store().remove(BuiltInKinds.EVENTS, event);
             }
         }

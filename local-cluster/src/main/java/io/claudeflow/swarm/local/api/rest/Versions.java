@@ -2,6 +2,7 @@ package io.claudeflow.swarm.local.api.rest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.local.api.json.KubeJson;
+import io.claudeflow.swarm.local.api.kind.EventForms;
 import io.claudeflow.swarm.local.api.resource.BuiltInKinds;
 import io.claudeflow.swarm.local.api.resource.Catalog;
 import io.claudeflow.swarm.local.api.resource.CustomKinds;
@@ -18,6 +19,9 @@ final class Versions {
         if (KubeJson.string(stored, "apiVersion").equals(type.apiVersion())) {
             return stored;
         }
+        if (type.apiVersion().equals(EventForms.NEW)) {
+            return EventForms.toNew(stored);
+        }
         var out = KubeJson.object();
         out.setAll(stored);
         // The objects that the server creates at its start are stored without their kind.
@@ -26,6 +30,9 @@ final class Versions {
 
     /** The object in its storage version. */
     static ObjectNode stored(ResourceType type, ObjectNode object, Catalog catalog, Store store) {
+        if (type.apiVersion().equals(EventForms.NEW)) {
+            return EventForms.toCore(object);
+        }
         if (type.custom() != null && catalog.all().stream().filter(t -> t.is(type.stored())).count() > 1) {
             var definition = store.get(new ObjectKey(BuiltInKinds.DEFINITIONS, "", type.stored().toString()));
             definition.ifPresent(d -> object.put("apiVersion", type.group() + "/" + CustomKinds.storageVersion(d)));

@@ -7,7 +7,7 @@ import static io.claudeflow.swarm.local.api.table.Column.wide;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.local.api.json.KubeJson;
-import io.claudeflow.swarm.local.api.kind.EventTimes;
+import io.claudeflow.swarm.local.api.kind.EventForms;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +38,7 @@ final class BuiltInColumns {
             case "HorizontalPodAutoscaler" -> WorkloadColumns.autoscaler(age());
             case "PodDisruptionBudget" -> WorkloadColumns.budget(age());
             case "Service" -> NetworkColumns.service(age());
+            case "Endpoints" -> NetworkColumns.endpoints(age());
             case "EndpointSlice" -> NetworkColumns.slice(age());
             case "NetworkPolicy" -> List.of(
                     text("Pod-Selector", o -> Cells.selector(o.path("spec").path("podSelector"))), age());
@@ -57,14 +58,17 @@ final class BuiltInColumns {
     /** Events are the only kind without a name column at the start. */
     List<Column> events() {
         return List.of(
-                text("Last Seen", o -> Cells.ago(EventTimes.lastSeen(o), clock)),
+                text("Last Seen", o -> Cells.ago(EventForms.lastSeen(o), clock)),
                 text("Type", o -> KubeJson.string(o, "type")), text("Reason", o -> KubeJson.string(o, "reason")),
-                text("Object", o -> KubeJson.string(o, "involvedObject", "kind").toLowerCase(Locale.ROOT) + "/"
-                        + KubeJson.string(o, "involvedObject", "name")),
+                text("Object", o -> {
+                    var object = o.has("regarding") ? o.path("regarding") : o.path("involvedObject");
+                    return KubeJson.string(object, "kind").toLowerCase(Locale.ROOT) + "/"
+                            + KubeJson.string(object, "name");
+                }),
                 wide("Subobject", o -> KubeJson.string(o, "involvedObject", "fieldPath")),
                 wide("Source", o -> Cells.or(KubeJson.string(o, "source", "component"),
                         KubeJson.string(o, "reportingComponent"))),
-                text("Message", o -> KubeJson.string(o, "message").strip()),
+                text("Message", o -> Cells.or(KubeJson.string(o, "message"), KubeJson.string(o, "note")).strip()),
                 wide("First Seen", o -> Cells.ago(Cells.or(KubeJson.string(o, "firstTimestamp"),
                         KubeJson.string(o, "eventTime")), clock)),
                 wide("Count", o -> String.valueOf(Math.max(1, o.path("count").asInt(1)))),

@@ -8,7 +8,7 @@ import io.claudeflow.swarm.local.api.json.KubeJson;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Columns of Services and EndpointSlices. */
+/** Columns of Services, their endpoints and slices. */
 final class NetworkColumns {
     private static final int SHOWN = 3;
 
@@ -42,21 +42,37 @@ final class NetworkColumns {
         return Cells.or(String.join(",", out), Cells.NONE);
     }
 
+    static List<Column> endpoints(Column age) {
+        return List.of(text("Endpoints", o -> {
+            var out = new ArrayList<String>();
+            for (var subset : o.path("subsets")) {
+                for (var address : subset.path("addresses")) {
+                    if (subset.path("ports").isEmpty()) {
+                        out.add(KubeJson.string(address, "ip"));
+                    }
+                    subset.path("ports")
+                            .forEach(p -> out.add(KubeJson.string(address, "ip") + ":" + p.path("port").asText()));
+                }
+            }
+            return shortened(out, Cells.NONE);
+        }), age);
+    }
+
     static List<Column> slice(Column age) {
         return List.of(text("AddressType", o -> KubeJson.string(o, "addressType")), text("Ports", o -> {
             var out = new ArrayList<String>();
             o.path("ports").forEach(p -> out.add(p.path("port").asText()));
-            return shortened(out);
+            return shortened(out, "<unset>");
         }), text("Endpoints", o -> {
             var out = new ArrayList<String>();
             o.path("endpoints").forEach(e -> out.addAll(KubeJson.strings(e.path("addresses"))));
-            return shortened(out);
+            return shortened(out, "<unset>");
         }), age);
     }
 
-    private static String shortened(List<String> items) {
+    private static String shortened(List<String> items, String none) {
         if (items.isEmpty()) {
-            return "<unset>";
+            return none;
         }
         return items.size() <= SHOWN
                 ? String.join(",", items)

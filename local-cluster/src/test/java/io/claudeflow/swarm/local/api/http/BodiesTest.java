@@ -97,6 +97,19 @@ class BodiesTest {
     }
 
     @Test
+    void readsYaml() {
+        for (var text : List.of("a: b", "---\n# A comment.\na: b\n", "{a: b}")) {
+            var yaml = text.getBytes(StandardCharsets.UTF_8);
+            assertEquals("b", bodies.object(yaml, "application/yaml; charset=utf-8").path("a").asText(), text);
+            assertEquals("b", bodies.patch(yaml, "application/apply-patch+yaml").path("a").asText(), text);
+        }
+        for (var text : List.of("a: [", "{a: ", "- a", "")) {
+            var yaml = text.getBytes(StandardCharsets.UTF_8);
+            assertEquals(400, assertThrows(ApiException.class, () -> bodies.object(yaml, "application/yaml")).code());
+        }
+    }
+
+    @Test
     void readsJson() {
         assertEquals("b",
                 bodies.object("{\"a\":\"b\"}".getBytes(StandardCharsets.UTF_8), "application/json").path("a").asText());
@@ -134,10 +147,8 @@ class BodiesTest {
 
     @Test
     void namesTheMediaTypesThatOnlyARealKubernetesServes() {
-        var yaml = "a: b".getBytes(StandardCharsets.UTF_8);
         for (Executable request : List.<Executable>of(() -> Accepted.of("application/yaml"),
-                () -> Accepted.of(PROTOBUF + ";stream=watch"), () -> bodies.object(yaml, "application/yaml"),
-                () -> bodies.patch(yaml, "application/apply-patch+yaml"))) {
+                () -> Accepted.of(PROTOBUF + ";stream=watch"))) {
             var refused = assertThrows(ApiException.class, request);
             assertEquals(501, refused.code());
             assertTrue(String.valueOf(refused.getMessage()).contains("of type application/"), refused.getMessage());
