@@ -736,7 +736,7 @@ spec:
                     x-kubernetes-validations:
                     - message: topologyRatios must be whole percentages that sum to
                         100
-                      rule: self.map(t, self[t]).sum() == 100
+                      rule: '[self.map(t, self[t])].all(shares, shares.sum() == 100)'
                     - message: 'topologyRatios must be keyed by agent types: lower-case
                         letters, digits and hyphens, at most 63'
                       rule: self.all(t, t.size() <= 63 && t.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))

@@ -63,6 +63,7 @@ class RuleCheckTest {
         "self.s.matches('b') | {'s': 'abc'}",
         "self.list.all(x, self.list.exists_one(y, y.name == x.name)) | {'list': [{'name': 'a'}, {'name': 'b'}]}",
         "self.map.map(k, self.map[k]).sum() == 100 | {'map': {'a': 60, 'b': 40}}",
+        "[self.map.map(k, self.map[k])].all(shares, shares.sum() == 100) | {'map': {'a': 60, 'b': 40}}",
         "self.map.all(k, k.size() <= 3 && self.map[k] > 0) | {'map': {'abc': 1}}", "self.__in__ == 'x' | {'in': 'x'}",
         "size(self.list.filter(x, x.name == 'a')) == 1 | {'list': [{'name': 'a'}]}",
         "self.time < timestamp('2030-01-01T00:00:00Z') | {'time': '2026-01-01T00:00:00Z'}",

@@ -36,7 +36,9 @@ public record AutoscalingSpec(
         @Min(1) @Max(100) @Nullable Integer targetUtilization,
         @JsonPropertyDescription("Percent of agents by type; the numbers sum to 100.") //
         @Size(max = 64) //
-        @ValidationRule(value = "self.map(t, self[t]).sum() == 100", //
+        // Old API servers take the result of map() to be unbounded, and refuse the cost of its sum. For a variable of all() they
+        // assume the size of self, which is the right one here.
+        @ValidationRule(value = "[self.map(t, self[t])].all(shares, shares.sum() == 100)", //
                 message = "topologyRatios must be whole percentages that sum to 100") //
         //
         @ValidationRule(value = "self.all(t, t.size() <= 63 &&"
