@@ -34,6 +34,19 @@ public record TaskSpec(String executor, String script, Map<String, String> param
         }
     }
 
+    /**
+     * With the strategy parallel and without settings for decisions.
+     *
+     * @deprecated use {@link #builder()}
+     */
+    @Deprecated
+    public TaskSpec(String executor, String script, Map<String, String> parameters, Map<String, String> environment,
+            int priority, Matching matching, Timeouts timeouts, Retries retries, Resume resume, StepPlace place,
+            Workflow workflow) {
+        this(executor, script, parameters, environment, priority, matching, timeouts, retries, resume, place, workflow,
+                Strategy.PARALLEL, DecisionSettings.NONE);
+    }
+
     /** Begins with the defaults of a script that any agent may run. */
     public static TaskSpecBuilder builder() {
         return new TaskSpecBuilder();

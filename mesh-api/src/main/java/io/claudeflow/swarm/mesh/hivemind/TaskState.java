@@ -48,6 +48,54 @@ public record TaskState(String taskUid, TaskOrigin origin, String namespace, Str
                 subtasks, transitions, null, null, null);
     }
 
+    /**
+     * For a task that one agent runs, with the strategy that the submitter has chosen.
+     *
+     * @deprecated use the constructor that takes a {@link CheckpointInfo}
+     */
+    @Deprecated
+    public TaskState(String taskUid, TaskOrigin origin, String namespace, String name, long generation, long seq,
+            TaskPhase phase, int attempts, List<String> agents, @Nullable Integer progressPercent,
+            @Nullable String progressMessage, Instant submittedAt, @Nullable Instant startedAt,
+            @Nullable Instant finishedAt, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
+            @Nullable String reason, @Nullable String message, Saved saved, List<JobAttempt> jobs,
+            List<SubtaskState> subtasks, List<TaskTransition> transitions) {
+        this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent,
+                progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
+                saved.info(), jobs, subtasks, transitions);
+    }
+
+    /**
+     * For a task whose agents no model has chosen.
+     *
+     * @deprecated use the constructor that takes a {@link CheckpointInfo}
+     */
+    @Deprecated
+    public TaskState(String taskUid, TaskOrigin origin, String namespace, String name, long generation, long seq,
+            TaskPhase phase, int attempts, List<String> agents, @Nullable Integer progressPercent,
+            @Nullable String progressMessage, Instant submittedAt, @Nullable Instant startedAt,
+            @Nullable Instant finishedAt, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
+            @Nullable String reason, @Nullable String message, Saved saved, List<JobAttempt> jobs,
+            List<SubtaskState> subtasks, List<TaskTransition> transitions, @Nullable DecisionState decision,
+            @Nullable ChosenStrategy chosen) {
+        this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent,
+                progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
+                saved.info(), jobs, subtasks, transitions, decision, chosen, null);
+    }
+
+    /**
+     * A copy with a chosen strategy.
+     *
+     * @deprecated pass the strategy to the constructor
+     */
+    @Deprecated
+    public TaskState with(ChosenStrategy other) {
+        return new TaskState(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents,
+                progressPercent,
+                progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
+                saved, jobs, subtasks, transitions, decision, other, placedBy);
+    }
+
     /** A copy with a decision. */
     public TaskState with(DecisionState other) {
         return new TaskState(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents,

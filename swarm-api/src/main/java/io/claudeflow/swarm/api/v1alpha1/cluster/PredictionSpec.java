@@ -23,4 +23,14 @@ public record PredictionSpec(
                 + " Default: adapted so that 1 % of the steps wait more than 2s.") //
         @Min(value = 0, inclusive = false) @Max(value = 1, inclusive = false) @Nullable BigDecimal confidence,
         @JsonPropertyDescription("After how long the load repeats, for example 1d; 1d at most counts. Default: it does not.") //
-        @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String season) {}
+        @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String season) {
+    /**
+     * Leaves {@code season} unset.
+     *
+     * @deprecated use the constructor with all components
+     */
+    @Deprecated
+    public PredictionSpec(@Nullable String model, @Nullable String horizon, @Nullable BigDecimal confidence) {
+        this(model, horizon, confidence, null);
+    }
+}

@@ -43,6 +43,18 @@ public record SwarmClusterStatus(
         conditions = Absent.list(conditions);
     }
 
+    /**
+     * Leaves {@code autoscaling} unset.
+     *
+     * @deprecated use {@link #builder()}
+     */
+    @Deprecated
+    public SwarmClusterStatus(@Nullable Phase phase, @Nullable Long observedGeneration, @Nullable Integer replicas,
+            @Nullable String selector, @Nullable AgentCounts agents, @Nullable MeshStatus mesh,
+            Map<String, String> endpoints, List<Condition> conditions) {
+        this(phase, observedGeneration, replicas, selector, agents, mesh, null, endpoints, conditions);
+    }
+
     /** An empty builder. */
     public static Builder builder() {
         return new Builder();
