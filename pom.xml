@@ -27,6 +27,7 @@
     <module>swarm-cli</module>
     <module>benchmarks</module>
     <module>qa/arch</module>
+    <module>qa/compat</module>
     <module>qa/e2e</module>
   </modules>
 
