@@ -3,13 +3,18 @@ package io.claudeflow.swarm.hivemind.codec;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import io.claudeflow.swarm.hivemind.codec.v1.BallotRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.CouncilRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.DrainRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.FooterRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.HeaderRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.RetryRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.SnapshotRecord;
+import io.claudeflow.swarm.hivemind.codec.v1.StepRecord;
+import io.claudeflow.swarm.hivemind.codec.v1.TaskRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.TotalsRecord;
+import io.claudeflow.swarm.hivemind.codec.v1.VoteRecord;
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.ClientSession;
@@ -26,6 +31,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
@@ -35,53 +41,100 @@ import org.jspecify.annotations.Nullable;
  * Writes and reads the ledger's image as a stream of records, each preceded by its length; the last one has their number and a checksum.
  */
 public final class SnapshotCodec {
-    /** Larger than any record: the sizes of a task's spec, result and checkpoint are limited to far less. */
-    private static final int MAX_RECORD_BYTES = 16 * 1024 * 1024;
+    /**
+     * The most bytes of steps or ballots that are written inside their task or decision, which is also the largest record that replicas of
+     * the previous release read. Beyond it each is a record of its own, because Protobuf can neither write nor read a message of 2 GiB.
+     */
+    public static final int MAX_NESTED_BYTES = 16 << 20;
 
     private SnapshotCodec() {}
 
     /** Writes and flushes, but does not close the stream. Equal images give equal bytes. */
     public static void write(LedgerImage image, OutputStream target) throws IOException {
-        var checksum = new CRC32C();
-        var checked = new CheckedOutputStream(target, checksum);
-        var out = CodedOutputStream.newInstance(checked);
-        out.useDeterministicSerialization();
-        write(out, SnapshotRecord.newBuilder().setHeader(header(image)).build());
+        write(image, target, MAX_NESTED_BYTES);
+    }
+
+    static void write(LedgerImage image, OutputStream target, int maxNestedBytes) throws IOException {
+        var out = new Writer(target, maxNestedBytes);
+        out.write(SnapshotRecord.newBuilder().setHeader(header(image)));
         for (var agent : image.agents()) {
-            write(out, SnapshotRecord.newBuilder().setAgent(AgentRecords.write(agent)).build());
+            out.write(SnapshotRecord.newBuilder().setAgent(AgentRecords.write(agent)));
         }
         for (var task : image.tasks()) {
-            write(out, SnapshotRecord.newBuilder().setTask(TaskRecords.write(task)).build());
+            out.write(TaskRecords.write(task));
         }
         for (var stone : image.tombstones()) {
-            write(out, SnapshotRecord.newBuilder().setTombstone(ClientRecords.write(stone)).build());
+            out.write(SnapshotRecord.newBuilder().setTombstone(ClientRecords.write(stone)));
         }
         for (var client : image.clients()) {
-            write(out, SnapshotRecord.newBuilder().setClient(ClientRecords.write(client)).build());
+            out.write(SnapshotRecord.newBuilder().setClient(ClientRecords.write(client)));
         }
-        write(out, SnapshotRecord.newBuilder().setCouncil(DecisionRecords.write(image.decisions())).build());
+        out.write(SnapshotRecord.newBuilder().setCouncil(DecisionRecords.write(image.decisions())));
         for (var decision : image.decisions().decisions()) {
-            write(out, SnapshotRecord.newBuilder().setVote(DecisionRecords.write(decision)).build());
+            out.write(DecisionRecords.write(decision));
         }
         for (var history : image.histories()) {
-            write(out, SnapshotRecord.newBuilder().setHistory(TaskRecords.write(history)).build());
+            out.write(SnapshotRecord.newBuilder().setHistory(TaskRecords.write(history)));
         }
         for (var register : image.registers()) {
-            write(out, SnapshotRecord.newBuilder().setRegister(RegisterRecords.write(register)).build());
+            out.write(SnapshotRecord.newBuilder().setRegister(RegisterRecords.write(register)));
         }
-        out.flush();
-        long records = 2L + image.agents().size() + image.tasks().size() + image.tombstones().size()
-                + image.clients().size() + image.decisions().decisions().size() + image.histories().size()
-                + image.registers().size();
-        var footer = FooterRecord.newBuilder().setRecords(records).setCrc32C((int) checksum.getValue());
-        write(out, SnapshotRecord.newBuilder().setFooter(footer).build());
-        out.flush();
+        out.finish();
         target.flush();
     }
 
-    private static void write(CodedOutputStream out, SnapshotRecord record) throws IOException {
-        out.writeUInt32NoTag(record.getSerializedSize());
-        record.writeTo(out);
+    /** Writes records, and counts them and their checksum for the footer. */
+    private static final class Writer {
+        private final CRC32C checksum = new CRC32C();
+        private final CodedOutputStream out;
+        private final int maxNestedBytes;
+        private long records;
+
+        Writer(OutputStream target, int maxNestedBytes) {
+            this.maxNestedBytes = maxNestedBytes;
+            out = CodedOutputStream.newInstance(new CheckedOutputStream(target, checksum));
+            out.useDeterministicSerialization();
+        }
+
+        void write(TaskRecord task) throws IOException {
+            if (fit(task.getStepsList())) {
+                write(SnapshotRecord.newBuilder().setTask(task));
+                return;
+            }
+            for (var step : task.getStepsList()) {
+                write(SnapshotRecord.newBuilder().setStep(step));
+            }
+            write(SnapshotRecord.newBuilder().setTask(task.toBuilder().clearSteps()));
+        }
+
+        void write(VoteRecord vote) throws IOException {
+            if (fit(vote.getBallotsList())) {
+                write(SnapshotRecord.newBuilder().setVote(vote));
+                return;
+            }
+            for (var ballot : vote.getBallotsList()) {
+                write(SnapshotRecord.newBuilder().setBallot(ballot));
+            }
+            write(SnapshotRecord.newBuilder().setVote(vote.toBuilder().clearBallots()));
+        }
+
+        private boolean fit(List<? extends MessageLite> nested) {
+            return nested.stream().mapToLong(MessageLite::getSerializedSize).sum() <= maxNestedBytes;
+        }
+
+        void write(SnapshotRecord.Builder next) throws IOException {
+            var record = next.build();
+            out.writeUInt32NoTag(record.getSerializedSize());
+            record.writeTo(out);
+            records++;
+        }
+
+        void finish() throws IOException {
+            out.flush();
+            var footer = FooterRecord.newBuilder().setRecords(records).setCrc32C((int) checksum.getValue());
+            write(SnapshotRecord.newBuilder().setFooter(footer));
+            out.flush();
+        }
     }
 
     /**
@@ -101,6 +154,8 @@ public final class SnapshotCodec {
         var decisions = new ArrayList<Decision>();
         var histories = new ArrayList<RunHistory>();
         var registers = new ArrayList<Register>();
+        var steps = new ArrayList<StepRecord>();
+        var ballots = new ArrayList<BallotRecord>();
         try {
             for (long records = 0;; records++) {
                 int before = (int) checksum.getValue();
@@ -108,11 +163,20 @@ public final class SnapshotCodec {
                 switch (record.getBodyCase()) {
                     case HEADER -> header = header(record.getHeader());
                     case AGENT -> agents.add(AgentRecords.read(record.getAgent()));
-                    case TASK -> tasks.add(TaskRecords.read(record.getTask()));
+                    case STEP -> steps.add(record.getStep());
+                    case TASK -> {
+                        tasks.add(TaskRecords.read(record.getTask().toBuilder().addAllSteps(steps).build()));
+                        steps.clear();
+                    }
                     case TOMBSTONE -> tombstones.add(ClientRecords.read(record.getTombstone()));
                     case CLIENT -> clients.add(ClientRecords.read(record.getClient()));
                     case COUNCIL -> queen = record.getCouncil();
-                    case VOTE -> decisions.add(DecisionRecords.read(record.getVote()));
+                    case BALLOT -> ballots.add(record.getBallot());
+                    case VOTE -> {
+                        decisions
+                                .add(DecisionRecords.read(record.getVote().toBuilder().addAllBallots(ballots).build()));
+                        ballots.clear();
+                    }
                     case HISTORY -> histories.add(TaskRecords.read(record.getHistory()));
                     case REGISTER -> registers.add(RegisterRecords.read(record.getRegister()));
                     case FOOTER -> {
@@ -138,9 +202,10 @@ public final class SnapshotCodec {
             throw new UnreadableException("the snapshot is cut: it has no footer", null);
         }
         int size = CodedInputStream.readRawVarint32(first, in);
-        if (size < 0 || size > MAX_RECORD_BYTES) {
+        if (size < 0) {
             throw new UnreadableException("the snapshot is damaged: a record of " + size + " bytes", null);
         }
+        // No length is refused: a damaged one costs no more memory than the rest of the file, because the bytes are allocated as they come.
         var bytes = in.readNBytes(size);
         if (bytes.length < size) {
             throw new UnreadableException("the snapshot is cut in the middle of a record", null);

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +56,32 @@ class GoldenTest {
             var read = SnapshotCodec.read(new ByteArrayInputStream(golden));
             assertEquals(image.getValue(), read);
             assertArrayEquals(golden, bytes(read));
+        }
+    }
+
+    @Test
+    void stepsAndBallotsAsRecordsOfTheirOwn() throws IOException {
+        var written = new ByteArrayOutputStream();
+        SnapshotCodec.write(GoldenSamples.image3(), written, 0);
+
+        var golden = golden("snapshot-3-parts.bin", written.toByteArray());
+
+        assertEquals(GoldenSamples.image3(), SnapshotCodec.read(new ByteArrayInputStream(golden)));
+        assertArrayEquals(golden, written.toByteArray());
+    }
+
+    /** Release dd4c9eb wrote it, with 256 results of 64 KiB in the record of one task, and refused to read it. */
+    @Test
+    void aRecordOfMoreThan16MiB() throws IOException {
+        var golden = new GZIPInputStream(new ByteArrayInputStream(golden("snapshot-3-large.bin.gz", null)));
+
+        var image = SnapshotCodec.read(golden);
+
+        var steps = image.tasks().getLast().steps();
+        assertEquals(257, steps.size());
+        for (int item = 0; item < 256; item++) {
+            var result = Objects.requireNonNull(steps.get(item + 1).end()).result();
+            assertEquals("%065536d".formatted(item), result);
         }
     }
 

@@ -79,6 +79,8 @@ final class RaftSettings {
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, entries);
         RaftServerConfigKeys.Snapshot.setCreationGap(properties, 1);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 2);
+        // Eight chunks are under way to a follower at once. With the default of 16 MB, a large snapshot would take 128 MB and their copies.
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("1MB"));
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         // Keeps enough of the log that a follower which is slightly behind does not need a whole snapshot.
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, entries / 2);
