@@ -30,7 +30,7 @@ public final class Electorate {
 
     static void check(VotingRules.Reader reader) {
         boolean all = reader.text("voters.pick", Set.of("diverse", "all", "lot")).equals("all");
-        reader.number("voters.max", 1, all ? 10_000 : 101);
+        reader.number("voters.max", 1, all ? VotingRules.MAX_VOTERS : 101);
         reader.text("weights.by", Set.of("equal", "explicit"));
         reader.decimal("weights.queen", "weights from 0 to 1000", MOST);
         if (reader.share("weights.maxShare").signum() == 0) {

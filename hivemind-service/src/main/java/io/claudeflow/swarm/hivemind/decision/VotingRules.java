@@ -35,6 +35,8 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         String onNoDecision, VetoBy vetoBy, Duration vetoWindow, boolean revote) {
     /** Prefix of an option's name. */
     public static final String OPTION = "option:";
+    /** Most voters of one decision. */
+    public static final int MAX_VOTERS = 10_000;
     static final String FAIL = "fail";
     static final String QUEEN = "queen";
     static final String RETRY = "retry";
@@ -103,7 +105,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         }
         var rules = new VotingRules(all, mode, threshold, reader.share("quorum"),
                 reader.text("quorumBase", Set.of("electorate", "reachable")).equals("reachable"),
-                reader.number("minBallots", 1, 10_000), reader.word("ranked", Ranked.values()),
+                reader.number("minBallots", 1, MAX_VOTERS), reader.word("ranked", Ranked.values()),
                 reader.text("close", Set.of("early", "deadline")).equals("early"), reader.duration("deadline"),
                 reader.number("rounds", 1, 3), reader.word("tieBreak", TieBreak.values()), reader.text("onNoDecision"),
                 reader.word("veto.by", VetoBy.values()), reader.duration("veto.window"),
@@ -136,7 +138,8 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         return new DecisionSettings(fields);
     }
 
-    boolean secondEdition() {
+    /** Whether a round without a result waits for lost voters. */
+    public boolean secondEdition() {
         return settings.fields().containsKey(EDITION);
     }
 

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.leader;
 
 import io.claudeflow.swarm.hivemind.decision.Question;
+import io.claudeflow.swarm.hivemind.leader.agents.AwaitedVoters;
 import io.claudeflow.swarm.hivemind.leader.decisions.DecisionService;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
 import io.claudeflow.swarm.hivemind.leader.dispatch.PlacementReport;
@@ -36,6 +37,7 @@ final class BusCommandHandler {
     private final RegisterService registers;
     private final PlacementReport placements;
     private final LearnedCosts costs;
+    private final AwaitedVoters voters;
     private final Dispatcher dispatch;
     private final Supplier<HivemindReply> presence;
     private final BooleanSupplier certain;
@@ -43,7 +45,7 @@ final class BusCommandHandler {
     BusCommandHandler(LedgerView view, TermProposer log, TaskSubmissions submissions, TaskChangeFeed taskChanges,
             DecisionService decisions,
             RegisterService registers, PlacementReport placements, LearnedCosts costs,
-            Dispatcher dispatch,
+            Dispatcher dispatch, AwaitedVoters voters,
             Supplier<HivemindReply> presence,
             BooleanSupplier certain) {
         this.view = view;
@@ -54,6 +56,7 @@ final class BusCommandHandler {
         this.registers = registers;
         this.placements = placements;
         this.costs = costs;
+        this.voters = voters;
         this.dispatch = dispatch;
         this.presence = presence;
         this.certain = certain;
@@ -64,10 +67,8 @@ final class BusCommandHandler {
             case HivemindCommand.TrustUpdate trust -> commit(new LedgerCommand.UpdateTrust(new Trust(trust.issuer(),
                     trust.audience(), trust.namespace(), trust.serviceAccount(), trust.userAccount(),
                     trust.jobAccount(), trust.jwks())));
-            case HivemindCommand.DeclareAgents(var agents, var asOf) ->
-                commit(new LedgerCommand.DeclareAgents(agents, asOf));
-            case HivemindCommand.RemoveAgents(var pods, var reason) ->
-                commit(new LedgerCommand.RemoveAgents(pods, reason));
+            case HivemindCommand.DeclareAgents(var agents, var asOf) -> reply(voters.declare(agents, asOf));
+            case HivemindCommand.RemoveAgents(var pods, var reason) -> reply(voters.remove(pods, reason));
             case HivemindCommand.SubmitTask submit -> submit(submit);
             case HivemindCommand.CancelTask(var uid, var reason) -> commit(new LedgerCommand.Cancel(uid, reason));
             case HivemindCommand.UpdateTask update ->

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.leader;
 import io.claudeflow.swarm.hivemind.leader.agents.AgentFrames;
 import io.claudeflow.swarm.hivemind.leader.agents.AgentMessageRouter;
 import io.claudeflow.swarm.hivemind.leader.agents.AgentSessionHandler;
+import io.claudeflow.swarm.hivemind.leader.agents.AwaitedVoters;
 import io.claudeflow.swarm.hivemind.leader.agents.BallotHandler;
 import io.claudeflow.swarm.hivemind.leader.agents.ConnectedAgents;
 import io.claudeflow.swarm.hivemind.leader.agents.ProgressThrottle;
@@ -109,15 +110,16 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         decisions = new DecisionService(view, log, callers, dispatch::positions, releases, meters, now);
         candidates = new CandidateAnswers(view, log, decisions, needs.answers());
         polls = new BallotTasks(view, submissions, needs.answers());
+        var voters = new AwaitedVoters(view, log, stepsByAgent);
         agentSessions = new AgentSessionHandler(config, view, log, transport, needs.verifier(), sessions, stepsByAgent,
                 dispatch,
                 new StepReportHandler(log, sessions, progress, dispatch, frames, scripts,
                         new AgentMessageRouter(config.cluster(), view, sessions, dispatch::positions, meters),
                         new BallotHandler(decisions, sessions), candidates::digest),
-                frames);
+                frames, voters);
         states = new StatePublisher(needs, view, term, sessions, stepsByAgent, dispatch, decisions);
         commands = new BusCommandHandler(view, log, submissions, taskChanges, decisions,
-                new RegisterService(view, log, releases), placements, costs, dispatch, states::presence,
+                new RegisterService(view, log, releases), placements, costs, dispatch, voters, states::presence,
                 ledger::certain);
         clients = new ClientSessionHandler(config, view, log, needs.clientTransport(), callers, submissions);
         requests = new TaskService(config, view, log, callers, submissions, placements, now);

@@ -42,11 +42,12 @@ public final class AgentSessionHandler {
     private final Dispatcher dispatch;
     private final StepReportHandler reports;
     private final AgentFrames frames;
+    private final AwaitedVoters voters;
 
     public AgentSessionHandler(LeaderConfig config, LedgerView view, TermProposer log, AgentTransport transport,
             TokenVerifier verifier,
             ConnectedAgents sessions, StepsByAgent stepsByAgent, Dispatcher dispatch, StepReportHandler reports,
-            AgentFrames frames) {
+            AgentFrames frames, AwaitedVoters voters) {
         this.config = config;
         this.view = view;
         this.log = log;
@@ -57,6 +58,7 @@ public final class AgentSessionHandler {
         this.dispatch = dispatch;
         this.reports = reports;
         this.frames = frames;
+        this.voters = voters;
     }
 
     /**
@@ -120,6 +122,7 @@ public final class AgentSessionHandler {
             refuse(before, SUPERSEDED, "a newer session of the same pod took over");
         }
         sessions.heard(agent.uid(), now);
+        voters.registered(agent);
         transport.send(session.id, AgentFrames.welcome(agent.uid(), agent.name(),
                 agent.declaration().maxConcurrentTasks(), config));
         var drain = view.drain();
@@ -230,6 +233,7 @@ public final class AgentSessionHandler {
             refuse(session, UNAUTHENTICATED, "the pod is no longer declared as an agent");
         }
         sessions.forget(agentUid);
+        voters.gone(agentUid);
     }
 
     /** The swarm is drained: tells all agents to finish or hand back their steps. */
@@ -271,8 +275,11 @@ public final class AgentSessionHandler {
             }
         }
         for (var agent : view.agents()) {
-            if (!agent.lost() && agent.declaration().job() == null
-                    && sessions.silence(agent.uid(), now) >= config.lease().lostMillis()) {
+            long silence = sessions.silence(agent.uid(), now);
+            if (AwaitedVoters.podless(agent)) {
+                voters.release(agent, silence);
+            } else if (!agent.lost() && agent.declaration().job() == null && silence >= config.lease().lostMillis()
+                    && !voters.awaits(agent, silence)) {
                 LOG.atInfo().addKeyValue("agent", agent.name()).log("agent is not there; others stand in its place");
                 lose(agent.uid(), now);
             }

@@ -13,6 +13,7 @@ import io.claudeflow.swarm.hivemind.leader.LeaderMetrics;
 import io.claudeflow.swarm.hivemind.leader.LedgerWaiters;
 import io.claudeflow.swarm.hivemind.leader.ReleaseCompatibility;
 import io.claudeflow.swarm.hivemind.leader.TermProposer;
+import io.claudeflow.swarm.hivemind.leader.agents.AwaitedVoters;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.ActOnDecision.Act;
@@ -128,7 +129,7 @@ public final class DecisionService implements DecisionRequests {
         var queen = now.queen().map(Agent::uid).orElse("");
         return now.line()
                 .stream()
-                .filter(agent -> !agent.declaration().warm() && may.test(agent))
+                .filter(agent -> !agent.declaration().warm() && !AwaitedVoters.podless(agent) && may.test(agent))
                 .map(agent -> new Electorate.Candidate(agent.uid(), agent.name(), agent.declaration().type(),
                         agent.declaration().labels(), agent.uid().equals(queen)))
                 .toList();

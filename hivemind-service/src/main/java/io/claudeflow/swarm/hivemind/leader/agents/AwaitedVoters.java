@@ -1,0 +1,156 @@
+package io.claudeflow.swarm.hivemind.leader.agents;
+
+import io.claudeflow.swarm.hivemind.decision.Decision;
+import io.claudeflow.swarm.hivemind.decision.VotingRules.Mode;
+import io.claudeflow.swarm.hivemind.leader.TermProposer;
+import io.claudeflow.swarm.hivemind.leader.dispatch.StepsByAgent;
+import io.claudeflow.swarm.hivemind.ledger.Agent;
+import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
+import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
+import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a voter that still owes a ballot time for its next pod, because the ledger may close a decision as soon as a voter is removed or
+ * lost. When its pod is gone, such an agent is not removed but declared with a pod that does not exist: its token is refused and its steps
+ * run elsewhere, as after any replacement. Only the leader's choice of commands differs, so replicas of every release apply them alike, and
+ * the next leader finds the waiting agents in the ledger.
+ */
+public final class AwaitedVoters {
+    /** How long a voter may be silent while it has no pod, or its pod has not connected to this leader yet. */
+    public static final long PATIENCE_MILLIS = 120_000;
+    /** The same for any absence under the first edition of the rules, which does not wait for a lost voter even if it decides nothing. */
+    public static final long FIRST_EDITION_PATIENCE_MILLIS = 900_000;
+    private static final String NO_POD = "none/";
+
+    private final LedgerView view;
+    private final TermProposer log;
+    private final StepsByAgent stepsByAgent;
+    /** By agent, the pod that has registered in this term. */
+    private final Map<String, String> registered = new HashMap<>();
+    /** By agent, the pod of a declaration that is in the log but not in the view yet. */
+    private final Map<String, String> proposed = new HashMap<>();
+    private final Set<String> removing = new HashSet<>();
+    /** By agent, the open decisions that lack its ballot, as of the sequence number {@link #owedAt}. */
+    private final Map<String, List<Decision>> owed = new HashMap<>();
+    private long owedAt = -1;
+
+    public AwaitedVoters(LedgerView view, TermProposer log, StepsByAgent stepsByAgent) {
+        this.view = view;
+        this.log = log;
+        this.stepsByAgent = stepsByAgent;
+    }
+
+    /** Whether the agent is in the ledger only because its ballot is awaited. */
+    public static boolean podless(Agent agent) {
+        return agent.declaration().podUid().startsWith(NO_POD);
+    }
+
+    /** Writes declarations; to a complete list, which has only the agents with a pod, it adds the awaited voters. */
+    public Future<LedgerResult> declare(List<AgentDeclaration> agents, @Nullable Long asOf) {
+        var all = new ArrayList<>(agents);
+        if (asOf != null) {
+            var named = agents.stream().map(AgentDeclaration::agentUid).collect(Collectors.toSet());
+            view.agents()
+                    .stream()
+                    .filter(agent -> !named.contains(agent.uid()) && !ballotsOwed(agent).isEmpty())
+                    .forEach(agent -> all.add(withoutPod(agent)));
+        }
+        agents.forEach(agent -> proposed.put(agent.agentUid(), agent.podUid()));
+        return log.submit(new LedgerCommand.DeclareAgents(all, asOf))
+                .andThen(_ -> agents.forEach(agent -> proposed.remove(agent.agentUid(), agent.podUid())));
+    }
+
+    /** Writes that pods are gone. */
+    public Future<LedgerResult> remove(List<String> podUids, String reason) {
+        var waiting = new ArrayList<AgentDeclaration>();
+        var others = new ArrayList<String>();
+        for (var pod : podUids) {
+            var agent = view.agentOfPod(pod);
+            // If its next pod is on its way into the ledger already, a removal changes nothing, but a declaration would replace that pod.
+            if (agent != null && proposed.getOrDefault(agent.uid(), pod).equals(pod) && !ballotsOwed(agent).isEmpty()) {
+                waiting.add(withoutPod(agent));
+            } else {
+                others.add(pod);
+            }
+        }
+        var removal = new LedgerCommand.RemoveAgents(others, reason);
+        return waiting.isEmpty()
+                ? log.submit(removal)
+                : log.submit(new LedgerCommand.DeclareAgents(waiting, null)).compose(_ -> log.submit(removal));
+    }
+
+    void registered(Agent agent) {
+        registered.put(agent.uid(), agent.declaration().podUid());
+    }
+
+    void gone(String agentUid) {
+        registered.remove(agentUid);
+    }
+
+    /** Whether an agent without steps that has been silent for so many milliseconds is still waited for, though its lease has ended. */
+    boolean awaits(Agent agent, long silence) {
+        var decisions = ballotsOwed(agent);
+        if (decisions.stream().anyMatch(decision -> !decision.rules().secondEdition())) {
+            return silence < FIRST_EDITION_PATIENCE_MILLIS;
+        }
+        return !decisions.isEmpty() && silence < PATIENCE_MILLIS
+                && !agent.declaration().podUid().equals(registered.get(agent.uid()));
+    }
+
+    /** Removes an agent without a pod once it is no longer waited for. */
+    void release(Agent agent, long silence) {
+        if (!awaits(agent, silence) && removing.add(agent.uid())) {
+            log.submit(new LedgerCommand.RemoveAgents(List.of(agent.declaration().podUid()), "its pod is gone"))
+                    .onComplete(_ -> removing.remove(agent.uid()));
+        }
+    }
+
+    /** An answer that was being worked on is lost with its pod, so it is not among them. */
+    private List<Decision> ballotsOwed(Agent agent) {
+        if (view.openDecisions() == 0) {
+            return List.of();
+        }
+        if (owedAt != view.seq()) {
+            owedAt = view.seq();
+            owed.clear();
+            view.decisions().stream().filter(AwaitedVoters::needsItsVoters).forEach(this::addOwed);
+        }
+        var working = stepsByAgent.of(agent.uid()).stream().map(held -> held.task().uid()).collect(Collectors.toSet());
+        return owed.getOrDefault(agent.uid(), List.of())
+                .stream()
+                .filter(decision -> !working.contains(decision.about().task()))
+                .toList();
+    }
+
+    /** A question for the queen alone passes to the next queen instead. */
+    private static boolean needsItsVoters(Decision decision) {
+        return decision.open() && (decision.rules().mode() != Mode.QUEEN || !decision.about().task().isEmpty());
+    }
+
+    private void addOwed(Decision decision) {
+        var voted = decision.voted();
+        for (var voter : decision.electorate()) {
+            if (!voter.lost() && !voted.contains(voter.agentUid())) {
+                owed.computeIfAbsent(voter.agentUid(), _ -> new ArrayList<>()).add(decision);
+            }
+        }
+    }
+
+    /** Without the lists and labels, which only work needs, so that a complete list of many agents still fits into one entry. */
+    private static AgentDeclaration withoutPod(Agent agent) {
+        var known = agent.declaration();
+        return new AgentDeclaration(known.agentUid(), known.name(), NO_POD + known.agentUid(), known.type(),
+                known.priority(), List.of(), List.of(), Map.of(),
+                known.maxConcurrentTasks(), known.counted(), known.generation(), known.job());
+    }
+}
