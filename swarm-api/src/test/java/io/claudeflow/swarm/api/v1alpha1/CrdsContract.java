@@ -11,9 +11,11 @@ import io.fabric8.kubeapitest.KubeAPIServer;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -23,6 +25,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -159,6 +162,42 @@ abstract class CrdsContract {
                 () -> apply(namespace, spec + "{task: echo three, environment: [{name: A}]}")));
         assertSays("a task that has begun keeps its spec", assertThrows(KubernetesClientException.class,
                 () -> apply(namespace, spec + "{task: echo two}")));
+    }
+
+    @Test
+    void theWidestTaskIsWithinTheCostOfItsRulesAfterItHasBegun() {
+        var namespace = namespace();
+        var task = "apiVersion: swarm.claudeflow.io/v1alpha1\nkind: SwarmTask\nmetadata: {name: wide}\n%s: ";
+        var spec = task.formatted("spec") + "{priority: %s, subtasks: [{name: each, task: x, items: [%s]}]}";
+        var items = IntStream.range(0, mostItems()).mapToObj(i -> "file-" + i).collect(Collectors.joining(", "));
+        apply(namespace, spec.formatted("low", items));
+        client.resource(task.formatted("status") + "{phase: Running, startedAt: '2026-01-02T03:04:05Z'}")
+                .inNamespace(namespace)
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.SERVER_SIDE_APPLY));
+
+        apply(namespace, spec.formatted("high", items));
+        assertSays("a task that has begun keeps its spec", assertThrows(KubernetesClientException.class,
+                () -> apply(namespace, spec.formatted("high", items + "-changed"))));
+    }
+
+    private static int mostItems() {
+        var schema = client.apiextensions()
+                .v1()
+                .customResourceDefinitions()
+                .withName(HasMetadata.getFullResourceName(SwarmTask.class))
+                .require()
+                .getSpec()
+                .getVersions()
+                .get(0)
+                .getSchema()
+                .getOpenAPIV3Schema();
+        var subtask = property(property(schema, "spec"), "subtasks").getItems().getSchema();
+        return Math.toIntExact(property(subtask, "items").getMaxItems());
+    }
+
+    private static JSONSchemaProps property(JSONSchemaProps owner, String name) {
+        return Objects.requireNonNull(owner.getProperties().get(name), name);
     }
 
     private static void apply(String namespace, String yaml) {
