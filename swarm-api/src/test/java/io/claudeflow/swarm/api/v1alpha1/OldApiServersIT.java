@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OldApiServersIT extends CrdsContract {
     /** The library finds programs in a folder that is named after a version; it does not compare that with the program's. */
     private static final String ANY_VERSION = "1.0.0";
+    private static final int START_MILLIS = 300_000;
 
     @Parameter
     Path program;
@@ -54,6 +55,7 @@ class OldApiServersIT extends CrdsContract {
                 .withTestDir(folder.toString())
                 .withApiServerVersion(ANY_VERSION)
                 .withOfflineMode(true)
+                .withStartupTimeout(START_MILLIS)
                 .build()));
     }
 
