@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the stream of changes with blocking XREAD commands, on its own connection. After each reconnect it checks whether the last change
- * that it has read still exists, because a new primary may never have received it.
+ * that it has read still exists, because a new primary may never have received it. A change is reported when most copies have it.
  */
 final class ChangeLog {
     private static final String STREAM = "#changes";
@@ -32,14 +32,16 @@ final class ChangeLog {
 
     private final Vertx vertx;
     private final Pipeline connection;
+    private final KeptChanges kept;
     private final long block;
     private @Nullable Changes changes;
     private String last = BEGINNING;
     private boolean verified;
     private boolean closed;
 
-    ChangeLog(Vertx vertx, Context context, StoreConfig config, Primary primary) {
+    ChangeLog(Vertx vertx, Context context, StoreConfig config, Primary primary, KeptChanges kept) {
         this.vertx = vertx;
+        this.kept = kept;
         this.block = config.timeoutScale().of(BLOCK_MS);
         this.connection = new Pipeline(vertx, context, config, primary, Replicas.NONE, _ -> {
             verified = false;
@@ -88,24 +90,30 @@ final class ChangeLog {
 
     private Future<?> next(Changes to) {
         long asked = System.nanoTime();
-        return connection.ask(Request.cmd(Command.XREAD)
+        var read = connection.ask(Request.cmd(Command.XREAD)
                 .arg("COUNT")
                 .arg(MOST)
                 .arg("BLOCK")
                 .arg(block)
                 .arg("STREAMS")
                 .arg(STREAM)
-                .arg(last)).onSuccess(answer -> {
-                    int told = 0;
-                    if (answer != null) {
-                        var changed = answer.get(0).get(1);
-                        changed.forEach(change -> tell(to, change));
-                        told = changed.size();
+                .arg(last));
+        return kept.upTo(connection).compose(upTo -> read.compose(answer -> {
+            int told = 0;
+            if (answer != null) {
+                for (var change : answer.get(0).get(1)) {
+                    if (number(change.get(0).toString()) > upTo) {
+                        return Future.failedFuture("too few copies have the next change");
                     }
-                    if (told < MOST) {
-                        to.complete(Duration.ofNanos(System.nanoTime() - asked));
-                    }
-                });
+                    tell(to, change);
+                    told++;
+                }
+            }
+            if (told < MOST) {
+                to.complete(Duration.ofNanos(System.nanoTime() - asked));
+            }
+            return Future.succeededFuture();
+        }));
     }
 
     private void tell(Changes to, Response change) {

@@ -12,10 +12,12 @@ import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
+import io.vertx.redis.client.ResponseType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +44,8 @@ final class Pipeline {
     private @Nullable Redis client;
     private volatile @Nullable RedisConnection connection;
     private List<Question> gathered = new ArrayList<>();
+    /** The one of the gathered requests that is sent last. */
+    private @Nullable Question last;
     private int outstanding;
     /** A batch is waiting for replicas; requests that arrive meanwhile are sent together after it. */
     private boolean waiting;
@@ -57,7 +61,7 @@ final class Pipeline {
     /**
      * Creates a connection that follows the primary.
      *
-     * @param replicas must acknowledge writes; an answer of 1 means that something was written
+     * @param replicas must acknowledge writes; an answer of 1, or a list, means that something was written
      * @param prepare  initialises a new connection before it is used
      */
     Pipeline(Vertx vertx, Context context, StoreConfig config, Primary primary, Replicas replicas,
@@ -132,10 +136,10 @@ final class Pipeline {
 
     Future<Void> close() {
         closed = true;
-        var last = client;
+        var former = client;
         client = null;
         connection = null;
-        return last == null ? Future.succeededFuture() : last.close();
+        return former == null ? Future.succeededFuture() : former.close();
     }
 
     /** Whether the connection is open. Any thread; may be outdated by a moment. */
@@ -172,12 +176,43 @@ final class Pipeline {
         return question.answer().future();
     }
 
+    /**
+     * Like {@link #probe}, but the request is sent after all others of its batch, and only once: further calls before the batch is sent get
+     * the same future.
+     */
+    Future<Response> last(Supplier<Request> request) {
+        if (last != null) {
+            return last.answer().future();
+        }
+        var answer = probe(request.get());
+        if (!answer.failed()) {
+            last = gathered.getLast();
+        }
+        return answer;
+    }
+
+    /** Whether enough replicas have acknowledged the last batch in time. */
+    boolean acknowledged() {
+        return !unacknowledged;
+    }
+
+    /** Ends the batch that is being gathered. */
+    private List<Question> take() {
+        var questions = gathered;
+        gathered = new ArrayList<>(questions.size());
+        if (last != null) {
+            questions.remove(last);
+            questions.add(last);
+            last = null;
+        }
+        return questions;
+    }
+
     private void flush() {
         if (waiting || gathered.isEmpty()) {
             return;
         }
-        var questions = gathered;
-        gathered = new ArrayList<>(questions.size());
+        var questions = take();
         var to = connection;
         var from = client;
         if (to == null || from == null) {
@@ -213,17 +248,16 @@ final class Pipeline {
     private void answer(List<Question> questions, List<Response> answers) {
         outstanding -= questions.size();
         boolean kept = replicas.needed() == 0 || replicas.enough(answers.getLast());
-        if (!kept && !unacknowledged) {
-            // These requests would time out in the same way.
-            var next = gathered;
-            gathered = new ArrayList<>();
-            fail(next, tooFew());
-        }
+        boolean first = !kept && !unacknowledged;
         unacknowledged = !kept;
+        if (first) {
+            // These requests would time out in the same way.
+            fail(take(), tooFew());
+        }
         for (int i = 0; i < questions.size(); i++) {
             var answer = answers.get(i);
             var question = questions.get(i).answer();
-            if (kept || !answer.toString().equals("1")) {
+            if (kept || answer.type() != ResponseType.MULTI && !answer.toString().equals("1")) {
                 question.complete(answer);
             } else {
                 question.fail(new SwarmException(ErrorCode.INDETERMINATE,

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores entries in Redis 6.2 or later, each as one string. Large values use a separate connection, so that small ones do not wait for
- * them.
+ * them. With copies, readers see only changes that most copies have ({@link KeptChanges}).
  */
 public final class RedisStore implements EntryStore {
     /** Entries longer than this, in bytes including metadata, use the connection for large values. */
@@ -50,6 +50,7 @@ public final class RedisStore implements EntryStore {
      */
     private final Pipeline smallWrites;
     private final Pipeline largeWrites;
+    private final KeptChanges kept;
     private final ChangeLog log;
     private long timer;
 
@@ -69,7 +70,8 @@ public final class RedisStore implements EntryStore {
         boolean alone = replicas.needed() == 0;
         smallWrites = alone ? small : new Pipeline(vertx, context, config, primary, replicas, RedisStore::load);
         largeWrites = alone ? large : smallWrites;
-        log = new ChangeLog(vertx, context, config, primary);
+        kept = new KeptChanges(smallWrites, replicas);
+        log = new ChangeLog(vertx, context, config, primary, kept);
     }
 
     private static Future<?> load(RedisConnection connection) {
@@ -94,14 +96,17 @@ public final class RedisStore implements EntryStore {
         log.open();
         primary.open();
         // In the same tick as the write probe, so that both wait for replicas only once.
-        timer = AlignedTimers.every(vertx, SWEEP_MS, this::sweep);
+        timer = AlignedTimers.every(vertx, SWEEP_MS, () -> {
+            sweep();
+            kept.publish();
+        });
         return Future.succeededFuture();
     }
 
     /** Deletes expired entries. Every gateway does this; after a failure the next run deletes them. */
     private void sweep() {
         var expire = Script.EXPIRE.call(0).arg(clock.millis());
-        smallWrites.probe(expire).onSuccess(expired -> {
+        smallWrites.ask(expire).onSuccess(expired -> {
             if (!expired.toString().equals("0")) {
                 sweep();
             }
@@ -130,9 +135,10 @@ public final class RedisStore implements EntryStore {
 
     @Override
     public Future<Optional<Stored>> read(EntryId id) {
-        return small.ask(Request.cmd(Command.GETRANGE).arg(id.toString()).arg(0).arg(SMALL))
+        var key = id.toString();
+        return kept.read(small, Request.cmd(Command.GETRANGE).arg(key).arg(0).arg(SMALL), key)
                 .compose(answer -> answer.toBytes().length > SMALL
-                        ? large.ask(Request.cmd(Command.GET).arg(id.toString()))
+                        ? kept.read(large, Request.cmd(Command.GET).arg(key), key)
                         : Future.succeededFuture(answer))
                 .map(RedisStore::stored)
                 .recover(cause -> Future.failedFuture(again(cause)));
@@ -171,8 +177,9 @@ public final class RedisStore implements EntryStore {
             written.add(new Stored(entry, version, bytes.length));
             length += bytes.length;
         }
-        return (length > SMALL ? largeWrites : smallWrites).ask(call)
-                .map(answer -> done(answer) ? Optional.of(written) : Optional.empty());
+        var asked = (length > SMALL ? largeWrites : smallWrites).ask(call);
+        kept.written();
+        return asked.map(answer -> done(answer) ? Optional.of(written) : Optional.empty());
     }
 
     private static byte[] version(long expected) {
@@ -195,11 +202,11 @@ public final class RedisStore implements EntryStore {
     public Future<List<Listed>> list(String namespace, String prefix, String after, int most) {
         var begin = namespace + "/" + prefix;
         var end = Buffer.buffer("(" + begin).appendByte((byte) 0xff);
-        return small.ask(Script.LIST.call(1)
+        return kept.list(small, Script.LIST.call(1)
                 .arg("#keys/" + namespace)
                 .arg(after.isEmpty() ? "[" + begin : "(" + namespace + "/" + after)
                 .arg(end)
-                .arg(most)).map(RedisStore::listed).recover(cause -> Future.failedFuture(again(cause)));
+                .arg(most), begin).map(RedisStore::listed).recover(cause -> Future.failedFuture(again(cause)));
     }
 
     @Override

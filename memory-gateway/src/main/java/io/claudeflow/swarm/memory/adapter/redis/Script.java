@@ -13,7 +13,7 @@ import java.util.Objects;
 
 /** Lua scripts that Redis runs atomically; their files describe what they do and their arguments. */
 enum Script {
-    CHANGE, EXPIRE, LIST, PROBE;
+    CHANGE, EXPIRE, KEEP, LIST, PROBE, UNKEPT;
 
     private final String text = file("shared") + file(name().toLowerCase(Locale.ROOT));
     private final String digest = digest(text);

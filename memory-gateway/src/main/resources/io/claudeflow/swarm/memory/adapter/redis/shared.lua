@@ -5,6 +5,7 @@
 --   #changes           a stream: the last changes. Their numbers, from #change, have no gap, so that a reader sees whether one is
 --                      missing; the version beside it tells a change from one of the same number that a failed primary knew.
 --   #epoch             of the last primary, where there are copies: with #change it says which copy has come farthest
+--   #kept              where there are copies: a number up to which most of them have all changes
 -- The places in an entry are those of EntryCodec. No script fails, because that would fail its batch's other answers: what Redis has
 -- against writing it says when a script first writes, and the script answers it in words.
 local NEVER = string.rep('\0', 8)
@@ -40,3 +41,12 @@ local function remove(key, why)
   if entry ~= '' then tell(why, key, entry) end
 end
 
+
+local function counter(key) return tonumber(redis.call('GET', key) or 0) end
+
+-- The number up to which most copies have all changes. A gateway may know of a later change than #kept does, and gives its position in
+-- #changes; that counts if this Redis has the same change.
+local function kept(position)
+  local stored, known = counter('#kept'), tonumber(position:match('^%d+') or 0)
+  return known > stored and #redis.call('XRANGE', '#changes', position, position) > 0 and known or stored
+end
