@@ -714,6 +714,8 @@ spec:
       - name: "peer"
         secret:
           secretName: "research-swarm-hivemind-peer"
+  updateStrategy:
+    type: "OnDelete"
   volumeClaimTemplates:
   - apiVersion: "v1"
     kind: "PersistentVolumeClaim"
@@ -871,6 +873,10 @@ spec:
         - "yes"
         - "--appendfsync"
         - "always"
+        - "--auto-aof-rewrite-percentage"
+        - "50"
+        - "--auto-aof-rewrite-min-size"
+        - "67108864"
         - "--repl-diskless-sync"
         - "yes"
         - "--repl-diskless-sync-delay"
@@ -1021,6 +1027,8 @@ spec:
       - name: "credentials"
         secret:
           secretName: "research-swarm-memory"
+  updateStrategy:
+    type: "OnDelete"
   volumeClaimTemplates:
   - apiVersion: "v1"
     kind: "PersistentVolumeClaim"

@@ -12,10 +12,13 @@ import io.claudeflow.swarm.operator.cluster.resources.MemoryKeys;
 import io.claudeflow.swarm.operator.cluster.resources.MemoryObjects;
 import io.claudeflow.swarm.operator.cluster.status.ApplyFailure;
 import io.claudeflow.swarm.operator.identity.ClusterNames;
+import io.claudeflow.swarm.operator.identity.Owner;
+import io.claudeflow.swarm.operator.pod.OutdatedPods;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,11 +116,24 @@ final class ResourceApplier {
     private boolean one(HasMetadata object) {
         var meta = object.getMetadata();
         HasMetadata cached = cache.get(object.getClass(), meta.getNamespace(), meta.getName());
-        var answer = ServerSideApply.apply(object, cached, cluster, settled, context);
+        var answer = apply(object, cached);
         if (answer instanceof ApplyResult.Written<HasMetadata> written) {
             cache.written(written.object(), cached);
         }
         return note(answer, object.getKind(), meta.getName());
+    }
+
+    private ApplyResult<HasMetadata> apply(HasMetadata object, @Nullable HasMetadata cached) {
+        var actual = cached;
+        if (object instanceof StatefulSet desired && cached instanceof StatefulSet made && Owner.controls(cluster, made)
+                && OutdatedPods.leftToOperator(desired) && !OutdatedPods.leftToOperator(made)) {
+            try {
+                actual = Rollouts.takeOver(made, context.getClient());
+            } catch (KubernetesClientException e) {
+                return ApplyResult.of(e);
+            }
+        }
+        return ServerSideApply.apply(object, actual, cluster, settled, context);
     }
 
     private boolean agent(HasMetadata agent) {

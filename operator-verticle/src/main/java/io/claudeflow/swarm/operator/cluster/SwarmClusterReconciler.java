@@ -29,9 +29,7 @@ import io.claudeflow.swarm.operator.pod.PodProblem;
 import io.claudeflow.swarm.operator.retry.RetryDelay;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -73,6 +71,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
     private final Clock clock;
     private final DesiredStateCache settled = new DesiredStateCache();
     private final SwarmCertificates certificates;
+    private final Rollouts rollouts;
     private final RetiredVolumes volumes = new RetiredVolumes();
     private final ReadAfterWriteCache<SwarmCluster> latest = new ReadAfterWriteCache<>();
     /** Backoff for failures that end without an event: a taken name, a quota, a permission, an object that another party creates. */
@@ -101,6 +100,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
         this.eventRecorder = eventRecorder;
         this.clock = clock;
         this.certificates = new SwarmCertificates(issuance, clock);
+        this.rollouts = new Rollouts(eventRecorder, clock);
     }
 
     @Override
@@ -193,7 +193,8 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
         writeReplicas(held, objects, context);
         var after = observe(held, certificate, cache, context);
         volumes.delete(held, after, context.getClient());
-        replaceStuckPods(after, cache.pods(held), context.getClient());
+        var pods = cache.pods(held);
+        after.statefulSets().forEach(set -> rollouts.advance(held, set, pods, context.getClient()));
         writeStatus(held, after, objects, applier.failures(), context);
         var uid = held.getMetadata().getUid();
         var control = UpdateControl.<SwarmCluster>noUpdate();
@@ -202,16 +203,6 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
         }
         pauses.end(uid);
         return awaitsPods(held, after, cache) ? control.rescheduleAfter(PODS) : control;
-    }
-
-    private static void replaceStuckPods(ObservedResources observed, List<Pod> pods, KubernetesClient client) {
-        observed.statefulSets().forEach(set -> {
-            var labels = set.getSpec().getSelector().getMatchLabels();
-            pods.stream()
-                    .filter(pod -> pod.getMetadata().getLabels().entrySet().containsAll(labels.entrySet())
-                            && OutdatedPods.neverRan(set, pod))
-                    .forEach(pod -> client.resource(pod).delete());
-        });
     }
 
     private ObservedResources observe(SwarmCluster cluster, @Nullable PodCertificate certificate, ClusterCaches cache,
@@ -288,10 +279,11 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
                 .toList();
     }
 
-    /** Whether pods are missing or have not started: their problems may appear later, without an event. */
+    /** Whether pods are missing, outdated or have not started: what has to be done about them may change without an event. */
     private static boolean awaitsPods(SwarmCluster cluster, ObservedResources observed, ClusterCaches cache) {
-        return observed.statefulSets()
-                .anyMatch(PodProblem::lacksPods) || cache.pods(cluster).stream().anyMatch(PodProblem::waits);
+        var pods = cache.pods(cluster);
+        return observed.statefulSets().anyMatch(set -> PodProblem.lacksPods(set) || OutdatedPods.remain(set, pods))
+                || pods.stream().anyMatch(PodProblem::waits);
     }
 
     private void record(SwarmCluster cluster, SwarmClusterStatus before, SwarmClusterStatus now) {

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 class OutdatedPodsTest {
     private static final StatefulSet SET = Serialization.unmarshal("""
             metadata: {name: notes-memory, generation: 2}
+            spec: {template: {spec: {containers: [{name: memory}, {name: supervisor}]}}}
             status: {observedGeneration: 2, replicas: 3, updateRevision: right}
             """, StatefulSet.class);
 

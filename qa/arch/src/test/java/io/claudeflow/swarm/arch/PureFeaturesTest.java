@@ -60,9 +60,9 @@ class PureFeaturesTest {
             new Acting("operator\\..*Reconciler.*", Set.of(Means.KUBERNETES, Means.LOG),
                     "reconcilers carry out what was decided"),
             new Acting(
-                    "operator\\.cluster\\.(ResourceApplier|ClusterCaches|RetiredVolumes|IssuedAuthority|MemorySecrets|RandomSecret|SecretFiles|SwarmCertificates).*",
+                    "operator\\.cluster\\.(ResourceApplier|ClusterCaches|RetiredVolumes|Rollouts|IssuedAuthority|MemorySecrets|RandomSecret|SecretFiles|SwarmCertificates).*",
                     Set.of(Means.KUBERNETES, Means.LOG),
-                    "parts of the reconciler: caches, Secrets, volumes of removed replicas"),
+                    "parts of the reconciler: caches, Secrets, rollouts, volumes of removed replicas"),
             new Acting("operator\\.job\\.(JobCaches|TaskJobs).*", Set.of(Means.KUBERNETES),
                     "parts of the tasks' reconciler: Jobs, claims and their pods"),
             new Acting("operator\\.lease\\..*", Set.of(Means.KUBERNETES, Means.LOG),

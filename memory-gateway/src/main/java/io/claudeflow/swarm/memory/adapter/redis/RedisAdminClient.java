@@ -13,6 +13,7 @@ import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +47,7 @@ final class RedisAdminClient {
     private final String user;
     private final String password;
     private final @Nullable ReplacementMarker note;
+    private final @Nullable LeftoverFiles leftovers;
     private final Map<String, Held> connections = new HashMap<>();
     private String opened = "";
 
@@ -54,25 +56,30 @@ final class RedisAdminClient {
     /**
      * @param address by which other copies reach it too, without the port, which is the same for all
      * @param user    a Redis user that may change the replication
-     * @param note    on the server's volume; null when that is not accessible
+     * @param volume  the server's data directory; null when that is not accessible
      */
     RedisAdminClient(Vertx vertx, String pod, String address, String user, String password,
-            @Nullable ReplacementMarker note) {
+            @Nullable Path volume) {
         this.vertx = vertx;
         this.pod = pod;
         this.address = address;
         this.user = user;
         this.password = password;
-        this.note = note;
+        note = volume == null ? null : new ReplacementMarker(vertx.fileSystem(), volume);
+        leftovers = volume == null ? null : new LeftoverFiles(vertx.fileSystem(), volume);
     }
 
     /** Reads the state. Fails when the server does not answer, or is still loading its entries. */
     Future<Copy> look() {
-        return as(user, RedisInfo.ASKED).map(RedisInfo::of)
+        return (leftovers == null ? info() : leftovers.deleteAround(this::info))
                 .compose(facts -> open(facts).map(facts))
                 .compose(facts -> as(RedisUsers.GATEWAY,
                         List.of(Request.cmd(Command.GET).arg(EPOCH), Request.cmd(Command.GET).arg(CHANGES)))
                         .compose(position -> copy(facts, number(position.get(0)), number(position.get(1)))));
+    }
+
+    private Future<RedisInfo> info() {
+        return as(user, RedisInfo.ASKED).map(RedisInfo::of);
     }
 
     /** Opens the server for health checks, once after each start. */

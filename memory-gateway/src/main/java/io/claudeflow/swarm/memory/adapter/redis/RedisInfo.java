@@ -49,6 +49,20 @@ record RedisInfo(Map<String, String> words) {
                 && number("master_last_io_seconds_ago", silentSeconds) < silentSeconds;
     }
 
+    /** Whether a replica receives or loads a snapshot. */
+    boolean synchronising() {
+        return word("master_sync_in_progress").equals("1");
+    }
+
+    boolean rewriting() {
+        return !word("aof_rewrite_in_progress").equals("0");
+    }
+
+    /** Whether the server neither works on a new file nor is about to. */
+    boolean settled() {
+        return written() && (primary() || word("master_link_status").equals("up"));
+    }
+
     /**
      * Whether the append-only file contains everything that is in memory. After a full resynchronisation Redis writes a new file, and keeps
      * the old one until that is complete.

@@ -14,18 +14,16 @@ public final class RedisSupervision {
 
     private final CopySupervisor supervisor;
     private final UnsupervisedCopies former;
-    private final OtherReplicas others;
 
     public RedisSupervision(Vertx vertx, SupervisorConfig config, LeadershipLedger ledger) {
         supervisor = new CopySupervisor(vertx,
                 new RedisAdminClient(vertx, config.pod(), config.address(), RedisUsers.SUPERVISOR, config.password(),
-                        new ReplacementMarker(vertx.fileSystem(), config.folder())),
+                        config.folder()),
                 ledger, config.copies().size(),
                 address -> new RedisAdminClient(vertx, address, address, RedisUsers.SUPERVISOR, config.password(),
                         null),
                 () -> repair(vertx, new AppendOnlyFiles(config.folder())), config.timeoutScale());
         former = new UnsupervisedCopies(vertx, config, ledger);
-        others = new OtherReplicas(vertx, config, () -> supervisor.state() == State.WAITS);
     }
 
     private static void repair(Vertx vertx, AppendOnlyFiles files) {
@@ -39,19 +37,17 @@ public final class RedisSupervision {
     public Future<Void> start() {
         supervisor.start();
         former.start();
-        others.start();
         return Future.succeededFuture();
     }
 
     public Future<Void> stop() {
         supervisor.stop();
         former.stop();
-        others.stop();
         return Future.succeededFuture();
     }
 
-    /** Whether a rollout may restart the next copy: this one is the primary or up to date, or no other copy is running. Any thread. */
+    /** Whether a rollout may restart the next copy: this one is the primary or up to date. Any thread. */
     public boolean ready() {
-        return supervisor.state() == State.SERVES || others.gone();
+        return supervisor.state() == State.SERVES;
     }
 }

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.operator.identity.ClusterNames;
 import io.claudeflow.swarm.operator.identity.Images;
 import io.claudeflow.swarm.operator.identity.Labels;
 import io.claudeflow.swarm.operator.identity.Owner;
+import io.claudeflow.swarm.operator.pod.OutdatedPods;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -18,6 +19,8 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategyBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The desired objects of a SwarmCluster, as a pure function of its spec and of what exists.
@@ -133,6 +137,14 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
                 .endTemplate()
                 .endSpec()
                 .build();
+    }
+
+    /**
+     * The update strategy of a StatefulSet. The operator replaces the pods of a group itself, because Kubernetes would replace one while
+     * another one with a lower ordinal is not ready. Null for a single pod: Kubernetes' default.
+     */
+    static @Nullable StatefulSetUpdateStrategy updates(int pods) {
+        return pods > 1 ? new StatefulSetUpdateStrategyBuilder().withType(OutdatedPods.ON_DELETE).build() : null;
     }
 
     /** PodDisruptionBudget that lets at most one pod of a component be evicted at a time. */

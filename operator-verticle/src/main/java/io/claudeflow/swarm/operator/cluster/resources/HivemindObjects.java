@@ -104,11 +104,13 @@ public final class HivemindObjects {
 
     private HasMetadata statefulSet(ObservedResources observed) {
         var selector = Labels.selector(names.cluster(), Labels.HIVEMIND);
+        int replicas = RaftVoters.pods(cluster, observed, group);
         return new StatefulSetBuilder().withMetadata(meta(names.hivemind(), Labels.HIVEMIND))
                 .withNewSpec()
                 .withServiceName(names.mesh())
-                .withReplicas(RaftVoters.pods(cluster, observed, group))
+                .withReplicas(replicas)
                 .withPodManagementPolicy("Parallel")
+                .withUpdateStrategy(ClusterObjects.updates(replicas))
                 .withNewSelector()
                 .withMatchLabels(selector)
                 .endSelector()

@@ -45,7 +45,7 @@ public final class MemoryObjects {
     private static final Quantity SIZE = new Quantity("1Gi");
     private static final BigDecimal VOLUME = BigDecimal.valueOf(4);
     /**
-     * Volume size per size of entries: Redis rewrites its append-only file when that has doubled, next to the old one, and stops when the
+     * Volume size per size of entries: Redis rewrites its append-only file when that has grown by half, next to the old one, and stops when the
      * volume is full.
      */
     private static final BigInteger FILES = BigInteger.valueOf(3);
@@ -112,6 +112,7 @@ public final class MemoryObjects {
                 .withServiceName(names.memory())
                 .withReplicas(replicas)
                 .withPodManagementPolicy("Parallel")
+                .withUpdateStrategy(ClusterObjects.updates(copies))
                 .withNewSelector()
                 .withMatchLabels(Labels.selector(names.cluster(), Labels.MEMORY))
                 .endSelector()
@@ -157,10 +158,7 @@ public final class MemoryObjects {
                 .withVolumeMounts(mounts())
                 .withReadinessProbe(server.ready())
                 .withResources(ResourceRequests.memory(cluster.getSpec())
-                        .requirements()
-                        .toBuilder()
-                        .addToLimits("memory", times(size(spec), LIMIT).add(server.beside()))
-                        .build())
+                        .within(times(size(spec), LIMIT).add(server.beside())))
                 .withSecurityContext(PodParts.containerSecurity())
                 .build();
     }

@@ -32,6 +32,8 @@ record MemoryServer(MemoryBackend backend, String address, int replicas,
     private static final Quantity NOTHING = new Quantity("0");
     /** Memory that a JVM needs besides its heap. */
     private static final Quantity JVM = new Quantity("512Mi");
+    /** Redis' default for the size in bytes below which it does not rewrite its append-only file. */
+    private static final BigInteger SMALLEST_REWRITE = BigInteger.valueOf(64L << 20);
 
     private static final String ADDRESS = "$(" + MeshVariables.POD_IP + ")";
     private static final String POD = "$(" + MeshVariables.POD_NAME + ")";
@@ -53,6 +55,9 @@ record MemoryServer(MemoryBackend backend, String address, int replicas,
      * primary pings its replicas every second, and delays a full synchronisation by one second, because the supervisor has to record it
      * first.
      *
+     * <p>A volume may have only three times the room. Redis rewrites its file when that has grown by half, so that the old file, the new
+     * one and the writes in the meantime fit; by default it waits until the file has doubled and has 64 MiB.
+     *
      * @param room in bytes
      * @param persistent whether it writes to its volume before it acknowledges
      * @param async whether it acknowledges writes that are neither on a replica nor on disk
@@ -70,6 +75,10 @@ record MemoryServer(MemoryBackend backend, String address, int replicas,
         if (persistent || !alone) {
             arguments.addAll(
                     List.of("--appendonly", "yes", "--appendfsync", persistent && !async ? "always" : "everysec"));
+        }
+        if (persistent) {
+            arguments.addAll(List.of("--auto-aof-rewrite-percentage", "50", "--auto-aof-rewrite-min-size",
+                    room.min(SMALLEST_REWRITE).toString()));
         }
         if (!alone) {
             arguments.addAll(List.of("--repl-diskless-sync", "yes", "--repl-diskless-sync-delay", "1",

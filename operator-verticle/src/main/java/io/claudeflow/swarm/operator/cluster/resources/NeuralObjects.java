@@ -52,6 +52,7 @@ final class NeuralObjects {
                 .withServiceName(names.neural())
                 .withReplicas(replicas)
                 .withPodManagementPolicy("Parallel")
+                .withUpdateStrategy(ClusterObjects.updates(replicas))
                 .withNewSelector()
                 .withMatchLabels(Labels.selector(names.cluster(), Labels.NEURAL))
                 .endSelector()

@@ -55,6 +55,15 @@ public record ResourceRequests(String cpu, String memory, @Nullable String stora
                 .build();
     }
 
+    /** Requests with a limit of memory. The request is lowered to the limit, because Kubernetes refuses a higher one. */
+    ResourceRequirements within(Quantity limit) {
+        var request = new Quantity(memory);
+        return requirements().toBuilder()
+                .addToRequests("memory", request.compareTo(limit) > 0 ? limit : request)
+                .addToLimits("memory", limit)
+                .build();
+    }
+
     /** Requests in the form of a SwarmAgent's spec. */
     public ResourcesSpec spec() {
         return new ResourcesSpec(new Quantity(cpu), new Quantity(memory), null);
