@@ -700,11 +700,12 @@ spec:
                       type: array
                     items:
                       description: The step is done once for each of these, in the
-                        variable ITEM; not at all when there are none.
+                        variable ITEM; not at all when there are none. All steps of
+                        a task together have at most 10,000 runs and 1 MiB of items.
                       items:
                         maxLength: 253
                         type: string
-                      maxItems: 256
+                      maxItems: 10000
                       type: array
                     name:
                       description: Name of the step.
@@ -718,7 +719,7 @@ spec:
                       type: boolean
                     parallelism:
                       description: 'Most of its items at once. Default: no limit.'
-                      maximum: 256.0
+                      maximum: 10000.0
                       minimum: 1.0
                       type: integer
                     strategy:

@@ -17,10 +17,12 @@ import java.util.function.Consumer;
  * one Vert.x context.
  *
  * @param pages   reads results that did not fit into the assignment
+ * @param kept    what earlier steps on this agent have read that way
  * @param patient whether it may wait for the shared memory
  * @param say     writes to the step's log when a result is incomplete
  */
-record EarlierResults(ResultPages pages, LongResults results, BooleanSupplier patient, Consumer<String> say) {
+record EarlierResults(ResultPages pages, KeptResults kept, LongResults results, BooleanSupplier patient,
+        Consumer<String> say) {
     /** Limit for all results of one subtask, in bytes, because the agent holds them in memory. */
     private static final long MOST = 8 << 20;
 
@@ -34,12 +36,12 @@ record EarlierResults(ResultPages pages, LongResults results, BooleanSupplier pa
         if (input.getLeftOut() == 0) {
             return one(input, input.getSaidList()).map(Optional::of);
         }
-        var said = input.getLeftOut() > MOST
-                ? Future.<List<Said>>failedFuture(
+        var read = input.getLeftOut() > MOST
+                ? Future.<EarlierResult>failedFuture(
                         "it has " + input.getLeftOut() + " bytes, more than a step can be given;"
                                 + " hand on what is long in the shared memory")
-                : pages.read(input.getFile());
-        return said.compose(all -> one(input, all)).map(Optional::of).recover(cause -> {
+                : kept.of(pages.step(), input, () -> pages.read(input.getFile()).compose(all -> one(input, all)));
+        return read.map(Optional::of).recover(cause -> {
             say.accept(input.getVariable() + " is cut, and has no file: " + cause.getMessage());
             return Future.succeededFuture(Optional.empty());
         });

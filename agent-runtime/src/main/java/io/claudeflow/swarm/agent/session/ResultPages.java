@@ -25,6 +25,10 @@ final class ResultPages {
         this.open = new PendingRequests<>(context, out, DEADLINE, "pages of results", "the hive-mind is away");
     }
 
+    Step step() {
+        return step;
+    }
+
     /** All results of the subtask that has this result file. */
     Future<List<Said>> read(String file) {
         return read(file, new ArrayList<>());

@@ -67,7 +67,7 @@ final class RunningStep implements ScriptCalls {
     /** Starts the step. */
     RunningStep(Context context, StepDependencies tools, StepExecutor executor, Assign assign, String agent,
             TraceContext trace,
-            Consumer<AgentFrame> out, Messages messages, SessionCounts counts) {
+            Consumer<AgentFrame> out, Messages messages, SessionCounts counts, KeptResults kept) {
         this.tools = tools;
         this.assign = assign;
         var step = assign.getStep();
@@ -83,7 +83,8 @@ final class RunningStep implements ScriptCalls {
         this.token = tools.runTokens().admit(this);
         var scriptApi = new ScriptApiAccess(tools.url().get(), token);
         this.pages = new ResultPages(context, step, out);
-        var earlier = new EarlierResults(pages, tools.results(), () -> !hurried, this::say).of(assign.getInputsList());
+        var earlier = new EarlierResults(pages, kept, tools.results(), () -> !hurried, this::say)
+                .of(assign.getInputsList());
         this.run = executor
                 .start(Frames.request(assign, agent, trace, activity, scriptApi, new StepInputs() {
                     @Override

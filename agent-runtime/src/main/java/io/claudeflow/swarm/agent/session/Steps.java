@@ -42,6 +42,7 @@ final class Steps {
     private final Predicate<AgentFrame> out;
     private final StepTable<RunningStep> table = new StepTable<>();
     private final Messages messages;
+    private final KeptResults kept = new KeptResults();
     private final List<Waiter> waiters = new ArrayList<>();
     private Future<?> lastRun = Future.succeededFuture();
     private volatile int count;
@@ -113,7 +114,7 @@ final class Steps {
         RunningStep running;
         try {
             running = new RunningStep(context, tools, tools.executor(executor.get()), assign, agent, span.context(),
-                    this::say, messages, counts);
+                    this::say, messages, counts, kept);
         } catch (IllegalArgumentException e) {
             span.fail(String.valueOf(e.getMessage()));
             notStarted(step, "checkpoint: " + e.getMessage());

@@ -23,7 +23,8 @@ class EarlierResultsTest {
     private final List<String> told = new ArrayList<>();
     private final ResultPages pages = new ResultPages(vertx.getOrCreateContext(), Step.getDefaultInstance(),
             asked::add);
-    private final EarlierResults results = new EarlierResults(pages, new LongResults(Future::succeededFuture, null),
+    private final EarlierResults results = new EarlierResults(pages, new KeptResults(),
+            new LongResults(Future::succeededFuture, null),
             () -> true, told::add);
 
     @AfterEach
@@ -60,6 +61,17 @@ class EarlierResultsTest {
         assertEquals(List.of(new EarlierResult("SWARM_RESULT_A", "a", "one", true),
                 new EarlierResult("SWARM_RESULT_B", "b", "[\"x\", \"y\", \"\\\"z\\\"\"]", true)), all.result());
         assertEquals(List.of(), told);
+    }
+
+    @Test
+    void theNextItemGetsThemWithoutAsking() {
+        var inputs = List.of(input("b").setListed(true).setLeftOut(5_000).build());
+        var first = results.of(inputs);
+        page("x", "y");
+        page();
+        assertEquals(List.of(new EarlierResult("SWARM_RESULT_B", "b", "[\"x\", \"y\"]", true)), first.result());
+        assertEquals(first.result(), results.of(inputs).result());
+        assertEquals(2, asked.size());
     }
 
     @Test

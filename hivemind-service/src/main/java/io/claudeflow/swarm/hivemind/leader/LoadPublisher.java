@@ -11,10 +11,8 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the tasks and steps that wait and run, and publishes a sample of them every second. */
@@ -41,7 +39,7 @@ final class LoadPublisher {
         pending += pending(after) - pending(before);
         double now = now();
         if (before != null) {
-            for (var was : different(before, after)) {
+            for (var was : before.stepsUnlike(after)) {
                 var step = after == null ? null : after.step(was.path());
                 if (after == null || step == null || !counts(after, step) || !after.key(step).equals(before.key(was))
                         || after.changedSince(before) && !after.begun()) {
@@ -50,24 +48,13 @@ final class LoadPublisher {
             }
         }
         if (after != null) {
-            for (var step : different(after, before)) {
+            for (var step : after.stepsUnlike(before)) {
                 if (counts(after, step)) {
                     meter.open(after.key(step), agentType(after.spec().at(step.path())),
                             step.phase().held(), now);
                 }
             }
         }
-    }
-
-    /** The steps of a task that its other state does not have in the same place. Most changes are of one step among many. */
-    private static List<Step> different(Task task, @Nullable Task other) {
-        var steps = task.steps();
-        return other == null || steps.size() == 1 || steps.size() != other.steps().size() || task.changedSince(other)
-                ? steps
-                : IntStream.range(0, steps.size())
-                        .filter(at -> !steps.get(at).equals(other.steps().get(at)))
-                        .mapToObj(steps::get)
-                        .toList();
     }
 
     private static String agentType(TaskSpec spec) {

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.leader;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.TaskLimits;
 import io.claudeflow.swarm.hivemind.port.AgentTransport;
 import io.claudeflow.swarm.hivemind.port.LedgerLog;
 import io.claudeflow.swarm.hivemind.port.RaftGroup;
@@ -23,26 +24,36 @@ public final class ReleaseCompatibility {
         this.transport = transport;
     }
 
-    /** Ordinals of voters that have not reported that they can; null: unknown, because the voters are being changed. */
+    /** Ordinals of voters that have not reported that they read registers; null: unknown, because the voters are being changed. */
     @Nullable
     List<Integer> behind() {
         if (!view.registers().isEmpty()) {
             // A register was written already, so every present voter can read them.
             return List.of();
         }
+        return below(LedgerEntry.REGISTER_LEVEL);
+    }
+
+    private @Nullable List<Integer> below(int level) {
         var members = ledger.group().members();
         return members == null
                 ? null
                 : members.voters()
                         .stream()
                         .filter(voter -> !voter.id().equals(members.self())
-                                && transport.ledgerLevel(voter.ordinal()) < LedgerEntry.FEATURE_LEVEL)
+                                && transport.ledgerLevel(voter.ordinal()) < level)
                         .map(RaftGroup.Peer::ordinal)
                         .toList();
     }
 
-    /** Whether all voters are known to run this release or a later one. */
+    /** Whether all voters are known to read registers and changed specs. */
     public boolean one() {
         return List.of().equals(behind());
+    }
+
+    /** Whether all voters are known to read wide tasks: they say so, or the ledger has such a task already. */
+    public boolean readWideTasks() {
+        return List.of().equals(below(LedgerEntry.WIDE_LEVEL))
+                || view.tasks().stream().anyMatch(task -> TaskLimits.wide(task.spec()));
     }
 }

@@ -27,7 +27,7 @@ public final class HedgeRules {
         }
         var next = task;
         var limits = new HashMap<String, Long>();
-        for (var step : task.steps()) {
+        for (var step : task.tree().having(StepTrait.RUNNING).toList()) {
             var subtask = step.phase() == StepPhase.RUNNING && step.path().startsWith(StepKey.SUB)
                     ? task.spec().workflow().of(step.path())
                     : null;

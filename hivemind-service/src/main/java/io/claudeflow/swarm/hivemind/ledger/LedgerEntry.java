@@ -14,8 +14,12 @@ import java.util.List;
  */
 public record LedgerEntry(int featureLevel, long epoch, long time, long wallMillis, long salt,
         List<LedgerCommand> commands) {
-    /** The highest level that this release reads: the first one with registers. */
-    public static final int FEATURE_LEVEL = 3;
+    /** The first level with registers and changed specs. */
+    public static final int REGISTER_LEVEL = 3;
+    /** The first level with {@link TaskLimits#wide} tasks. */
+    public static final int WIDE_LEVEL = 4;
+    /** The highest level that this release reads. */
+    public static final int FEATURE_LEVEL = WIDE_LEVEL;
     /** The level of entries without newer features, so that replicas of the previous release can read them too. */
     public static final int COMMON_LEVEL = 2;
 

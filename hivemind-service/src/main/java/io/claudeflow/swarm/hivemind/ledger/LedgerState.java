@@ -136,7 +136,7 @@ final class LedgerState {
 
     private void takeOut(Task task) {
         tasks.remove(task.uid());
-        unindex(task);
+        unindex(task, task.steps());
         finished.remove(task);
         clients.left(task);
         tail.left(task);
@@ -157,12 +157,12 @@ final class LedgerState {
 
     private void index(@Nullable Task before, Task after) {
         if (before != null) {
-            unindex(before);
+            unindex(before, before.stepsUnlike(after));
         }
         if (expires(after)) {
             deadlines.add(new Deadline(after.birth().deadline(), after.uid(), Deadline.WHOLE));
         }
-        for (var step : after.steps()) {
+        for (var step : after.stepsUnlike(before)) {
             if (step.deadline() != Step.NEVER) {
                 deadlines.add(new Deadline(step.deadline(), after.uid(), step.path()));
             }
@@ -179,11 +179,11 @@ final class LedgerState {
         return task.birth().deadline() != Step.NEVER && !task.terminal() && task.termination() == null;
     }
 
-    private void unindex(Task task) {
+    private void unindex(Task task, List<Step> steps) {
         if (expires(task)) {
             deadlines.remove(new Deadline(task.birth().deadline(), task.uid(), Deadline.WHOLE));
         }
-        task.steps().forEach(step -> unindex(task, step));
+        steps.forEach(step -> unindex(task, step));
     }
 
     private void unindex(Task task, Step step) {

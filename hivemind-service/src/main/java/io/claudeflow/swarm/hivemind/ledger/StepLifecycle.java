@@ -163,14 +163,15 @@ final class StepLifecycle {
             conclude(task, lost(step), phase(termination),
                     new Why(reason(termination), termination.reason(), result, truncated));
         } else {
-            quiet(task.with(lost(step).ended(new End(End.Kind.CANCELLED, result, truncated, termination.reason()))));
+            var end = Results.fitted(task, new End(End.Kind.CANCELLED, result, truncated, termination.reason()));
+            quiet(task.with(ended(task, lost(step), end)));
         }
     }
 
     /** Ends a task whose end was requested, if no agent holds a step of it any more; else only stores it. */
     void quiet(Task task) {
         var termination = Objects.requireNonNull(task.termination());
-        if (task.steps().stream().anyMatch(step -> step.phase().held())) {
+        if (task.tree().any(StepTrait.HELD)) {
             state.put(task);
         } else {
             conclude(task, task.root(), phase(termination),
@@ -248,15 +249,23 @@ final class StepLifecycle {
             case CANCELLED -> End.Kind.CANCELLED;
             case FAILED, PENDING, RUNNING, SUSPENDED -> End.Kind.FAILED;
         };
-        var end = new End(kind, why.result, why.truncated, why.message);
-        var ended = hedges.ended(task.with(step.ended(end)), step, end);
-        var noted = state.note(ended, kind == End.Kind.COMPLETED ? "StepCompleted" : "StepFailed", step.assignment(),
-                step.begun(), new SubtaskGraph(ended).shown(step) + ": " + why.message);
+        var end = Results.fitted(task, new End(kind, why.result, why.truncated, why.message));
+        var ended = hedges.ended(task.with(ended(task, step, end)), step, end);
+        var noted = state.note(ended, end.kind() == End.Kind.COMPLETED ? "StepCompleted" : "StepFailed",
+                step.assignment(), step.begun(), new SubtaskGraph(ended).shown(step) + ": " + end.message());
         if (task.spec().strategy() == Strategy.CONSENSUS) {
             answers.ended(noted, step.path(), why.digest);
         } else {
-            flow.proceed(noted);
+            flow.proceed(noted, step.path());
         }
+    }
+
+    /** Nothing resumes a step that has ended. A wide task drops its checkpoint, because all of them could take 625 MiB. */
+    private static Step ended(Task task, Step step, End end) {
+        var work = step.work();
+        return work.checkpoint() != null && TaskLimits.wide(task.spec())
+                ? step.with(new Step.Work(null, work.since(), work.lostMillis())).ended(end)
+                : step.ended(end);
     }
 
     /** Ends the task. */

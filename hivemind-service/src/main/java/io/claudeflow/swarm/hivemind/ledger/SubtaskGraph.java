@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.ledger;
 
 import io.claudeflow.swarm.hivemind.ledger.Step.End;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
@@ -13,8 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Read-only queries on a task's graph of subtasks. */
+/** Read-only queries on a task's graph of subtasks. Only {@link #said} looks at each item. */
 public final class SubtaskGraph {
+    /** Most agents that the state of a subtask names. */
+    private static final int AGENTS = 32;
+
     private final Task task;
 
     public SubtaskGraph(Task task) {
@@ -22,8 +26,9 @@ public final class SubtaskGraph {
     }
 
     /** The steps of a subtask, in the order of its items. */
-    public List<Step> steps(Subtask subtask) {
-        return subtask.paths().stream().map(path -> Objects.requireNonNull(task.step(path))).toList();
+    public StepTree steps(Subtask subtask) {
+        return task.range(StepKey.SUB + subtask.name() + (subtask.items().isEmpty() ? "" : "/0"),
+                TaskLimits.runs(subtask));
     }
 
     /** The results of a subtask, one for each item; a subtask without items has one. */
@@ -40,7 +45,7 @@ public final class SubtaskGraph {
 
     /** Whether all of a subtask's steps have ended. */
     public boolean over(Subtask subtask) {
-        return steps(subtask).stream().allMatch(step -> step.phase() == StepPhase.FINISHED);
+        return steps(subtask).all(StepTrait.FINISHED);
     }
 
     /** The subtasks that may run next. With strategy sequential that is one at a time, in their order. */
@@ -61,7 +66,7 @@ public final class SubtaskGraph {
     }
 
     private boolean begun(Subtask subtask) {
-        return steps(subtask).stream().anyMatch(step -> step.phase() != StepPhase.BLOCKED);
+        return !steps(subtask).all(StepTrait.BLOCKED);
     }
 
     boolean over() {
@@ -70,20 +75,22 @@ public final class SubtaskGraph {
 
     /** Whether the failure of an ended subtask keeps its dependents from running. */
     boolean broken(Subtask subtask) {
-        return !subtask.optional() && steps(subtask).stream().anyMatch(step -> ended(step, End.Kind.FAILED));
+        return !subtask.optional() && steps(subtask).any(StepTrait.FAILED);
     }
 
     /** The first failure of a subtask that is not optional, as a sentence. */
     Optional<String> failure() {
-        for (var subtask : task.spec().workflow().subtasks()) {
-            for (var step : subtask.optional() ? List.<Step>of() : steps(subtask)) {
-                var end = step.end();
-                if (end != null && end.kind() == End.Kind.FAILED) {
-                    return Optional.of("subtask " + shown(step) + " failed: " + end.message());
-                }
-            }
+        if (!task.tree().any(StepTrait.FAILED)) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        return task.spec()
+                .workflow()
+                .subtasks()
+                .stream()
+                .filter(this::broken)
+                .findFirst()
+                .flatMap(subtask -> steps(subtask).having(StepTrait.FAILED).findFirst())
+                .map(step -> "subtask " + shown(step) + " failed: " + Objects.requireNonNull(step.end()).message());
     }
 
     /** A step's name as people see it: the subtask's name, with the item if there is one. */
@@ -100,22 +107,16 @@ public final class SubtaskGraph {
 
     private SubtaskState state(Subtask subtask) {
         var steps = steps(subtask);
-        var agents = steps.stream()
-                .map(Step::assignment)
-                .filter(Objects::nonNull)
-                .map(Assignment::agentName)
-                .distinct();
-        var message = steps.stream()
+        var message = steps.havingBackwards(StepTrait.INCOMPLETE)
+                .findFirst()
                 .map(Step::end)
-                .filter(end -> end != null && end.kind() != End.Kind.COMPLETED)
-                .map(end -> Objects.requireNonNull(end).message())
-                .reduce((_, last) -> last)
+                .map(End::message)
                 .orElse(null);
         if (subtask.idle()) {
             return new SubtaskState(subtask.name(), phase(steps), 0, 0, List.of(), message);
         }
-        int done = (int) steps.stream().filter(Step::done).count();
-        return new SubtaskState(subtask.name(), phase(steps), done, steps.size(), agents.toList(), message);
+        var agents = steps.agents().stream().limit(AGENTS).toList();
+        return new SubtaskState(subtask.name(), phase(steps), steps.totals().done(), steps.size(), agents, message);
     }
 
     /** A subtask's phase as shown to people: {@code Completed}, {@code Skipped}, {@code Failed} and so on. */
@@ -123,33 +124,24 @@ public final class SubtaskGraph {
         return phase(steps(subtask)).word();
     }
 
-    private static SubtaskState.Phase phase(List<Step> steps) {
-        if (steps.stream().anyMatch(step -> step.phase().running())) {
-            return SubtaskState.Phase.RUNNING;
-        }
-        if (steps.stream().allMatch(step -> step.phase() == StepPhase.FINISHED)) {
+    private static SubtaskState.Phase phase(StepTree steps) {
+        if (steps.all(StepTrait.FINISHED)) {
             return end(steps);
         }
-        boolean blocked = steps.stream().allMatch(step -> step.phase() == StepPhase.BLOCKED);
-        boolean begun = steps.stream().anyMatch(step -> step.phase() == StepPhase.FINISHED);
-        return blocked ? SubtaskState.Phase.BLOCKED : begun ? SubtaskState.Phase.RUNNING : SubtaskState.Phase.PENDING;
+        if (steps.any(StepTrait.RUNNING) || steps.any(StepTrait.FINISHED)) {
+            return SubtaskState.Phase.RUNNING;
+        }
+        return steps.all(StepTrait.BLOCKED) ? SubtaskState.Phase.BLOCKED : SubtaskState.Phase.PENDING;
     }
 
-    private static SubtaskState.Phase end(List<Step> steps) {
-        if (steps.stream().anyMatch(step -> ended(step, End.Kind.FAILED))) {
+    private static SubtaskState.Phase end(StepTree steps) {
+        if (steps.any(StepTrait.FAILED)) {
             return SubtaskState.Phase.FAILED;
         }
-        if (steps.stream().anyMatch(step -> ended(step, End.Kind.CANCELLED))) {
+        if (steps.any(StepTrait.CANCELLED)) {
             return SubtaskState.Phase.CANCELLED;
         }
-        return steps.stream().allMatch(step -> ended(step, End.Kind.SKIPPED))
-                ? SubtaskState.Phase.SKIPPED
-                : SubtaskState.Phase.COMPLETED;
-    }
-
-    private static boolean ended(Step step, End.Kind kind) {
-        var end = step.end();
-        return end != null && end.kind() == kind;
+        return steps.all(StepTrait.SKIPPED) ? SubtaskState.Phase.SKIPPED : SubtaskState.Phase.COMPLETED;
     }
 
     /** The number of subtasks in the longest dependency chain; subtasks in a cycle, or behind one, are not counted. */

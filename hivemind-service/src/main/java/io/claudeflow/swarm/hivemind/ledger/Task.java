@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param about       the submitter's latest version of it
  * @param birth       when it was submitted
  * @param seq         of its last change
- * @param steps       by path; the step "" is the task itself, and its end is the task's
+ * @param steps       first the step "", which is the task itself and whose end is the task's; then those of each subtask, in
+ *                    the order of the spec; then hedges, candidates and checks
  * @param suspended   whether nothing of it may run for now
  * @param termination set once its end is requested
  * @param outcome     set once it has ended
@@ -39,7 +39,7 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
     public static final int TRANSITIONS = 16;
 
     public Task {
-        steps = List.copyOf(steps);
+        steps = TaskSteps.of(steps);
         transitions = List.copyOf(transitions);
     }
 
@@ -120,12 +120,36 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
 
     /** The step with that path, or null. */
     public @Nullable Step step(String path) {
-        for (var step : steps) {
-            if (step.path().equals(path)) {
-                return step;
-            }
+        int at = indexed().find(path);
+        return at < 0 ? null : steps.get(at);
+    }
+
+    private TaskSteps indexed() {
+        return (TaskSteps) steps;
+    }
+
+    /** Its steps, for queries that must not look at each of them. */
+    public StepTree tree() {
+        return indexed().tree();
+    }
+
+    /** So many steps, from the one with that path on. */
+    StepTree range(String first, int count) {
+        int from = indexed().find(first);
+        return tree().range(from, from + count);
+    }
+
+    /**
+     * The steps that may differ from those of another state of this task, in order; all of them if there is no other state, or if the
+     * submitter has changed the task between the two. The cost depends on the number of these steps only.
+     */
+    public List<Step> stepsUnlike(@Nullable Task other) {
+        if (other == null || steps.size() == 1 && other.steps.size() == 1 || changedSince(other)) {
+            return steps;
         }
-        return null;
+        var unlike = new ArrayList<Step>();
+        tree().unshared(other.tree(), unlike::add);
+        return unlike;
     }
 
     /** The answer of one agent, in a task that several agents do; empty: none. */
@@ -171,7 +195,7 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
 
     /** Whether any of it runs or has run: from then on its spec is fixed. */
     public boolean begun() {
-        return terminal() || startedAt() != null || steps.stream().anyMatch(step -> step.phase().held());
+        return terminal() || startedAt() != null || tree().any(StepTrait.HELD);
     }
 
     /** Whether that spec would leave the task as it is, apart from its priority. */
@@ -189,14 +213,18 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         return outcome != null;
     }
 
+    /** A task whose first step has ended stays RUNNING between its steps, unless it is suspended. */
     public TaskPhase phase() {
         if (outcome != null) {
             return outcome.phase();
         }
-        if (steps.stream().anyMatch(step -> step.phase().running())) {
+        if (tree().any(StepTrait.RUNNING)) {
             return TaskPhase.RUNNING;
         }
-        return suspended ? TaskPhase.SUSPENDED : TaskPhase.PENDING;
+        if (suspended) {
+            return TaskPhase.SUSPENDED;
+        }
+        return tree().any(StepTrait.FINISHED) ? TaskPhase.RUNNING : TaskPhase.PENDING;
     }
 
     /** The state in the form that is sent over the event bus. */
@@ -206,7 +234,7 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         var progress = progress();
         return new TaskState(uid(), about.origin(), about.namespace(), about.name(), about.generation(), seq,
                 phase(),
-                steps.stream().mapToInt(Step::begun).sum(), agents, progress == null ? null : progress.percent(),
+                tree().totals().attempts(), agents, progress == null ? null : progress.percent(),
                 progress == null ? null : progress.message(), birth.at(), startedAt(),
                 outcome == null ? null : outcome.finishedAt(), root.exitCode(),
                 outcome == null ? null : outcome.result(), outcome != null && outcome.truncated(),
@@ -216,17 +244,16 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
     }
 
     private @Nullable String placedBy() {
-        for (var step : steps) {
-            if (step.assignment() != null && !step.assignment().model().isEmpty()) {
-                return step.assignment().model();
-            }
-        }
-        return null;
+        return tree().having(StepTrait.PLACED_BY_MODEL)
+                .findFirst()
+                .map(Step::assignment)
+                .map(Assignment::model)
+                .orElse(null);
     }
 
     /** Names of the agents that hold a step of it. */
     public List<String> holders() {
-        return steps.stream()
+        return tree().having(StepTrait.HELD)
                 .map(Step::holder)
                 .filter(Objects::nonNull)
                 .map(Assignment::agentName)
@@ -234,17 +261,10 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
                 .toList();
     }
 
-    /** Names of the agents that hold a step of it; if there are none, of those that did last. */
+    /** Names of the agents that hold a step of it; if there are none and it is not running, of those that did last. */
     private List<String> agents() {
         var names = holders();
-        return names.isEmpty()
-                ? steps.stream()
-                        .map(Step::assignment)
-                        .filter(Objects::nonNull)
-                        .map(Assignment::agentName)
-                        .distinct()
-                        .toList()
-                : names;
+        return names.isEmpty() && phase() != TaskPhase.RUNNING ? tree().agents() : names;
     }
 
     /** The progress that the task's own step reported; else, for a graph, the share of steps that have ended. */
@@ -254,17 +274,17 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
             return own;
         }
         boolean alone = spec().script().isEmpty() || spec().strategy() == Strategy.CONSENSUS;
-        var all = steps.stream().filter(step -> !step.path().startsWith(StepKey.HEDGE)).toList();
-        long parts = all.size() - (alone ? 1 : 0);
+        var totals = tree().totals();
+        long parts = totals.parts() - (alone ? 1 : 0);
         boolean completed = outcome != null && outcome.phase() == TaskPhase.COMPLETED;
-        long done = completed ? parts : all.stream().filter(Step::done).count();
+        long done = completed ? parts : totals.done();
         return new Step.Progress((int) (100 * done / parts), done + " of " + parts + " steps have ended");
     }
 
     /** When the first attempt of any step began; null: none has. */
     @Nullable
     Instant startedAt() {
-        return steps.stream().map(Step::startedAt).filter(Objects::nonNull).min(Instant::compareTo).orElse(null);
+        return tree().totals().startedAt();
     }
 
     private static CheckpointInfo saved(Step step) {
@@ -275,27 +295,23 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
 
     private List<JobAttempt> jobs() {
         return spec().place().job()
-                ? steps.stream()
-                        .filter(step -> step.phase().underWay())
+                ? tree().having(StepTrait.UNDER_WAY)
                         .map(step -> new JobAttempt(key(step), step.phase() != StepPhase.JOB_WANTED))
                         .toList()
                 : List.of();
     }
 
     Task with(Step changed) {
-        var next = new ArrayList<Step>(steps.size());
-        for (var step : steps) {
-            next.add(step.path().equals(changed.path()) ? changed : step);
-        }
-        return new Task(about, birth, seq, next, suspended, termination, outcome, transitions);
+        return new Task(about, birth, seq, indexed().with(changed), suspended, termination, outcome, transitions);
     }
 
     /** With further steps. */
     Task and(List<Step> more) {
-        return new Task(about, birth, seq, Stream.concat(steps.stream(), more.stream()).toList(), suspended,
-                termination,
-                outcome,
-                transitions);
+        var next = indexed();
+        for (var step : more) {
+            next = next.and(step);
+        }
+        return new Task(about, birth, seq, next, suspended, termination, outcome, transitions);
     }
 
     Task with(About said, boolean waits) {

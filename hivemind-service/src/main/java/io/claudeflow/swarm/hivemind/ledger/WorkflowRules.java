@@ -55,6 +55,22 @@ final class WorkflowRules {
         return new Done(state.seq());
     }
 
+    /**
+     * As {@link #proceed(Task)}, after the step with that path has ended. Every earlier change has advanced the task as far as possible,
+     * so while the step's subtask goes on, only its own further items can start.
+     */
+    void proceed(Task task, String path) {
+        var graph = new SubtaskGraph(task);
+        var workflow = task.spec().workflow();
+        var subtask = workflow.of(path);
+        if (subtask == null || task.termination() != null || graph.over(subtask)
+                || workflow.failFast() && graph.broken(subtask)) {
+            proceed(task);
+        } else {
+            state.put(admitted(task, subtask));
+        }
+    }
+
     /** Advances a task as far as possible without another command, and stores it. */
     void proceed(Task task) {
         if (task.termination() != null) {
@@ -104,20 +120,28 @@ final class WorkflowRules {
 
     private Task released(Task task, Subtask subtask) {
         var graph = new SubtaskGraph(task);
+        var steps = graph.steps(subtask);
         var workflow = task.spec().workflow();
-        var needed = subtask.dependsOn().stream().map(name -> workflow.named(name).orElseThrow()).toList();
-        boolean waits = !needed.stream().allMatch(graph::over);
-        var broken = needed.stream().filter(graph::broken).findFirst();
-        var next = task;
-        for (var step : graph.steps(subtask)) {
-            if (step.phase() == StepPhase.BLOCKED && !waits) {
-                var blocked = step;
-                next = next.with(broken
-                        .map(other -> blocked.ended(new End(End.Kind.FAILED, null, false,
-                                "it depends on " + other.name() + ", which failed")))
-                        .orElseGet(() -> blocked.to(
-                                subtask.when() == null ? StepPhase.QUEUED : StepPhase.DECIDING, Step.NEVER)));
+        if (!steps.any(StepTrait.BLOCKED)) {
+            return steps.any(StepTrait.QUEUED) ? admitted(task, subtask) : task;
+        }
+        for (var name : subtask.dependsOn().reversed()) {
+            if (!graph.over(workflow.named(name).orElseThrow())) {
+                return task;
             }
+        }
+        var broken = subtask.dependsOn()
+                .stream()
+                .map(name -> workflow.named(name).orElseThrow())
+                .filter(graph::broken)
+                .findFirst();
+        var next = task;
+        for (var blocked : steps.having(StepTrait.BLOCKED).toList()) {
+            next = next.with(broken
+                    .map(other -> blocked.ended(new End(End.Kind.FAILED, null, false,
+                            "it depends on " + other.name() + ", which failed")))
+                    .orElseGet(() -> blocked.to(subtask.when() == null ? StepPhase.QUEUED : StepPhase.DECIDING,
+                            Step.NEVER)));
         }
         return admitted(next, subtask);
     }
@@ -127,20 +151,10 @@ final class WorkflowRules {
         var next = task;
         var steps = new SubtaskGraph(task).steps(subtask);
         int most = task.spec().strategy() == Strategy.SEQUENTIAL ? 1 : subtask.parallelism();
-        long busy = steps.stream().filter(step -> busy(step.phase())).count();
-        for (var step : steps) {
-            if (step.phase() == StepPhase.QUEUED && (most == 0 || busy < most)) {
-                next = next.with(attempts.ready(next, step));
-                busy++;
-            }
+        int room = most == 0 ? steps.size() : Math.max(0, most - steps.totals().busy());
+        for (var step : steps.having(StepTrait.QUEUED).limit(room).toList()) {
+            next = next.with(attempts.ready(next, step));
         }
         return next;
-    }
-
-    private static boolean busy(StepPhase phase) {
-        return switch (phase) {
-            case BLOCKED, DECIDING, QUEUED, ELECTING, FINISHED -> false;
-            case WAITING, BACKOFF, SUSPENDED, JOB_WANTED, JOB_RUNNING, ASSIGNED, RUNNING, CANCELLING -> true;
-        };
     }
 }

@@ -5,8 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.claudeflow.swarm.hivemind.codec.v1.EntryRecord;
+import io.claudeflow.swarm.hivemind.ledger.Ledger;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
+import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
+import io.claudeflow.swarm.hivemind.ledger.Samples;
+import io.claudeflow.swarm.mesh.hivemind.Subtask;
+import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.mesh.hivemind.Workflow;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +52,26 @@ class GoldenTest {
             assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden)));
             assertArrayEquals(golden, EntryCodec.write(entry));
         }
+    }
+
+    @Test
+    void onlyAWideTaskNeedsLevel4() throws IOException {
+        assertEquals(2, EntryCodec.read(ByteBuffer.wrap(EntryCodec.write(submission(1_023)))).featureLevel());
+        var entry = submission(1_024);
+        var golden = golden("entry-4.bin", EntryCodec.write(entry));
+        assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden)));
+        assertArrayEquals(golden, EntryCodec.write(entry));
+        var ledger = new Ledger(LedgerImage.empty(1));
+        ledger.apply(entry);
+        assertEquals(4, FeatureLevels.level(ledger.image()));
+        assertEquals(ledger.image(),
+                SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-4.bin", bytes(ledger.image())))));
+    }
+
+    private static LedgerEntry submission(int items) {
+        var subtask = new Subtask("p", ":", List.of(), null, null, Collections.nCopies(items, "i"), 0, false);
+        var spec = TaskSpec.shell("").with(new Workflow(List.of(subtask), true));
+        return new LedgerEntry(4, 1, 1, 1, 1, List.of(Samples.submit("t", TaskOrigin.KUBERNETES, spec)));
     }
 
     @Test
@@ -104,10 +132,10 @@ class GoldenTest {
 
     @Test
     void aLaterLevelIsRefusedWithASentence() {
-        var later = EntryRecord.newBuilder().setFeatureLevel(4).build();
+        var later = EntryRecord.newBuilder().setFeatureLevel(5).build();
         var refused = assertThrows(UnreadableException.class,
                 () -> EntryCodec.read(ByteBuffer.wrap(later.toByteArray())));
-        assertEquals("the log entry has feature level 4, this release reads 1 to 3: start the release that wrote it",
+        assertEquals("the log entry has feature level 5, this release reads 1 to 4: start the release that wrote it",
                 refused.getMessage());
     }
 

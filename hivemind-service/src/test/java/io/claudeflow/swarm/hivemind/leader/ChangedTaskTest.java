@@ -14,8 +14,11 @@ import io.claudeflow.swarm.hivemind.port.RaftGroup;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
+import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.mesh.hivemind.Workflow;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,6 +66,20 @@ class ChangedTaskTest extends TestLeader {
                 change(4, 80, TYPO).startsWith("it had begun before it was changed, and goes on as it was; delete it"));
         assertEquals(80, task().spec().priority(), "that may change at any time");
         assertNull(task().spec().matching().agentType());
+    }
+
+    @Test
+    void itBecomesWideOnlyWhenAllReplicasReadWideTasks() {
+        var subtask = new Subtask("p", ":", List.of(), null, null, Collections.nCopies(1_024, "i"), 0, false);
+        var wide = Samples.SPEC.with(new Workflow(List.of(subtask), true));
+        levels.put(1, LedgerEntry.REGISTER_LEVEL);
+        assertTrue(leader.role()
+                .handle(new HivemindCommand.SubmitTask("u", TaskOrigin.KUBERNETES, "ns", "u", "", 1, wide, ""))
+                .failed());
+        assertTrue(change(2, 60, wide).contains("of an older release"));
+        levels.put(1, LedgerEntry.WIDE_LEVEL);
+        assertEquals("", change(2, 60, wide));
+        assertEquals(1_025, task().steps().size());
     }
 
     @Test

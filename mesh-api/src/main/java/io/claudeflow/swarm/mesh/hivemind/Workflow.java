@@ -59,9 +59,11 @@ public record Workflow(List<Subtask> subtasks, boolean failFast) {
 
     /** The subtasks on which no other one depends. */
     public List<Subtask> ends() {
-        return subtasks.stream()
-                .filter(one -> subtasks.stream().noneMatch(other -> other.dependsOn().contains(one.name())))
-                .toList();
+        return subtasks.stream().filter(this::last).toList();
+    }
+
+    private boolean last(Subtask subtask) {
+        return subtasks.stream().noneMatch(other -> other.dependsOn().contains(subtask.name()));
     }
 
     /** The subtasks on which a subtask depends. */
@@ -72,7 +74,7 @@ public record Workflow(List<Subtask> subtasks, boolean failFast) {
     /** Whether the step combines results of other subtasks and passes its own result to none: the end of a graph. */
     public boolean gathers(String path) {
         var subtask = of(path);
-        return subtask == null ? !none() : !subtask.dependsOn().isEmpty() && ends().contains(subtask);
+        return subtask == null ? !none() : !subtask.dependsOn().isEmpty() && last(subtask);
     }
 
     /** The item of a step's path; null when it has none. */

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.operator.task;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.ReadPlacement;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.JobAttempt;
 import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
@@ -39,8 +40,14 @@ final class PlacementReasons {
 
     /** Whether the task or one of its subtasks waits for an agent, according to its state. */
     static boolean waits(TaskState state) {
-        return state.phase() == TaskPhase.PENDING || state.phase() == TaskPhase.RUNNING
+        return state.phase() == TaskPhase.PENDING || betweenSteps(state) || state.phase() == TaskPhase.RUNNING
                 && state.subtasks().stream().anyMatch(subtask -> subtask.phase() == SubtaskState.Phase.PENDING);
+    }
+
+    /** Whether some steps of the task have ended, and none is with an agent or in a Job that has begun. */
+    static boolean betweenSteps(TaskState state) {
+        return state.phase() == TaskPhase.RUNNING && !state.subtasks().isEmpty() && state.agents().isEmpty()
+                && state.jobs().stream().noneMatch(JobAttempt::begun);
     }
 
     /** The latest reason, read again if it is due; null: not known yet. Blocks. */

@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 /** Computes a SwarmTask's status. */
 final class TaskStatus {
     private static final Duration EXACT = Duration.ofSeconds(10);
+    /** Most agents that a status names. */
+    private static final int AGENTS = 128;
 
     private final SwarmTask task;
     private final SwarmId swarm;
@@ -116,7 +118,7 @@ final class TaskStatus {
         var progress = state.phase() == TaskPhase.COMPLETED
                 && state.progressPercent() != null ? Integer.valueOf(100) : state.progressPercent();
         return base(phase(state)).attempts(state.attempts())
-                .assignedAgents(state.agents())
+                .assignedAgents(state.agents().stream().limit(AGENTS).toList())
                 .placedBy(state.placedBy())
                 .progress(progress)
                 .message(accepted.status() == ConditionState.Status.FALSE
@@ -232,7 +234,8 @@ final class TaskStatus {
         return switch (state.phase()) {
             case FAILED, CANCELLED -> sentence(state);
             case PENDING -> waits == null ? said : waits;
-            case RUNNING, SUSPENDED, COMPLETED -> said;
+            case RUNNING -> waits != null && PlacementReasons.betweenSteps(state) ? waits : said;
+            case SUSPENDED, COMPLETED -> said;
         };
     }
 

@@ -6,14 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
+import io.claudeflow.swarm.mesh.hivemind.CheckpointInfo;
+import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
+import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
+import io.claudeflow.swarm.mesh.hivemind.TaskPlacement.WaitingPart;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.operator.Golden;
 import io.claudeflow.swarm.operator.Said;
 import io.claudeflow.swarm.operator.TaskStateBuilder;
 import io.claudeflow.swarm.operator.condition.Conditions;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +64,30 @@ class TaskStatusTest {
         assertEquals("22222222222222222222222222222222", status.traceId());
         assertEquals(3, status.observedGeneration());
         assertNull(status.message());
+    }
+
+    private static TaskState graph(int agents) {
+        return new TaskState("t", TaskOrigin.KUBERNETES, "lab", "t", 3, 9, TaskPhase.RUNNING, 1,
+                IntStream.range(0, agents).mapToObj(n -> "agent-" + n).toList(), 50, "1 of 2 steps have ended", BEGIN,
+                BEGIN, null, null, null, false, null, null, new CheckpointInfo(0, null, null, Duration.ZERO), List.of(),
+                List.of(new SubtaskState("p", SubtaskState.Phase.COMPLETED, 1, 1, List.of(), null)), List.of());
+    }
+
+    @Test
+    void aRunningTaskThatNoAgentWorksOnSaysWhyItWaits() {
+        var placement = new TaskPlacement("t", TaskPhase.RUNNING, List.of(),
+                List.of(new WaitingPart(null, TaskPlacement.Reason.NO_MATCHING_AGENT, "no agent of type codr")));
+        assertEquals(List.of(true, false), List.of(PlacementReasons.waits(graph(0)), PlacementReasons.waits(graph(1))));
+        assertEquals("no agent of type codr",
+                TaskStatus.of(task(""), Golden.SWARM, graph(0), null, null, placement, BEGIN).message());
+        assertEquals("1 of 2 steps have ended",
+                TaskStatus.of(task(""), Golden.SWARM, graph(1), null, null, placement, BEGIN).message());
+    }
+
+    @Test
+    void aStatusNamesOnlySomeOfAThousandAgents() {
+        assertEquals(128,
+                TaskStatus.of(task(""), Golden.SWARM, graph(1_000), null, null, null, BEGIN).assignedAgents().size());
     }
 
     @Test

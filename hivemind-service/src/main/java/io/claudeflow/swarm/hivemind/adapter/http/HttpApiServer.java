@@ -172,7 +172,8 @@ public final class HttpApiServer {
             return Future.succeededFuture(description);
         }
         var token = BearerToken.require(request);
-        return bodies.read(request, RequestLimits.BODY).compose(body -> services(LOOKS).compose(services -> {
+        int longest = match.endpoint() == Route.SUBMIT ? RequestLimits.TASK_BODY : RequestLimits.BODY;
+        return bodies.read(request, longest).compose(body -> services(LOOKS).compose(services -> {
             if (services == null) {
                 return passOn(request, match, body).onComplete(_ -> bodies.release(body));
             }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
 import io.claudeflow.swarm.hivemind.ledger.ClientTask;
+import io.claudeflow.swarm.hivemind.ledger.TaskLimits;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Draft;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -211,11 +212,11 @@ final class TaskBody {
         var script = fields.text("task", SCRIPT);
         fields.require("name", "what others depend on");
         fields.require("task", "the script that runs");
-        var parallelism = fields.number("parallelism", 1, VALUES);
+        var parallelism = fields.number("parallelism", 1, TaskLimits.RUNS);
         var subtask = new Subtask(name == null ? "" : name, script == null ? "" : script,
                 fields.list("dependsOn", NEEDED, NAME), fields.text("agentType", NAME, WORD, WORDS),
                 fields.text("when", CONDITION), List.of(), parallelism == null ? 0 : parallelism,
                 Boolean.TRUE.equals(fields.flag("optional")));
-        return fields.has("items") ? subtask.each(fields.list("items", VALUES, LONG_NAME)) : subtask;
+        return fields.has("items") ? subtask.each(fields.list("items", TaskLimits.RUNS, LONG_NAME)) : subtask;
     }
 }

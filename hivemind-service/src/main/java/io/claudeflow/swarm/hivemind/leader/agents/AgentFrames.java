@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts between the agents' protocol and the ledger's records. */
 public final class AgentFrames {
     private final long epoch;
+    private final SubtaskVariables variables = new SubtaskVariables();
 
     public AgentFrames(long epoch) {
         this.epoch = epoch;
@@ -109,13 +110,12 @@ public final class AgentFrames {
                 .setScript(spec.script())
                 .putAllParameters(spec.parameters())
                 .putAllEnvironment(spec.environment())
-                .putAllEnvironment(SubtaskVariables.of(task, step.path()))
-                .addAllInputs(SubtaskVariables.inputs(task, step.path()))
                 .setTimeoutMillis(millis(spec.timeouts().run()))
                 .setHeartbeatTimeoutMillis(millis(spec.timeouts().heartbeat()))
                 .setGraceMillis(spec.timeouts().grace().toMillis())
                 .setFenceKills(spec.retries().onLost() == OnLost.NEVER)
                 .setTraceparent(task.about().traceparent());
+        variables.addTo(assign, task, step.path());
         var type = spec.matching().agentType();
         if (type != null) {
             // For a warm agent; any other has this type itself.

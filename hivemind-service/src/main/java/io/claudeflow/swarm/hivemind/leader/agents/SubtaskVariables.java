@@ -5,12 +5,14 @@ import io.claudeflow.swarm.hivemind.ledger.Step;
 import io.claudeflow.swarm.hivemind.ledger.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
+import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.Input;
 import io.claudeflow.swarm.mesh.agent.v1.Said;
 import io.claudeflow.swarm.mesh.grpc.GrpcCalls;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -18,13 +20,49 @@ import java.util.Map;
 final class SubtaskVariables {
     /** Most bytes of all results in one message; the other half of the message is for everything else. */
     private static final long ROOM = GrpcCalls.MESSAGE / 2;
+    /** The same for an item of a subtask. Its agent reads what is longer once, and keeps it for the other items. */
+    private static final long ITEM_ROOM = 4 << 10;
+    /** Most subtasks whose results are kept ready for their next item. */
+    private static final int KEPT = 32;
     /** Most bytes of further results in one message; the last result may exceed it. */
     private static final long PAGE = 1 << 20;
 
-    private SubtaskVariables() {}
+    /** The least recently used first. */
+    private final LinkedHashMap<Receiver, Assign> kept = new LinkedHashMap<>();
+
+    /** A subtask of one version of one task. What it depends on has ended before its first item starts, and never changes again. */
+    private record Receiver(long order, long generation, String subtask) {}
+
+    /** Adds a step's variables and inputs to its assignment. All items of a subtask get the same results, so these are prepared once. */
+    void addTo(Assign.Builder assign, Task task, String path) {
+        var workflow = task.spec().workflow();
+        var subtask = workflow.of(path);
+        var item = workflow.item(path);
+        if (subtask != null && subtask.items().size() > 1 && !subtask.dependsOn().isEmpty()) {
+            var receiver = new Receiver(task.birth().order(), task.about().generation(), subtask.name());
+            var results = kept.computeIfAbsent(receiver, _ -> Assign.newBuilder()
+                    .putAllEnvironment(of(task, path))
+                    .addAllInputs(inputs(task, path, ITEM_ROOM))
+                    .build());
+            kept.putLast(receiver, results);
+            if (kept.size() > KEPT) {
+                kept.pollFirstEntry();
+            }
+            assign.mergeFrom(results);
+        } else {
+            assign.putAllEnvironment(of(task, path)).addAllInputs(inputs(task, path));
+        }
+        if (item != null) {
+            assign.putEnvironment(AgentVariables.ITEM, item);
+        }
+    }
 
     /** The results, in full as far as the ledger has them. */
     static List<Input> inputs(Task task, String path) {
+        return inputs(task, path, ROOM);
+    }
+
+    private static List<Input> inputs(Task task, String path, long room) {
         var inputs = new ArrayList<Input>();
         if (path.startsWith(StepKey.CHECK)) {
             var answer = task.step(StepKey.CANDIDATE + path.substring(StepKey.CHECK.length()));
@@ -38,7 +76,7 @@ final class SubtaskVariables {
                         subtask.idle() ? List.of() : graph.steps(subtask)));
             }
         }
-        long left = ROOM;
+        long left = room;
         for (int i = 0; i < inputs.size(); i++) {
             int size = inputs.get(i).getSerializedSize();
             if (size > left) {
@@ -53,7 +91,7 @@ final class SubtaskVariables {
     /** A subtask's results from that item on, as many as fit into one message. */
     static List<Said> page(Task task, String subtask, int from) {
         var graph = new SubtaskGraph(task);
-        var steps = task.spec().workflow().named(subtask).map(graph::steps).orElse(List.of());
+        var steps = task.spec().workflow().named(subtask).<List<Step>>map(graph::steps).orElse(List.of());
         var page = new ArrayList<Said>();
         long left = PAGE;
         for (int i = from; i < steps.size() && left > 0; i++) {
@@ -75,7 +113,7 @@ final class SubtaskVariables {
         return input.build();
     }
 
-    static Map<String, String> of(Task task, String path) {
+    private static Map<String, String> of(Task task, String path) {
         var workflow = task.spec().workflow();
         if (path.startsWith(StepKey.CHECK)) {
             var answer = task.step(StepKey.CANDIDATE + path.substring(StepKey.CHECK.length()));
@@ -86,10 +124,6 @@ final class SubtaskVariables {
         }
         var variables = new HashMap<String, String>();
         Results.inputs(task, path).forEach((name, result) -> variables.put(AgentVariables.result(name), result));
-        var item = workflow.item(path);
-        if (item != null) {
-            variables.put(AgentVariables.ITEM, item);
-        }
         return variables;
     }
 }

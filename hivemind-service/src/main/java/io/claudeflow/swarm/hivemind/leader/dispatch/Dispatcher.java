@@ -140,12 +140,12 @@ public final class Dispatcher {
             topology.left(before.uid());
         }
         if (before != null) {
-            for (var step : before.steps()) {
+            for (var step : before.stepsUnlike(after)) {
                 left(before, step, after);
             }
         }
         if (after != null) {
-            for (var step : after.steps()) {
+            for (var step : after.stepsUnlike(before)) {
                 entered(before, after, step);
             }
         }

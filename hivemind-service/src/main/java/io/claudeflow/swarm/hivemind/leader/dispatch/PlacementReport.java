@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.leader.dispatch;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.Step;
+import io.claudeflow.swarm.hivemind.ledger.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.hivemind.scheduler.AgentRequirements;
@@ -52,25 +53,18 @@ public final class PlacementReport {
         var parts = new ArrayList<WaitingPart>();
         for (var subtask : workflow.subtasks()) {
             graph.steps(subtask)
-                    .stream()
-                    .filter(PlacementReport::waits)
+                    .having(StepTrait.WAITS)
                     .findFirst()
                     .ifPresent(step -> parts.add(part(task, step, subtask)));
         }
-        task.steps()
-                .stream()
-                .filter(step -> workflow.of(step.path()) == null && waits(step))
-                .findFirst()
-                .filter(_ -> parts.isEmpty())
-                .ifPresent(step -> parts.add(part(task, step, null)));
+        if (parts.isEmpty()) {
+            task.tree()
+                    .having(StepTrait.WAITS)
+                    .filter(step -> workflow.of(step.path()) == null)
+                    .findFirst()
+                    .ifPresent(step -> parts.add(part(task, step, null)));
+        }
         return parts;
-    }
-
-    private static boolean waits(Step step) {
-        return switch (step.phase()) {
-            case BLOCKED, DECIDING, ELECTING, QUEUED, WAITING, BACKOFF, SUSPENDED, JOB_WANTED -> true;
-            case JOB_RUNNING, ASSIGNED, RUNNING, CANCELLING, FINISHED -> false;
-        };
     }
 
     private WaitingPart part(Task task, Step step, @Nullable Subtask subtask) {

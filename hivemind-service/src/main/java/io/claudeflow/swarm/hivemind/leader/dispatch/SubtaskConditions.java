@@ -3,7 +3,7 @@ package io.claudeflow.swarm.hivemind.leader.dispatch;
 import io.claudeflow.swarm.hivemind.leader.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.DecideSubtask;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.DecideSubtask.Decision;
-import io.claudeflow.swarm.hivemind.ledger.StepPhase;
+import io.claudeflow.swarm.hivemind.ledger.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.hivemind.port.Conditions;
@@ -27,7 +27,7 @@ public final class SubtaskConditions {
 
     /** A task's state has changed; null: it was not in the ledger before, or has been removed. */
     public void changed(@Nullable Task before, @Nullable Task after) {
-        if (after == null || after.spec().workflow().none()) {
+        if (after == null || !after.tree().any(StepTrait.DECIDING)) {
             return;
         }
         for (var subtask : after.spec().workflow().subtasks()) {
@@ -44,8 +44,7 @@ public final class SubtaskConditions {
     }
 
     private static boolean deciding(Task task, Subtask subtask) {
-        var first = task.step(subtask.paths().getFirst());
-        return first != null && first.phase() == StepPhase.DECIDING;
+        return new SubtaskGraph(task).steps(subtask).any(StepTrait.DECIDING);
     }
 
     private void decide(Task task, Subtask subtask, String when) {
@@ -64,9 +63,7 @@ public final class SubtaskConditions {
                 .workflow()
                 .before(subtask)
                 .stream()
-                .flatMap(before -> before.paths().stream())
-                .map(task::step)
-                .anyMatch(step -> step != null && step.end() != null && step.end().truncated());
+                .anyMatch(before -> new SubtaskGraph(task).steps(before).any(StepTrait.TRUNCATED));
         return subtask.idle()
                 ? "it has no items"
                 : "its condition does not hold: " + when

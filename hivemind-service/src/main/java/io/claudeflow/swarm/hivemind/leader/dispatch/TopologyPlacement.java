@@ -4,6 +4,7 @@ import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.HedgeRules;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.Step;
+import io.claudeflow.swarm.hivemind.ledger.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.hivemind.scheduler.AgentRequirements;
@@ -21,14 +22,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Restricts steps to one agent or team, as the topology demands. A restriction that no agent could meet does not apply. */
 public final class TopologyPlacement {
     private static final String AGENT = "agent/";
     private static final int SHOWN = 5;
+    /** Most items of a subtask, from its last, among which a ring looks for an agent that still exists. */
+    private static final int LOOKED_AT = 256;
     /** Name that matches no agent: the step waits until an agent joins that does not have the work yet. */
     private static final String NOBODY = "/";
 
@@ -160,11 +165,7 @@ public final class TopologyPlacement {
         var subtask = workflow.of(step.path());
         Agent last = null;
         for (var before : subtask == null ? workflow.ends() : workflow.before(subtask)) {
-            for (var done : graph.steps(before)) {
-                var by = done.assignment();
-                var agent = by == null ? null : view.agent(by.agentUid());
-                last = agent == null ? last : agent;
-            }
+            last = doer(graph.steps(before).havingBackwards(StepTrait.PLACED).limit(LOOKED_AT)).orElse(last);
         }
         return last == null
                 ? null
@@ -174,7 +175,7 @@ public final class TopologyPlacement {
     /** In a tree: the team of the task's coordinator, which is the one with the least load when the task's first step began to wait. */
     private Group seat(Tree tree, Task task, AgentRequirements demand) {
         var known = seats.get(task.uid());
-        var head = known == null ? doer(task) : view.agent(known);
+        var head = known == null ? doer(task.tree().having(StepTrait.PLACED)).orElse(null) : view.agent(known);
         if (head == null && known != null) {
             head = positions.queen().orElse(null);
         }
@@ -183,16 +184,11 @@ public final class TopologyPlacement {
         return team;
     }
 
-    /** The agent of the first step that has one. */
-    private @Nullable Agent doer(Task task) {
-        for (var step : task.steps()) {
-            var by = step.assignment();
-            var agent = by == null ? null : view.agent(by.agentUid());
-            if (agent != null) {
-                return agent;
-            }
-        }
-        return null;
+    /** The agent of the first of these steps whose agent still exists. */
+    private Optional<Agent> doer(Stream<Step> placed) {
+        return placed.map(step -> view.agent(Objects.requireNonNull(step.assignment()).agentUid()))
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     private Group idlest(List<Group> teams, AgentRequirements demand) {

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.Task;
+import io.claudeflow.swarm.hivemind.ledger.TaskLimits;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -24,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks tasks and their changes, and writes them into the log; used by every way to submit. */
 public final class TaskSubmissions {
-    private static final int MAX_SPEC_CHARS = 256 * 1024;
-    private static final int MAX_STEPS = 1_024;
     private static final String NAMELESS = "task";
 
     private final LedgerView view;
@@ -89,7 +88,10 @@ public final class TaskSubmissions {
         }
         var problem = known.begun() ? tooLate() : problem(known.about().with(spec));
         if (problem != null) {
-            return log.submit(plain).compose(_ -> Future.failedFuture(problem));
+            // A change that can be tried again must not use up its generation.
+            return problem.code().equals(ErrorCode.UNAVAILABLE)
+                    ? Future.failedFuture(problem)
+                    : log.submit(plain).compose(_ -> Future.failedFuture(problem));
         }
         return releases.one()
                 ? log.submit(update)
@@ -136,19 +138,20 @@ public final class TaskSubmissions {
                 return new SwarmException(ErrorCode.INVALID, "consensus." + e.getMessage());
             }
         }
-        long size = about.spec().size();
-        if (size > MAX_SPEC_CHARS) {
-            return new SwarmException(ErrorCode.INVALID,
-                    "spec: has " + size + " characters, allowed are " + MAX_SPEC_CHARS);
+        var excess = TaskLimits.problem(about.spec());
+        if (excess != null) {
+            return new SwarmException(ErrorCode.INVALID, excess);
+        }
+        if (TaskLimits.wide(about.spec()) && !releases.readWideTasks()) {
+            return new SwarmException(ErrorCode.UNAVAILABLE, "subtasks: replicas are away, or of an older release that"
+                    + " does not take so many runs; try again when all replicas are ready");
         }
         return null;
     }
 
     private static @Nullable String problem(Workflow workflow) {
         var names = new HashSet<String>();
-        int steps = 1;
         for (var subtask : workflow.subtasks()) {
-            steps += subtask.paths().size();
             if (!names.add(subtask.name())) {
                 return "subtasks: '" + subtask.name() + "' is there twice";
             }
@@ -160,6 +163,6 @@ public final class TaskSubmissions {
                 }
             }
         }
-        return steps > MAX_STEPS ? "subtasks: they have " + steps + " steps, allowed are " + MAX_STEPS : null;
+        return null;
     }
 }

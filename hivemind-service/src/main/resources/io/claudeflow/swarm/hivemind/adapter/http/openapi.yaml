@@ -28,7 +28,7 @@ paths:
         - $ref: '#/components/parameters/traceparent'
       requestBody:
         required: true
-        description: JSON, whatever its Content-Type says; at most 512 KiB.
+        description: JSON, whatever its Content-Type says; at most 2 MiB.
         content:
           application/json:
             schema: {$ref: '#/components/schemas/NewTask'}
@@ -687,7 +687,7 @@ components:
     Refused:
       description: |
         404: there is no such task, or it is another submitter's. 408: the body took more than 10 s. 409: the requestId was used for
-        another task. 410: the task has ended, and the ledger has forgotten how. 413: the body has more than 512 KiB. 422: the task
+        another task. 410: the task has ended, and the ledger has forgotten how. 413: the body has more than 512 KiB, or that of a task more than 2 MiB. 422: the task
         breaks a rule of the ledger.
       content:
         application/problem+json:
@@ -929,7 +929,9 @@ components:
     Script: {type: string, minLength: 1, maxLength: 262144}
     NewTask:
       type: object
-      description: Fields and bounds are those of a SwarmTask's spec. All text together has at most 256 Ki characters.
+      description: >-
+        Fields and bounds are those of a SwarmTask's spec. All subtasks together have at most 10,000 runs and 1 MiB of items; all other
+        text together has at most 256 Ki characters.
       additionalProperties: false
       anyOf:
         - required: [task]
@@ -1027,10 +1029,10 @@ components:
         when: {type: string, minLength: 1, maxLength: 4096, description: "CEL over steps and parameters; the subtask is skipped when it is false."}
         items:
           type: array
-          maxItems: 256
+          maxItems: 10000
           items: {type: string, maxLength: 253}
           description: It is done once for each, in the variable ITEM; not at all when there are none.
-        parallelism: {type: integer, minimum: 1, maximum: 256, description: "Most of its items at once. Default: no limit."}
+        parallelism: {type: integer, minimum: 1, maximum: 10000, description: "Most of its items at once. Default: no limit."}
         optional: {type: boolean, default: false, description: "Whether the task goes on when it fails."}
     Change:
       type: object

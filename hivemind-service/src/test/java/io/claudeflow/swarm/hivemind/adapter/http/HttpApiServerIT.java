@@ -292,7 +292,8 @@ class HttpApiServerIT {
         problem(400, "Invalid", post(1, "/v1/tasks", "{\"task\": \"a\"} {}"));
         problem(400, "Invalid", post(1, "/v1/tasks", "[".repeat(100_000)));
         problem(400, "Invalid", post(1, "/v1/tasks", "[]"));
-        problem(413, "TooLarge", post(0, "/v1/tasks", "x".repeat(RequestLimits.BODY + 1)));
+        problem(413, "TooLarge", post(0, "/v1/tasks", "x".repeat(RequestLimits.TASK_BODY + 1)));
+        problem(413, "TooLarge", post(0, "/v1/decisions", "x".repeat(RequestLimits.BODY + 1)));
         problem(500, "Internal", send(HttpRequest.newBuilder(to(1, "/v1/tasks").build(), (_, _) -> true)
                 .setHeader("Authorization", "bearer defect")
                 .GET()));

@@ -35,10 +35,10 @@ public record SubtaskSpec(
                 + " false. Default: always.") //
         @Size(min = 1, max = 4096) @Nullable String when,
         @JsonPropertyDescription("The step is done once for each of these, in the variable ITEM; not at all when there"
-                + " are none.") //
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Size(max = 256) @Nullable List<@Size(max = 253) String> items,
+                + " are none. All steps of a task together have at most 10,000 runs and 1 MiB of items.") //
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Size(max = 10_000) @Nullable List<@Size(max = 253) String> items,
         @JsonPropertyDescription("Most of its items at once. Default: no limit.") //
-        @Min(1) @Max(256) @Nullable Integer parallelism,
+        @Min(1) @Max(10_000) @Nullable Integer parallelism,
         @JsonPropertyDescription("Whether the task goes on when it fails. Default false.") //
         @Nullable Boolean optional) {
     public SubtaskSpec {
