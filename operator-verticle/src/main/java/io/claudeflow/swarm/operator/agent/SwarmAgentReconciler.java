@@ -59,6 +59,7 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
             Labels.MESH_OPERATOR, latest);
     /** Backoff for failures that end without an event: a taken name, a quota, a permission. */
     private final RetryDelay pauses;
+    private final AgentPodHold hold;
     private @Nullable AgentPods pods;
 
     public SwarmAgentReconciler(SwarmAgentParts parts) {
@@ -70,6 +71,7 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
         this.parts = parts;
         this.pods = pods;
         this.pauses = new RetryDelay(nanoTime);
+        this.hold = new AgentPodHold(parts.swarm(), nanoTime);
     }
 
     @Override
@@ -126,6 +128,7 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
                 AgentPodParts.shared(parts.swarm().names(), cluster.get().getSpec(), parts.swarm().secured()));
         var step = PodAction.of(agent, desired, pod(agent));
         String refusal = null;
+        boolean held = false;
         if (step instanceof PodAction.Create create) {
             switch (create(agent, create.desired(), context.getClient())) {
                 case ApplyResult.Written<Pod> written -> step = new PodAction.Keep(written.object());
@@ -138,12 +141,17 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
                 }
             }
         } else if (step instanceof PodAction.Replace replace) {
-            context.getClient().resource(replace.pod()).delete();
+            held = !replace.failed() && hold.applies(context.getClient());
+            if (held) {
+                step = new PodAction.Keep(replace.pod());
+            } else {
+                context.getClient().resource(replace.pod()).delete();
+            }
         }
         // The status comes first: without a hive-mind, telling the ledger fails, and the reconciliation is repeated.
         var control = report(agent, step, refusal, context);
         tellLedger(agent, step);
-        return control;
+        return held ? control.rescheduleAfter(AgentPodHold.INTERVAL) : control;
     }
 
     private Optional<SwarmCluster> cluster() {

@@ -18,6 +18,7 @@ import io.claudeflow.swarm.operator.Golden;
 import io.claudeflow.swarm.operator.TestSwarm;
 import io.claudeflow.swarm.operator.adapter.kube.ReconcileTriggers;
 import io.claudeflow.swarm.operator.agent.SwarmAgentReconciler.SwarmAgentParts;
+import io.claudeflow.swarm.operator.identity.Labels;
 import io.claudeflow.swarm.operator.neural.ModelReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -25,6 +26,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -101,6 +103,34 @@ class SwarmAgentReconcilerTest {
         var pod = podUid();
         assertEquals(before, reconciled().getMetadata().getResourceVersion());
         assertEquals(pod, podUid());
+    }
+
+    @Test
+    void anOutdatedPodStaysUntilThePodsOfTheHiveMindAreReplaced() {
+        reconciled();
+        var before = podUid();
+        var old = hivemindPod("0", "old");
+        hivemindPod("1", "new");
+        swarm.apply(SwarmAgent.class, "a", "{type: tester}");
+
+        reconciled();
+        assertEquals(before, podUid());
+
+        swarm.client.resource(old).withGracePeriod(0).delete();
+        swarm.nanos.addAndGet(AgentPodHold.INTERVAL.toNanos());
+        reconciled();
+        assertNotEquals(before, podUid());
+    }
+
+    private Pod hivemindPod(String ordinal, String revision) {
+        return swarm.client.resource(new PodBuilder().withNewMetadata()
+                .withNamespace(swarm.namespace)
+                .withName("hivemind-" + ordinal)
+                .withLabels(Map.of(Labels.CLUSTER, swarm.id.cluster(), Labels.COMPONENT, Labels.HIVEMIND,
+                        "controller-revision-hash", revision))
+                .endMetadata()
+                .withSpec(Objects.requireNonNull(pod()).getSpec())
+                .build()).create();
     }
 
     @Test
