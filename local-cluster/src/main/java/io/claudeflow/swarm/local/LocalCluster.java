@@ -67,7 +67,7 @@ public final class LocalCluster {
             api = ApiBackend.start(config);
             var access = access(config.dataDirectory().resolve(ApiBackend.KUBECONFIG));
             LOG.atDebug().addKeyValue("ms", (System.nanoTime() - begin) / 1_000_000).log("API server answers");
-            var volumes = config.dataDirectory().resolve("volumes");
+            var volumes = volumes(config.dataDirectory());
             controllers = CompletableFuture.supplyAsync(() -> Controllers.start(access, volumes),
                     start -> Thread.ofPlatform().name("controllers").start(start));
             config.beforePods().accept(access);
@@ -87,6 +87,11 @@ public final class LocalCluster {
             data.close();
             throw e;
         }
+    }
+
+    /** The folder that has a directory for each PersistentVolume, by its name. */
+    public static Path volumes(Path dataDirectory) {
+        return dataDirectory.resolve("volumes");
     }
 
     private static Config access(Path kubeconfig) {

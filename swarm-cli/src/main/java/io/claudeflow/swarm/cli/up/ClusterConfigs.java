@@ -3,14 +3,17 @@ package io.claudeflow.swarm.cli.up;
 import io.claudeflow.swarm.cli.CommandContext;
 import io.claudeflow.swarm.cli.agent.LocalAgent;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
+import io.claudeflow.swarm.local.LocalCluster;
 import io.claudeflow.swarm.local.LocalClusterConfig;
 import io.claudeflow.swarm.local.kubelet.KubeletConfig.JavaCommand;
 import io.claudeflow.swarm.local.process.SearchPath;
 import io.claudeflow.swarm.operator.cluster.MemorySecrets;
+import io.claudeflow.swarm.operator.identity.Labels;
 import io.fabric8.kubernetes.client.Config;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Builds the local cluster's configuration from the command line and this process's environment. */
 final class ClusterConfigs {
@@ -33,12 +36,23 @@ final class ClusterConfigs {
         return new LocalClusterConfig(NAME, request.data().path(), request.apiServer(), programs,
                 request.isolation(),
                 ImageTable.of(new LocalAgent(context.directory().toString(), path), programs, arguments),
-                java, ClusterConfigs::renewSecrets);
+                java, access -> prepareMemories(access, request.data().path()));
     }
 
-    private static void renewSecrets(Config access) {
+    /** Lets the memory's pods of an older release start. */
+    private static void prepareMemories(Config access, Path data) {
         try (var client = KubernetesClients.with(access).build()) {
             MemorySecrets.renew(client);
+            client.persistentVolumeClaims()
+                    .inAnyNamespace()
+                    .withLabel(Labels.COMPONENT, Labels.MEMORY)
+                    .withLabel(Labels.CLUSTER)
+                    .list()
+                    .getItems()
+                    .stream()
+                    .map(claim -> claim.getSpec().getVolumeName())
+                    .filter(Objects::nonNull)
+                    .forEach(name -> RewrittenRedisFiles.removePaths(LocalCluster.volumes(data).resolve(name)));
         }
     }
 }
