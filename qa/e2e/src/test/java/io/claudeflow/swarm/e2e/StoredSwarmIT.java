@@ -1,6 +1,8 @@
 package io.claudeflow.swarm.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.URISyntaxException;
@@ -13,10 +15,109 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Data directories of local swarms as commit 7bfbc09 left them, without the certificates, which would expire. */
-@Tag("thorough")
+/**
+ * Data directories of local swarms as the releases 7bfbc09 and dd4c9eb left them after {@code swarm down}, opened at another path. They
+ * have the folders {@code journal} and {@code volumes}, and not the certificates, which would expire. Deadlines of decisions do not: they
+ * count the ledger's time, which stands still while a swarm is down.
+ */
 class StoredSwarmIT {
-    /** Of two SwarmClusters one keeps its memory in one Redis, the other one in two that Sentinels watch. */
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    /** Its Sentinels have once chosen another primary, so that Redis too has written paths into its configuration. */
+    @Tag("fault")
+    @Test
+    void decisionsOf7bfbc09StayOpenWhileThePodsOfTheirVotersAreReplaced(@TempDir Path folder) throws URISyntaxException {
+        try (var swarm = start("swarm-7bfbc09.zip", folder)) {
+            replaceAgents(swarm, true);
+
+            assertWhole(swarm, "ad2ca1b3-56d0-452d-aa1d-383f6691ac3f", "3d366388-0d2f-4bf3-a80c-24a347062b8a");
+        }
+    }
+
+    /**
+     * It has a pushed and a trained model, and a running task whose 256 items have ended with 64 KiB each: one record of its snapshot is
+     * larger than that release could read.
+     */
+    @Tag("fault")
+    @Test
+    void aSwarmOfDd4c9ebKeepsItsModelsAndFinishesItsWideTask(@TempDir Path folder) throws URISyntaxException {
+        try (var swarm = start("swarm-dd4c9eb.zip", folder)) {
+            swarm.kubectl("wait", "--for=condition=Complete", "swarmtask/wide", "--timeout=170s").ok();
+            replaceAgents(swarm, false);
+
+            var wide = swarm.object("swarmtask", "wide", "default").path("status");
+            assertEquals("resumed", wide.path("result").asText());
+            assertEquals("256/256", wide.path("subtasks").path(0).path("done").asText());
+            assertWhole(swarm, "cdc265d8-5a04-4410-9648-7accd26851b3", "0c308882-e1b2-4484-b93c-33bf9d31b186");
+            var models = swarm.bash("""
+                    echo '[[1, 2], [4, 5]]' | swarm model infer dot -
+                    echo "[$(seq -s , 48)]" | swarm model infer prediction-v1 -
+                    """).ok().out();
+            assertTrue(models.contains("[-1.0,-2.0,-4.0,-5.0]"), models);
+            assertTrue(models.contains("\"model_name\":\"prediction-v1\",\"model_version\":\"2\""), models);
+        }
+    }
+
+    /**
+     * Deletes the pods of all agents at once, as an upgrade does that changes them. Then waits until they are connected again, and every
+     * StatefulSet has its pods of this release.
+     */
+    private static void replaceAgents(LocalSwarm swarm, boolean newMemory) {
+        swarm.kubectl("delete", "pods", "--selector=component=agent").ok();
+        Awaitility.await("the pods of this release")
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> {
+                    for (var pod : swarm.get("/api/v1/namespaces/default/pods").path("items")) {
+                        var name = pod.path("metadata").path("name").asText();
+                        var component = pod.path("metadata").path("labels").path("component").asText();
+                        var container = pod.path("status").path("containerStatuses").path(0);
+                        assertTrue(container.path("ready").asBoolean(), name + " is not ready");
+                        assertFalse(pod.path("metadata").has("deletionTimestamp"), name + " is ending");
+                        // A pod from the stored directory was restarted with the node.
+                        if (component.equals("agent") || newMemory && component.equals("memory")) {
+                            assertEquals(0, container.path("restartCount").asInt(), name + " is not replaced");
+                        }
+                    }
+                    for (var set : swarm.get("/apis/apps/v1/namespaces/default/statefulsets").path("items")) {
+                        var wanted = set.path("spec").path("replicas");
+                        assertEquals(wanted, set.path("status").path("updatedReplicas"));
+                        assertEquals(wanted, set.path("status").path("readyReplicas"));
+                    }
+                    var status = swarm.object("swarmcluster", "kept", "default").path("status");
+                    assertEquals("Ready", status.path("phase").asText());
+                    assertEquals(3, status.path("agents").path("connected").asInt());
+                });
+    }
+
+    /**
+     * Checks what both releases were given: a finished and a suspended task, three entries, and two open decisions.
+     *
+     * @param tied      the decision in which one agent is for and one against, and the third one has not voted
+     * @param untouched the decision without a ballot
+     */
+    private static void assertWhole(LocalSwarm swarm, String tied, String untouched) {
+        assertEquals("42", swarm.object("swarmtask", "answer", "default").path("status").path("result").asText());
+        var out = swarm.bash("""
+                kubectl patch swarmtask later --type merge -p '{"spec": {"suspend": false}}' > /dev/null
+                for key in n1 n2 motto; do echo "$(swarm memory get team/$key)"; done
+                swarm decision vote %1$s for --agent kept-specialist-2 > /dev/null
+                for n in 0 1; do swarm decision vote %2$s hash --agent kept-specialist-$n > /dev/null; done
+                swarm decision list | awk 'NR > 1 { print $1, $2, $3, $4 }'
+                kubectl wait --for=condition=Complete swarmtask/later --timeout=120s > /dev/null
+                kubectl get swarmtask later -o 'jsonpath={.status.result}'
+                """.formatted(tied, untouched)).ok().out();
+        assertEquals("""
+                value 1
+                value 2
+                many hands
+                %2$s Closed Selected 2/3
+                %1$s Closed Approved 3/3
+                ["aa", "bb"]""".formatted(tied, untouched), out);
+    }
+
+    /** Written by 7bfbc09. Of two SwarmClusters one keeps its memory in one Redis, the other one in two that Sentinels watch. */
+    @Tag("thorough")
     @Test
     void anOlderReleasesSwarmGoesOnWithAllThatItKept(@TempDir Path folder) throws URISyntaxException {
         try (var swarm = start("swarm.zip", folder)) {
@@ -39,6 +140,7 @@ class StoredSwarmIT {
     }
 
     /** Written by etcd 3.6: an entry that was overwritten, a compressed one, and one that was deleted. */
+    @Tag("thorough")
     @Test
     void anOlderReleasesEtcdKeepsItsEntries(@TempDir Path folder) throws URISyntaxException {
         assumeTrue(Place.realBinaries().isPresent(), "KUBEBUILDER_ASSETS names no folder with etcd");
