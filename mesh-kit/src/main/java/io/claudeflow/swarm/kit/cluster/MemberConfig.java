@@ -6,10 +6,19 @@ import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.MultiMapConfig;
 import com.hazelcast.kubernetes.HazelcastKubernetesDiscoveryStrategyFactory;
+import java.time.Duration;
 import java.util.Map;
 
 /** The Hazelcast configuration of a member of the mesh. */
 final class MemberConfig {
+    /**
+     * How long a member may be silent before the others give it up. On a busy node a healthy pod is silent for many seconds, and removing
+     * it only adds work. Nothing waits for this: a killed member is noticed by its connections, and every request has its own deadline.
+     */
+    static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** The name of the multimap in which vertx-hazelcast keeps the consumers of each address. */
+    static final String CONSUMERS = "__vertx.subs";
+
     /**
      * Must be the same on every member of a mesh. Hazelcast's default of 271 is for data grids; here the partitions only hold
      * registrations.
@@ -19,7 +28,10 @@ final class MemberConfig {
     private MemberConfig() {}
 
     static Config of(ClusterConfig cluster) {
-        var config = MemberSettings.at(cluster.mesh(), cluster.address(), cluster.memberPort());
+        var config = MemberSettings.at(cluster.mesh(), cluster.address(), cluster.memberPort(), PATIENCE);
+        // The kernel accepts connections for a process however slow that is. If a member's connection has closed and four new ones time
+        // out, its pod is gone, and it is removed without the wait for heartbeats.
+        config.setProperty("hazelcast.socket.connect.timeout.seconds", "2");
         config.setProperty("hazelcast.partition.count", String.valueOf(PARTITIONS));
         // No service starts before its consumers are registered, so a lost packet must not hold a partition for long.
         config.setProperty("hazelcast.partition.migration.timeout", "5");
@@ -38,18 +50,20 @@ final class MemberConfig {
 
     /**
      * Uses Hazelcast's own lookup of a service's addresses. It calls InetAddress, so it also finds names in the local kubelet's hosts file.
+     * A member whose lookup times out finds nobody and starts a mesh of its own, so the lookup gets much time.
      */
     private static void service(Config config, JoinConfig join, String name, int port) {
         config.setProperty("hazelcast.discovery.enabled", "true");
         join.getDiscoveryConfig()
                 .addDiscoveryStrategyConfig(new DiscoveryStrategyConfig(
                         new HazelcastKubernetesDiscoveryStrategyFactory(),
-                        Map.of("service-dns", name, "service-port", String.valueOf(port))));
+                        Map.of("service-dns", name, "service-port", String.valueOf(port), "service-dns-timeout",
+                                String.valueOf(PATIENCE.toSeconds()))));
     }
 
     /** The two data structures in which vertx-hazelcast keeps the consumers of the event bus. */
     private static void registrations(Config config) {
-        config.addMultiMapConfig(new MultiMapConfig("__vertx.subs").setBackupCount(1)
+        config.addMultiMapConfig(new MultiMapConfig(CONSUMERS).setBackupCount(1)
                 .setValueCollectionType(MultiMapConfig.ValueCollectionType.SET));
         config.addMapConfig(new MapConfig("__vertx.nodeInfo").setBackupCount(1));
     }

@@ -1,22 +1,25 @@
 package io.claudeflow.swarm.kit.cluster;
 
 import com.hazelcast.config.Config;
+import java.time.Duration;
 
 /** The common settings of all Hazelcast members. They are in code, because reading Hazelcast's XML slows down the start. */
 public final class MemberSettings {
     private MemberSettings() {}
 
     /**
-     * A member that binds to one address and detects lost members within seconds. The caller adds the members to join.
+     * A member that binds to one address. The caller adds the members to join.
      *
      * @param cluster the cluster's name; members of other clusters are ignored
      * @param port    the same on every member
+     * @param silence how long a member may send no heartbeat before it is removed; a killed member is removed at once, because its
+     *                connections close and it refuses new ones
      */
-    public static Config at(String cluster, String address, int port) {
+    public static Config at(String cluster, String address, int port, Duration silence) {
         var config = new Config();
         config.setClusterName(cluster);
         network(config, address, port);
-        failureDetection(config);
+        failureDetection(config, silence);
         quiet(config);
         small(config);
         return config;
@@ -34,13 +37,11 @@ public final class MemberSettings {
         join.getTcpIpConfig().setConnectionTimeoutSeconds(2);
     }
 
-    /**
-     * Removes a frozen member after 5 s (default: 60 s). After a split, the two halves search for each other every 5 s (default: 2 to 5
-     * min).
-     */
-    private static void failureDetection(Config config) {
+    /** After a split, the two halves search for each other every 5 s (default: 2 to 5 min). */
+    private static void failureDetection(Config config, Duration silence) {
+        // Also where silence is tolerated for longer: in a rolling update, members of older releases remove a member after 5 s.
         config.setProperty("hazelcast.heartbeat.interval.seconds", "1");
-        config.setProperty("hazelcast.max.no.heartbeat.seconds", "5");
+        config.setProperty("hazelcast.max.no.heartbeat.seconds", String.valueOf(silence.toSeconds()));
         config.setProperty("hazelcast.merge.first.run.delay.seconds", "5");
         config.setProperty("hazelcast.merge.next.run.delay.seconds", "5");
         config.setProperty("hazelcast.wait.seconds.before.join", "1");

@@ -11,7 +11,7 @@ import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
-import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,15 +38,14 @@ public final class MeshVertx {
      * cannot be read. Closing the Vert.x instance leaves the mesh.
      */
     public static Future<MeshVertx> clustered(ClusterConfig config) {
-        var manager = new RefreshingCluster(MemberConfig.of(config));
+        var manager = new MeshClusterManager(MemberConfig.of(config));
         return Vertx.builder()
                 .with(options().setEventBusOptions(bus(config)))
                 .withClusterManager(manager)
                 .buildClustered()
                 .compose(vertx -> BusKeys.follow(vertx, config.certificates()).map(vertx))
                 .map(vertx -> {
-                    PromotionTimeout.extend(manager.getHazelcastInstance(), Duration.ofMinutes(1));
-                    manager.keepRefreshing(vertx);
+                    manager.keepRefreshing();
                     return new MeshVertx(vertx, watch(manager, config));
                 })
                 .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
@@ -79,11 +78,14 @@ public final class MeshVertx {
     }
 
     private static EventBusOptions bus(ClusterConfig config) {
+        long patience = MemberConfig.PATIENCE.toMillis();
         var options = new EventBusOptions().setHost(config.address())
                 .setPort(config.busPort())
                 .setClusterPingInterval(2_000)
-                .setClusterPingReplyInterval(3_000)
-                .setConnectTimeout(5_000)
+                .setClusterPingReplyInterval(patience)
+                .setSslHandshakeTimeout(patience)
+                .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
+                .setConnectTimeout(Math.toIntExact(patience))
                 .setReconnectAttempts(0);
         var certificates = config.certificates();
         return certificates.present()

@@ -14,8 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("thorough")
 class PromotionTimeoutIT {
     private static final List<String> HOSTS = List.of("127.48.0.1", "127.48.0.2");
 
@@ -53,7 +55,7 @@ class PromotionTimeoutIT {
     }
 
     private static HazelcastInstance member(String host) {
-        var config = MemberSettings.at("promotion", host, ClusterConfig.MEMBER_PORT);
+        var config = MemberSettings.at("promotion", host, ClusterConfig.MEMBER_PORT, Duration.ofSeconds(5));
         config.getNetworkConfig()
                 .getJoin()
                 .getTcpIpConfig()

@@ -11,6 +11,7 @@ import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
 import io.claudeflow.swarm.kit.cluster.MemberSettings;
 import io.claudeflow.swarm.memory.adapter.hazelcast.grid.Grid;
 import io.claudeflow.swarm.memory.adapter.hazelcast.grid.MemberStatus;
+import java.time.Duration;
 
 /** The Hazelcast configuration of a member of the shared memory. */
 final class GridConfig {
@@ -18,11 +19,13 @@ final class GridConfig {
     private static final String PARTITIONS = "271";
     private static final int CHANGES = 10_000;
     private static final String MAJORITY = "majority";
+    /** The entries of a frozen member cannot be written until it is removed, so that must not take long. */
+    private static final Duration SILENCE = Duration.ofSeconds(5);
 
     private GridConfig() {}
 
     static Config of(MemberConfig member, MemberStatus standing) {
-        var config = MemberSettings.at(Grid.name(member.password()), member.host(), member.port());
+        var config = MemberSettings.at(Grid.name(member.password()), member.host(), member.port(), SILENCE);
         // The details would include the cluster's name, which is confidential.
         config.setProperty("hazelcast.logging.details.enabled", "false");
         config.setSerializationConfig(Grid.serialization(standing));

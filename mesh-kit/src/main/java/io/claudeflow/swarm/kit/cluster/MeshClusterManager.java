@@ -1,0 +1,155 @@
+package io.claudeflow.swarm.kit.cluster;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.core.LifecycleEvent;
+import com.hazelcast.core.OperationTimeoutException;
+import io.vertx.core.Completable;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.spi.cluster.NodeInfo;
+import io.vertx.core.spi.cluster.RegistrationInfo;
+import io.vertx.core.spi.cluster.RegistrationListener;
+import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
+import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Vert.x' cluster manager for Hazelcast, changed so that a slow member delays only the messages that are meant for it.
+ *
+ * <p>Hazelcast spreads the consumers of all addresses, and the ports of all members, over the members. While one of them is silent, its
+ * share cannot be read. So each member reads all of it every few seconds, and uses that copy when Hazelcast does not answer. The same
+ * reading updates Vert.x' own cache, which Hazelcast does not notify when the halves of a split merge.
+ */
+final class MeshClusterManager extends HazelcastClusterManager {
+    private static final long PERIOD_MS = 5_000;
+    /** How long a message waits for Hazelcast before it is sent to the consumers that were read last. */
+    private static final long LOOKUP_MS = 500;
+    /** A write to a silent member times out after 30 s. A service that starts meanwhile must outlast {@link MemberConfig#PATIENCE}. */
+    private static final int WRITE_ATTEMPTS = 4;
+
+    private final Map<String, List<RegistrationInfo>> consumers = new ConcurrentHashMap<>();
+    private final Map<String, NodeInfo> members = new ConcurrentHashMap<>();
+    private volatile @Nullable Vertx vertx;
+    private volatile @Nullable RegistrationListener cache;
+    private volatile @Nullable NodeInfo self;
+
+    MeshClusterManager(Config config) {
+        super(config);
+    }
+
+    @Override
+    public void init(Vertx owner) {
+        super.init(owner);
+        vertx = owner;
+    }
+
+    @Override
+    public void registrationListener(RegistrationListener listener) {
+        super.registrationListener(listener);
+        cache = listener;
+    }
+
+    @Override
+    public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
+        var known = consumers.computeIfAbsent(address, _ -> List.of());
+        var found = read(address);
+        (known.isEmpty() ? found : found.timeout(LOOKUP_MS, TimeUnit.MILLISECONDS).otherwise(known))
+                .onComplete(promise);
+    }
+
+    /** A member keeps its address and port for as long as it lives. */
+    @Override
+    public void getNodeInfo(String member, Completable<NodeInfo> promise) {
+        var known = members.get(member);
+        if (known != null) {
+            promise.succeed(known);
+        } else {
+            Future.<NodeInfo>future(found -> super.getNodeInfo(member, found))
+                    .onSuccess(found -> members.put(member, found))
+                    .onComplete(promise);
+        }
+    }
+
+    @Override
+    public void setNodeInfo(NodeInfo info, Completable<Void> promise) {
+        self = info;
+        write(done -> super.setNodeInfo(info, done), WRITE_ATTEMPTS).onComplete(promise);
+    }
+
+    @Override
+    public void addRegistration(String address, RegistrationInfo consumer, Completable<Void> promise) {
+        write(done -> super.addRegistration(address, consumer, done), WRITE_ATTEMPTS).onComplete(promise);
+    }
+
+    /** Repeats a write that timed out. Writing the same value twice does no harm. */
+    private static Future<Void> write(Handler<Promise<Void>> write, int attempts) {
+        return Future.future(write)
+                .recover(cause -> attempts > 1 && cause instanceof OperationTimeoutException
+                        ? write(write, attempts - 1)
+                        : Future.failedFuture(cause));
+    }
+
+    /** Event loops call this. The inherited method takes a lock that {@link #memberRemoved} holds while it waits for other members. */
+    @Override
+    public @Nullable NodeInfo getNodeInfo() {
+        return self;
+    }
+
+    /**
+     * The inherited method takes that lock for every event, and then ignores all but this one. A merge would wait for the lock before it
+     * begins, while {@link #memberRemoved} waits for the members that only the merge brings back.
+     */
+    @Override
+    public void stateChanged(LifecycleEvent event) {
+        if (event.getState() == LifecycleEvent.LifecycleState.MERGED) {
+            super.stateChanged(event);
+        }
+    }
+
+    /** Goes on until the Vert.x instance is closed. A lookup that fails leaves the copy as it is. */
+    void keepRefreshing() {
+        var owner = Objects.requireNonNull(vertx);
+        owner.setTimer(PERIOD_MS, _ -> owner.executeBlocking(this::addresses, false)
+                .onSuccess(all -> all.forEach(address -> consumers.putIfAbsent(address, List.of())))
+                .transform(_ -> Future.join(refreshConsumers(), refreshMembers()))
+                .onComplete(_ -> {
+                    if (isActive()) {
+                        keepRefreshing();
+                    }
+                }));
+    }
+
+    /** All addresses that have a consumer. Blocks. */
+    private Set<String> addresses() {
+        return getHazelcastInstance().<String, Object>getMultiMap(MemberConfig.CONSUMERS).keySet();
+    }
+
+    private Future<?> refreshConsumers() {
+        var listener = Objects.requireNonNull(cache);
+        return Future.join(consumers.keySet()
+                .stream()
+                .map(address -> read(address)
+                        .onSuccess(found -> listener.registrationsUpdated(new RegistrationUpdateEvent(address, found))))
+                .toList());
+    }
+
+    private Future<?> refreshMembers() {
+        var present = getNodes();
+        members.keySet().retainAll(present);
+        return Future.join(
+                present.stream().map(member -> Future.<NodeInfo>future(found -> getNodeInfo(member, found))).toList());
+    }
+
+    private Future<List<RegistrationInfo>> read(String address) {
+        return Future.<List<RegistrationInfo>>future(found -> super.getRegistrations(address, found))
+                .onSuccess(found -> consumers.put(address, found));
+    }
+}
