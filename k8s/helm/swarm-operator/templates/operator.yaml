@@ -64,6 +64,9 @@ spec:
         {{- if .Values.oneNamespace }}
         - {name: OPERATOR_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
         {{- end }}
+        {{- if and (gt (int .Values.replicas) 1) (not (hasKey .Values.env "OPERATOR_LEASE_DURATION")) }}
+        - {name: OPERATOR_LEASE_DURATION, value: 15s}
+        {{- end }}
         {{- if gt (int .Values.meshReplicas) 1 }}
         - {name: OPERATOR_MESH_REPLICAS, value: {{ .Values.meshReplicas | quote }}}
         {{- end }}

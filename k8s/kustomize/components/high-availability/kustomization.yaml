@@ -22,6 +22,7 @@ patches:
           containers:
           - name: operator
             env:
+            - {name: OPERATOR_LEASE_DURATION, value: 15s}
             - {name: OPERATOR_MESH_REPLICAS, value: "2"}
             resources:
               requests: {cpu: 500m, memory: 512Mi}

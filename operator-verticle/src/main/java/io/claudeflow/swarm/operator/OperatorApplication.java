@@ -106,10 +106,10 @@ public final class OperatorApplication implements SteppedApplication {
             var opened = ApiServer.open(environment, settings.podNamespace());
             api = opened;
             OperatorMetrics.writes(metrics, opened.writes()::sum);
-            var client = opened.punctual(LeaderLease.REQUEST);
+            var client = opened.punctual(settings.leaseTimes().request());
             leaseClient = client;
             lease = new LeaderLease(client, settings.podNamespace(), settings.lease(), settings.podName(),
-                    threads().platform(), settings.timeoutScale(), this::leaseLost);
+                    threads().platform(), settings.leaseTimes(), this::leaseLost);
             OperatorMetrics.leading(metrics, heldLease()::holding);
             var swarm = settings.swarm();
             if (swarm == null) {

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.operator;
 
 import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
-import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.OtlpTracer;
 import io.claudeflow.swarm.kit.trace.Tracer;
@@ -12,6 +11,7 @@ import io.claudeflow.swarm.operator.certificate.Issuance;
 import io.claudeflow.swarm.operator.certificate.Issuer;
 import io.claudeflow.swarm.operator.cluster.resources.MeshOperators;
 import io.claudeflow.swarm.operator.identity.Images;
+import io.claudeflow.swarm.operator.lease.LeaseTimes;
 import io.claudeflow.swarm.operator.ledger.SwarmId;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
  * @param issuance cluster operator: how the pods of swarms get certificates
  * @param swarm mesh operator: the swarm that it works for, else null
  * @param tracer exports the spans of its work on tasks
- * @param timeoutScale with which it renews its Lease
+ * @param leaseTimes how patient its leader election is
  */
 record OperatorSettings(String podName, String podNamespace, String address, int monitoringPort, String lease,
         Images images, @Nullable String namespace, MeshOperators meshOperators, Issuance issuance,
-        @Nullable SwarmId swarm, TimeoutScale timeoutScale,
+        @Nullable SwarmId swarm, LeaseTimes leaseTimes,
         Tracer tracer) {
     private static final String ANY_ADDRESS = "0.0.0.0";
 
@@ -78,10 +78,10 @@ record OperatorSettings(String podName, String podNamespace, String address, int
         var lease = settings.text(OperatorVariables.LEASE,
                 swarm == null ? "swarm-operator" : swarm.names().operatorAccount());
         var tracer = OtlpTracer.from(settings, "swarm-operator");
-        var timeoutScale = TimeoutScale.from(settings);
+        var leaseTimes = settings.optional(OperatorVariables.LEASE_DURATION, LeaseTimes.ALONE, LeaseTimes::parse);
         settings.check();
         return new OperatorSettings(pod, podNamespace, address, port, lease, images,
-                namespace.isEmpty() ? null : namespace, meshOperators, issuance, swarm, timeoutScale,
+                namespace.isEmpty() ? null : namespace, meshOperators, issuance, swarm, leaseTimes,
                 tracer);
     }
 

@@ -33,6 +33,8 @@ public final class OperatorVariables {
     public static final String NAMESPACE = "OPERATOR_NAMESPACE";
     /** Name of the Lease for the leader election between the replicas of an operator. */
     public static final String LEASE = "OPERATOR_LEASE";
+    /** How long that Lease lasts without a renewal, 60s by default. Operators with several replicas are installed with 15s. */
+    public static final String LEASE_DURATION = "OPERATOR_LEASE_DURATION";
 
     private OperatorVariables() {}
 }

@@ -4,12 +4,14 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.operator.lease.LeaderLease;
+import io.claudeflow.swarm.operator.lease.LeaseTimes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 @EnabledIfEnvironmentVariable(named = KubeFixture.VARIABLE, matches = ".+", disabledReason = KubeFixture.SKIPPED)
+@Tag("kube")
 class LeaderLeaseIT {
     private final KubeFixture kube = KubeFixture.get();
     private final String namespace = kube.namespace();
@@ -37,7 +39,7 @@ class LeaderLeaseIT {
 
     private LeaderLease candidate(String identity) {
         return new LeaderLease(kube.admin, namespace, "lease", identity, Thread.ofPlatform().daemon().factory(),
-                TimeoutScale.UNCHANGED,
+                LeaseTimes.WITH_STANDBY,
                 cause -> fail(cause));
     }
 }

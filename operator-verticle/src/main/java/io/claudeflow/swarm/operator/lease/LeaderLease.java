@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.operator.lease;
 
-import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -30,26 +29,17 @@ import org.slf4j.event.Level;
  * when it sent a renewal, the others from when they saw it, so the holder stops first.
  */
 public final class LeaderLease {
-    /** How long a Lease lasts without renewal. This and the next two values are the defaults of Kubernetes' own controllers. */
-    public static final Duration DURATION = Duration.ofSeconds(15);
-    /**
-     * A holder that could not renew for this long has lost the Lease. Long enough for a start on a busy machine, or an API server's
-     * restart, which may take some seconds.
-     */
-    public static final Duration RENEW_WITHIN = Duration.ofSeconds(10);
-    /** Interval between renewals, unless it is scaled. */
-    private static final Duration RENEWAL = Duration.ofSeconds(2);
     /** Interval between attempts while another candidate holds the Lease or the API server does not answer. */
-    public static final Duration RETRY = Duration.ofMillis(500);
-    /** Time limit of a request: short enough for further attempts before the Lease is lost. */
-    public static final Duration REQUEST = Duration.ofSeconds(4);
+    private static final Duration RETRY = Duration.ofMillis(500);
+    /** Time limit for releasing the Lease, which has to fit into the time that a pod has to stop. */
+    private static final Duration RELEASE = Duration.ofSeconds(8);
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLease.class);
 
     private final LeaseRecord record;
     private final String identity;
     private final ThreadFactory threads;
-    private final long renewal;
+    private final LeaseTimes times;
     private final Consumer<Throwable> lost;
     private final Promise<Void> held = Promise.promise();
     private final Election election;
@@ -67,14 +57,13 @@ public final class LeaderLease {
      * @param identity the pod's name, from its environment
      * @param threads creates platform threads: virtual ones would wait for others that are computing
      * @param lost called once when the Lease was held and is lost: the Application has to end
-     * @param timeoutScale scales the interval between renewals
      */
     public LeaderLease(KubernetesClient client, String namespace, String name, String identity,
-            ThreadFactory threads, TimeoutScale timeoutScale, Consumer<Throwable> lost) {
+            ThreadFactory threads, LeaseTimes times, Consumer<Throwable> lost) {
         this.record = new LeaseRecord(client, namespace, name);
         this.identity = identity;
         this.threads = threads;
-        this.renewal = Math.min(timeoutScale.of(RENEWAL.toNanos()), RENEW_WITHIN.toNanos() / 2);
+        this.times = times;
         this.lost = lost;
         this.election = new Election(identity);
     }
@@ -146,7 +135,7 @@ public final class LeaderLease {
         for (boolean told = false;; told = true) {
             long begun = System.nanoTime();
             try {
-                return ask(() -> record.allowed(verb), REQUEST.toNanos());
+                return ask(() -> record.allowed(verb), times.request().toNanos());
             } catch (ExecutionException | TimeoutException e) {
                 LOG.atLevel(told ? Level.DEBUG : Level.WARN)
                         .addKeyValue("lease", record)
@@ -159,7 +148,7 @@ public final class LeaderLease {
 
     private void contend() throws InterruptedException {
         long begun = System.nanoTime();
-        while (attempt(REQUEST.toNanos()) != Attempt.HELD) {
+        while (attempt(times.request().toNanos()) != Attempt.HELD) {
             pause(begun, RETRY.toNanos());
             begun = System.nanoTime();
         }
@@ -170,15 +159,15 @@ public final class LeaderLease {
         long begun = renewalSent;
         var last = Attempt.HELD;
         while (last != Attempt.TAKEN && left() > 0) {
-            pause(begun, Math.min(last == Attempt.HELD ? renewal : RETRY.toNanos(), left()));
+            pause(begun, Math.min(last == Attempt.HELD ? times.renewal().toNanos() : RETRY.toNanos(), left()));
             begun = System.nanoTime();
-            last = attempt(Math.min(REQUEST.toNanos(), left()));
+            last = attempt(Math.min(times.request().toNanos(), left()));
         }
     }
 
     /** Time until the Lease is lost unless it is renewed, in nanoseconds. */
     private long left() {
-        return renewalSent + RENEW_WITHIN.toNanos() - System.nanoTime();
+        return renewalSent + times.renewWithin().toNanos() - System.nanoTime();
     }
 
     private static void pause(long begun, long nanos) throws InterruptedException {
@@ -204,7 +193,7 @@ public final class LeaderLease {
             }
             var known = current;
             long sent = System.nanoTime();
-            renewed = ask(() -> record.write(known, identity, DURATION), nanos);
+            renewed = ask(() -> record.write(known, identity, times.duration()), nanos);
             renewalSent = sent;
             return Attempt.HELD;
         } catch (ExecutionException | TimeoutException e) {
@@ -225,9 +214,9 @@ public final class LeaderLease {
         }
     }
 
-    private static Duration duration(Lease lease) {
+    private Duration duration(Lease lease) {
         var seconds = lease.getSpec().getLeaseDurationSeconds();
-        return seconds == null ? DURATION : Duration.ofSeconds(seconds);
+        return seconds == null ? times.duration() : Duration.ofSeconds(seconds);
     }
 
     /** Stops without releasing the Lease, which then expires. */
@@ -240,7 +229,7 @@ public final class LeaderLease {
     }
 
     /**
-     * Releases the Lease, so that another candidate takes over at once. Call it after the last reconciliation. Blocks for two requests at
+     * Releases the Lease, so that another candidate takes over at once. Call it after the last reconciliation. Blocks for some seconds at
      * most.
      */
     public void release() {
@@ -253,9 +242,9 @@ public final class LeaderLease {
             ask(() -> {
                 var current = record.read();
                 return current != null && identity.equals(current.getSpec().getHolderIdentity())
-                        ? record.write(current, "", DURATION)
+                        ? record.write(current, "", times.duration())
                         : current;
-            }, REQUEST.multipliedBy(2).toNanos());
+            }, RELEASE.toNanos());
         } catch (ExecutionException | TimeoutException e) {
             LOG.atDebug().addKeyValue("lease", record).setCause(e).log("lease not released; it will run out");
         } catch (InterruptedException e) {

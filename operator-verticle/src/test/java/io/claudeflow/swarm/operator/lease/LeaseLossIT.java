@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.operator.adapter.kube.ApiServer;
 import io.claudeflow.swarm.operator.lease.LeaseServer.Way;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -22,7 +22,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Leader election while the API server is failing. The tests mostly wait, so they run concurrently, each with its own server. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("fault")
 class LeaseLossIT {
+    private static final LeaseTimes TIMES = LeaseTimes.WITH_STANDBY;
+
     private final LeaseServer server = new LeaseServer();
     private final List<KubernetesClient> clients = new ArrayList<>();
     private final AtomicInteger losses = new AtomicInteger();
@@ -57,9 +60,21 @@ class LeaseLossIT {
         var leader = candidate("a", server.endpoint(Way.SLOWLY));
         var leads = leader.hold();
         await().until(leads::succeeded);
-        await().during(LeaderLease.DURATION)
-                .atMost(LeaderLease.DURATION.multipliedBy(2))
+        await().during(TIMES.duration())
+                .atMost(TIMES.duration().multipliedBy(2))
                 .until(leader::holding);
+    }
+
+    @Test
+    void aSingleReplicaKeepsItsLeaseWhileTheApiServerIsBusy() throws IOException {
+        var endpoint = server.endpoint(Way.WELL);
+        var leader = candidate("a", endpoint, LeaseTimes.ALONE);
+        var leads = leader.hold();
+        await().until(leads::succeeded);
+
+        endpoint.way = Way.BUSY;
+
+        await().during(TIMES.duration()).until(() -> leader.holding() && losses.get() == 0);
     }
 
     @ParameterizedTest
@@ -67,8 +82,8 @@ class LeaseLossIT {
     void oneThatStartsWithoutAnApiServerLeadsOnceThereIsOne(Way way) throws IOException {
         var endpoint = server.endpoint(way);
         Future<Void> leads = candidate("a", endpoint).hold();
-        await().during(LeaderLease.REQUEST.multipliedBy(2))
-                .atMost(LeaderLease.REQUEST.multipliedBy(4))
+        await().during(TIMES.request().multipliedBy(2))
+                .atMost(TIMES.request().multipliedBy(4))
                 .until(() -> !leads.isComplete());
         endpoint.way = Way.WELL;
         await().until(leads::succeeded);
@@ -97,11 +112,15 @@ class LeaseLossIT {
     }
 
     private LeaderLease candidate(String identity, LeaseServer.Endpoint endpoint) {
+        return candidate(identity, endpoint, TIMES);
+    }
+
+    private LeaderLease candidate(String identity, LeaseServer.Endpoint endpoint, LeaseTimes times) {
         try (var api = ApiServer.open(endpoint.config())) {
-            var client = api.punctual(LeaderLease.REQUEST);
+            var client = api.punctual(times.request());
             clients.add(client);
             return new LeaderLease(client, "test", "lease", identity, Thread.ofPlatform().daemon().factory(),
-                    TimeoutScale.UNCHANGED,
+                    times,
                     _ -> losses.incrementAndGet());
         }
     }

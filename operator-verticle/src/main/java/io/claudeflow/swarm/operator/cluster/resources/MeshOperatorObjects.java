@@ -8,6 +8,7 @@ import io.claudeflow.swarm.operator.identity.ClusterNames;
 import io.claudeflow.swarm.operator.identity.Images;
 import io.claudeflow.swarm.operator.identity.Labels;
 import io.claudeflow.swarm.operator.identity.PodParts;
+import io.claudeflow.swarm.operator.lease.LeaseTimes;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -66,6 +67,10 @@ final class MeshOperatorObjects {
         env.add(PodParts.env(OperatorVariables.ROLE, "mesh"));
         env.add(PodParts.env(OperatorVariables.AGENT_IMAGE, images.agent()));
         env.add(PodParts.env(OperatorVariables.PULL_POLICY, images.pullPolicy()));
+        if (replicas > 1) {
+            env.add(PodParts.env(OperatorVariables.LEASE_DURATION,
+                    LeaseTimes.WITH_STANDBY.duration().toSeconds() + "s"));
+        }
         env.addAll(PodParts.tracing(cluster.getSpec()));
         return env;
     }
