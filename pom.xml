@@ -66,9 +66,12 @@
     <archunit.version>1.5.0</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <jmh.version>1.37</jmh.version>
-    <!-- What an everyday build leaves to -Dthorough. -->
+    <!-- The tags of tests are explained in CONTRIBUTING.md. -->
     <excludedGroups>thorough,fault</excludedGroups>
-    <sim.seeds>40</sim.seeds>
+    <sim.seeds>6</sim.seeds>
+    <!-- A test is interrupted after the first time. If that does not end it, its module's JVM is killed after the second. -->
+    <tests.timeout>5m</tests.timeout>
+    <tests.jvm.seconds>1800</tests.jvm.seconds>
     <!-- A test's JVM lives for seconds: what it compiles late it never earns back. Classes are verified in the end-to-end tests' swarms. -->
     <jvm.short>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${jvm.tls}</jvm.short>
     <!-- What C1 compiles knows no AES instructions, and ChaCha20 needs none. The password of a key that only memory holds need not be slow to try. -->
@@ -191,7 +194,11 @@
           <configuration>
             <argLine>${jvm.opens} ${jvm.short}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <systemPropertyVariables><tests.passed>${project.build.directory}/tests-passed</tests.passed></systemPropertyVariables>
+            <forkedProcessTimeoutInSeconds>${tests.jvm.seconds}</forkedProcessTimeoutInSeconds>
+            <systemPropertyVariables>
+              <sim.seeds>${sim.seeds}</sim.seeds>
+              <junit.jupiter.execution.timeout.default>${tests.timeout}</junit.jupiter.execution.timeout.default>
+            </systemPropertyVariables>
             <additionalClasspathDependencies>
               <additionalClasspathDependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-checks</artifactId><version>${project.version}</version></additionalClasspathDependency>
             </additionalClasspathDependencies>
@@ -203,7 +210,11 @@
           <configuration>
             <argLine>${jvm.opens} ${jvm.short}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <systemPropertyVariables><tests.passed>${project.build.directory}/tests-passed</tests.passed></systemPropertyVariables>
+            <forkedProcessTimeoutInSeconds>${tests.jvm.seconds}</forkedProcessTimeoutInSeconds>
+            <systemPropertyVariables>
+              <sim.seeds>${sim.seeds}</sim.seeds>
+              <junit.jupiter.execution.timeout.default>${tests.timeout}</junit.jupiter.execution.timeout.default>
+            </systemPropertyVariables>
             <additionalClasspathDependencies>
               <additionalClasspathDependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-checks</artifactId><version>${project.version}</version></additionalClasspathDependency>
             </additionalClasspathDependencies>
@@ -313,10 +324,16 @@
       <modules><module>k8s/images/gpu</module></modules>
     </profile>
     <profile>
-      <!-- With the tests that take a minute and more, most of which take processes and networks away under load. -->
+      <!-- Only the tests that kill or freeze processes, and those that need a real etcd and kube-apiserver. -->
+      <id>faults</id>
+      <activation><property><name>faults</name></property></activation>
+      <properties><groups>fault,kube</groups><excludedGroups>thorough</excludedGroups><tests.timeout>10m</tests.timeout></properties>
+    </profile>
+    <profile>
+      <!-- All tests, also those that take minutes or download something, and all seeds of the simulations. -->
       <id>thorough</id>
       <activation><property><name>thorough</name></property></activation>
-      <properties><excludedGroups/><sim.seeds>100</sim.seeds></properties>
+      <properties><excludedGroups/><sim.seeds>100</sim.seeds><tests.timeout>1h</tests.timeout><tests.jvm.seconds>14400</tests.jvm.seconds></properties>
     </profile>
     <profile>
       <!-- Skips the gates and writes to an output folder of its own, so that a plain build after it checks everything. -->

@@ -49,7 +49,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <!-- A thousand simulated swarms have more to say than anybody reads. -->
-        <configuration><systemPropertyVariables><swarm.log.appender>none</swarm.log.appender><sim.seeds>${sim.seeds}</sim.seeds></systemPropertyVariables></configuration>
+        <configuration><systemPropertyVariables><swarm.log.appender>none</swarm.log.appender></systemPropertyVariables></configuration>
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>

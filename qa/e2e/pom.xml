@@ -34,7 +34,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- Real pods too: it makes a cluster on this machine, and says so where it cannot. -->
+      <!-- Real pods too: it makes a cluster on this machine. -->
       <id>cluster</id>
       <build>
         <plugins>

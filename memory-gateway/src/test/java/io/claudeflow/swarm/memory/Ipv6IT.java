@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class Ipv6IT {
     }
 
     @Test
+    @Tag("kube")
     void etcdKeepsAnEntry(@TempDir Path folder) {
         assumeTrue(EtcdProcess.installed(), "no etcd on the PATH or in KUBEBUILDER_ASSETS");
         try (var etcd = EtcdProcess.startOnAllAddresses(folder)) {

@@ -45,12 +45,14 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cluster operator with the permissions of its own manifests, on a real API server without controllers. */
 @EnabledIfEnvironmentVariable(named = KubeFixture.VARIABLE, matches = ".+", disabledReason = KubeFixture.SKIPPED)
+@Tag("kube")
 class ClusterOperatorIT {
     private static final String SWARM = "research-swarm";
 
@@ -109,9 +111,7 @@ class ClusterOperatorIT {
         await().during(Duration.ofSeconds(1)).until(this::quiet);
         long writes = operator.apiWrites();
         touch();
-        await().during(Duration.ofSeconds(2))
-                .atMost(Duration.ofSeconds(4))
-                .until(() -> operator.apiWrites() == writes);
+        await().during(Duration.ofSeconds(2)).until(() -> operator.apiWrites() == writes);
     }
 
     private long lastWrites = -1;

@@ -5,10 +5,12 @@ import static org.awaitility.Awaitility.await;
 import io.claudeflow.swarm.operator.adapter.kube.EventRecorder;
 import io.fabric8.kubernetes.api.model.Event;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 @EnabledIfEnvironmentVariable(named = KubeFixture.VARIABLE, matches = ".+", disabledReason = KubeFixture.SKIPPED)
+@Tag("kube")
 class EventRecorderIT {
     private final KubeFixture kube = KubeFixture.get();
     private final String namespace = kube.namespace();

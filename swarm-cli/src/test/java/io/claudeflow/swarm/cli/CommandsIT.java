@@ -20,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The client commands against an API server without an operator: the test writes the operator's part. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.claudeflow.swarm.cli.ApiServers#here")
+@Tag("kube")
 class CommandsIT {
     private static final String CLUSTER = """
             apiVersion: swarm.claudeflow.io/v1alpha1

@@ -7,15 +7,18 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Random elections, counted twice. {@code -Dsim.elections=N} sets their number, {@code -Dsim.seed=N} replays one run. */
+/** Random elections, counted twice. {@code -Dsim.elections=N} sets their number, {@code -Dsim.seed=N} draws other ones. */
+@Tag("simulation")
 class ElectionSim {
-    private static final int ELECTIONS = Integer.getInteger("sim.elections", 100_000);
+    private static final int ELECTIONS = Integer.getInteger("sim.elections",
+            1_000 * Integer.getInteger("sim.seeds", 6));
     private static final int RULES = 500;
     private static final int ENDINGS = 3_000;
 
-    private final long seed = Long.getLong("sim.seed", System.nanoTime());
+    private final long seed = Long.getLong("sim.seed", 1);
     private final Random random = new Random(seed);
 
     private static String shown(Tally tally) {

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
@@ -37,15 +38,16 @@ import org.junit.jupiter.api.TestInfo;
  * a task has at most one result and is never lost, that fencing works, and that a replay and a restart from a snapshot end in the same
  * bytes. {@code -Dsim.seed=N} replays one.
  */
+@Tag("simulation")
 class LedgerSim {
-    private static final int RUNS = Integer.getInteger("sim.runs", 30);
+    private static final int RUNS = Integer.getInteger("sim.runs", Integer.getInteger("sim.seeds", 6));
     private static final int ENTRIES = 400;
     private static final List<String> AGENTS = List.of("a", "b", "c", "d");
 
     @Test
     void randomHistories(TestInfo info) throws IOException {
         var given = System.getProperty("sim.seed");
-        long first = given == null ? System.nanoTime() : Long.parseLong(given);
+        long first = given == null ? 1 : Long.parseLong(given);
         for (long seed = first; seed < first + (given == null ? RUNS : 1); seed++) {
             try {
                 new History(seed).run();

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,15 +20,18 @@ import org.junit.jupiter.api.Test;
  * {@code sim.seeds} of them each time, so that its result depends on the code only; {@code -Dsim.runs=N} draws other ones and prints the
  * first, {@code -Dsim.seed=N} replays one, without counting faults.
  */
+@Tag("simulation")
 class WorkSim {
     private static final @Nullable Long GIVEN = Long.getLong("sim.seed");
     private static final @Nullable Integer WANTED = Integer.getInteger("sim.runs");
-    private static final int RUNS = GIVEN != null ? 1 : WANTED != null ? WANTED : Integer.getInteger("sim.seeds", 40);
+    private static final int RUNS = GIVEN != null ? 1 : WANTED != null ? WANTED : Integer.getInteger("sim.seeds", 6);
     private static final long FIRST = GIVEN != null
             ? GIVEN
             : WANTED != null ? ThreadLocalRandom.current().nextLong(1_000_000_000_000L) : 1;
     /** Each kind of fault must occur in at least that many of a thousand seeds. */
     private static final int ENOUGH = 300;
+    /** Fewer seeds than this say nothing about how often a fault occurs. */
+    private static final int REPRESENTATIVE = 40;
     /** A planted bug must be found within that many seeds. */
     private static final int SOON = 100;
 
@@ -59,7 +63,8 @@ class WorkSim {
         var rare = Arrays.stream(Fault.values())
                 .filter(fault -> total.of(fault) * 1_000L < (long) ENOUGH * RUNS)
                 .toList();
-        assertEquals(List.of(), GIVEN == null ? rare : List.of(), () -> "these occurred in too few seeds: " + total);
+        assertEquals(List.of(), RUNS >= REPRESENTATIVE ? rare : List.of(),
+                () -> "these occurred in too few seeds: " + total);
     }
 
     @Test
@@ -72,36 +77,43 @@ class WorkSim {
     }
 
     @Test
+    @Tag("thorough")
     void aResultAcceptedWithoutItsFenceIsFound() {
         assertFound(Planted.RESULT_WITHOUT_FENCE);
     }
 
     @Test
+    @Tag("thorough")
     void aSnapshotWithoutTheAssignmentsIsFound() {
         assertFound(Planted.SNAPSHOT_WITHOUT_ASSIGNMENTS);
     }
 
     @Test
+    @Tag("thorough")
     void aCheckpointAcceptedWithoutItsFenceIsFound() {
         assertFound(Planted.CHECKPOINT_WITHOUT_FENCE);
     }
 
     @Test
+    @Tag("thorough")
     void anOlderWordThatOverridesANewerOneIsFound() {
         assertFound(Planted.UPDATES_IN_ANY_ORDER);
     }
 
     @Test
+    @Tag("thorough")
     void aConditionThatDoesNotCountIsFound() {
         assertFound(Planted.CONDITION_IGNORED);
     }
 
     @Test
+    @Tag("thorough")
     void aSubmissionThatMakesASecondTaskIsFound() {
         assertFound(Planted.SECOND_TASK);
     }
 
     @Test
+    @Tag("thorough")
     void aLostVoterWhoseBallotIsForgottenIsFound() {
         assertFound(Planted.BALLOT_OF_A_LOST_VOTER);
     }

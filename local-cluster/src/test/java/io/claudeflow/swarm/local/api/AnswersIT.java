@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * values that are always new. The requests are in requests.txt, together with each intended difference and its line in DIFFERENCES.md.
  */
 @SuppressWarnings("NullAway.Init")
+@Tag("kube")
 class AnswersIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String UID = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";

@@ -1,7 +1,9 @@
 package io.claudeflow.swarm.local.api;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
+@Tag("kube")
 class RealClientIT extends ClientContract {
     @Override
     ContractServer server(Path folder) {

@@ -1,7 +1,9 @@
 package io.claudeflow.swarm.local.api;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
+@Tag("kube")
 class RealKubectlIT extends KubectlContract {
     @Override
     ContractServer server(Path folder) {

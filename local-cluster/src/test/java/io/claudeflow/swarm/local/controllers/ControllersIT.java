@@ -32,12 +32,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The controllers with a bare kube-apiserver, without other controllers and without a kubelet, so that pods never run. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("kube")
 class ControllersIT implements JobsContract {
     private static final ResourceDefinitionContext WIDGETS = new ResourceDefinitionContext.Builder()
             .withGroup("test.example.org")

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Simulation of copies that receive writes, stop, restart and have outdated information about each other, while their supervisors act late
  * on what they have read. A new primary must always have all acknowledged writes.
  */
+@Tag("simulation")
 class FailoverSim {
     private static final int RUNS = 300;
     private static final int STEPS = 2_000;

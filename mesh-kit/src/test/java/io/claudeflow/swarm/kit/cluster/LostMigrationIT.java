@@ -21,8 +21,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("thorough")
 class LostMigrationIT {
     private static final List<String> HOSTS = List.of("127.49.0.1", "127.49.0.2");
 

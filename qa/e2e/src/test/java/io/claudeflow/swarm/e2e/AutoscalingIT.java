@@ -2,10 +2,12 @@ package io.claudeflow.swarm.e2e;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Order(1)
+@Tag("thorough")
 class AutoscalingIT {
     @Test
     void theGuidesSwarmGrowsToTwentyAndBackAndKeepsItsRunningTask(@TempDir Path folder) {

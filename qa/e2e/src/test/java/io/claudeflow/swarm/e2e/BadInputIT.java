@@ -9,29 +9,20 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is wrong is said in a sentence that names the thing and what to do, with an exit code that is not 0; nothing is lost. */
+@OnSharedSwarm
 class BadInputIT {
     private static final Place PLACE = new Place("embedded", "thread");
 
-    @TempDir
-    private static Path shared = Path.of("");
-    private static LocalSwarm swarm = new LocalSwarm(PLACE, shared);
+    private final LocalSwarm swarm;
 
-    @BeforeAll
-    static void up() {
-        swarm = new LocalSwarm(PLACE, shared.resolve("data")).up("examples/minimal-cluster.yaml");
-    }
-
-    @AfterAll
-    static void down() {
-        swarm.close();
+    BadInputIT(LocalSwarm swarm) {
+        this.swarm = swarm;
     }
 
     @Test
@@ -78,23 +69,25 @@ class BadInputIT {
 
         swarm.kubectl("delete", "swarmcluster", "another", "--timeout=2m").ok();
         swarm.kubectl("wait", "--for=condition=Complete", "swarmtask/word-count", "--timeout=2m").ok();
+        swarm.kubectl("delete", "swarmtask/word-count").ok();
     }
 
     @Test
     void aDataDirectoryThatCannotBeWritten(@TempDir Path folder) throws IOException {
         var file = Files.writeString(folder.resolve("a-file"), "not a folder");
         assertSentence(LocalSwarm.swarmCommand(List.of("up", "--data-dir", file.resolve("data").toString()))
-                .run(Duration.ofSeconds(30), ""), file.toString());
+                .run(), file.toString());
     }
 
     @Test
     void aDataDirectoryThatIsReadOnlyOrFull(@TempDir Path folder) {
         var up = LocalSwarm.swarmCommand(List.of("up", "--data-dir", folder.resolve("data").toString()));
-        assertSentence(up.onAMountOf(folder, "ro").run(Duration.ofSeconds(30), ""), folder.toString(), "writable");
-        assertSentence(up.onAMountOf(folder, "size=16k").run(Duration.ofSeconds(30), ""), folder.toString(), "room");
+        assertSentence(up.onAMountOf(folder, "ro").run(), folder.toString(), "writable");
+        assertSentence(up.onAMountOf(folder, "size=16k").run(), folder.toString(), "room");
     }
 
     @Test
+    @Tag("fault")
     void aPortInUse(@TempDir Path folder) throws IOException {
         var data = folder.resolve("data");
         try (var swarm = new LocalSwarm(PLACE, data).up()) {
@@ -103,7 +96,7 @@ class BadInputIT {
         int port = Integer.parseInt(Files.readString(data.resolve("port")).strip());
         try (var taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             assertSentence(LocalSwarm.swarmCommand(List.of("up", "--data-dir", data.toString()))
-                    .run(Duration.ofSeconds(30), ""), String.valueOf(taken.getLocalPort()), "in use");
+                    .run(), String.valueOf(taken.getLocalPort()), "in use");
         }
         new LocalSwarm(PLACE, data).up().close();
     }
@@ -112,7 +105,7 @@ class BadInputIT {
     void aFileThatIsNotThere(@TempDir Path folder) {
         assertSentence(LocalSwarm
                 .swarmCommand(List.of("up", "--data-dir", folder.resolve("d").toString(), "-f", "no-such-file.yaml"))
-                .run(Duration.ofSeconds(30), ""), "no-such-file.yaml");
+                .run(), "no-such-file.yaml");
     }
 
     private static void assertSentence(Command.Answer answer, String... words) {

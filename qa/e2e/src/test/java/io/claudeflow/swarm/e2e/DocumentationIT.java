@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.e2e;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every YAML block of the user documentation applies, and gets a status that tells the truth. RealClusterIT does the same on a real cluster. */
-@Order(1)
+@Tag("kube")
 class DocumentationIT {
     @Test
     void everyBlockApplies(@TempDir Path folder) {

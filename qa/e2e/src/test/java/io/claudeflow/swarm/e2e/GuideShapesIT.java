@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same four steps on the clusters of the user guide: their topologies give them to others. */
+@Tag("thorough")
 class GuideShapesIT {
     private static final List<String> CLUSTERS = List.of("infra-automation", "ml-trainer", "code-analyzer");
 

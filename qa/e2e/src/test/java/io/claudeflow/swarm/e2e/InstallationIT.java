@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The ways to install the operator say the same, and an API server takes what they say to the letter. */
-@Tag("deeper-with-kube-apiserver")
+@Tag("kube")
 class InstallationIT {
     private static final Path CHART = LocalSwarm.REPOSITORY.resolve("k8s/helm/swarm-operator");
     private static final YAMLMapper YAML = new YAMLMapper();

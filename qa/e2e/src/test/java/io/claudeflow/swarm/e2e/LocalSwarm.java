@@ -125,6 +125,10 @@ final class LocalSwarm implements AutoCloseable {
         return dataDirectory.resolve("kubeconfig");
     }
 
+    Place place() {
+        return place;
+    }
+
     Path dataDirectory() {
         return dataDirectory;
     }

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an administrator does to the neural service. */
+@Tag("thorough")
 class NeuralServiceIT {
     @Test
     void aPushedModelOutlivesARestartAWrongImageAndBeingTurnedOff(@TempDir Path folder) {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Order(1)
 class PagesIT {
     private static final String README = "README.md";
+    private static final String DOWNLOADS = "docs/embeddings.md";
     private static final String HUB = "https://huggingface.co/Xenova/all-MiniLM-L6-v2/resolve/main/vocab.txt";
     private static final String START = "./swarm up -f ";
 
@@ -48,7 +50,7 @@ class PagesIT {
         try (var files = Files.list(LocalSwarm.REPOSITORY.resolve("docs"))) {
             var pages = files.map(file -> "docs/" + file.getFileName()).filter(file -> file.endsWith(".md")).sorted();
             return Stream.concat(Stream.of(README), pages)
-                    .filter(page -> !typed(page).isEmpty())
+                    .filter(page -> !page.equals(DOWNLOADS) && !typed(page).isEmpty())
                     .toList();
         }
     }
@@ -63,8 +65,17 @@ class PagesIT {
     @ParameterizedTest
     @MethodSource("pages")
     void eachCommandAnswersAsThePageSays(String page) {
-        assumeTrue(!page.equals("docs/embeddings.md") || swarm.bash("curl -sfIm 10 " + HUB).exit() == 0,
-                "huggingface.co cannot be reached");
+        typePage(page);
+    }
+
+    @Test
+    @Tag("thorough")
+    void soDoThoseThatDownloadAModel() {
+        assumeTrue(swarm.bash("curl -sfIm 10 " + HUB).exit() == 0, "huggingface.co cannot be reached");
+        typePage(DOWNLOADS);
+    }
+
+    private static void typePage(String page) {
         long begun = System.nanoTime();
         assertAll(page, typed(page).stream().map(block -> () -> type(block)));
         System.out.println(page + ": " + Duration.ofNanos(System.nanoTime() - begun).toMillis() + " ms");

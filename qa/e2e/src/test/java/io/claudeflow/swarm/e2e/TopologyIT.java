@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who is given what work follows from the topology, also when the hub is gone, and when the topology is another one. */
+@Tag("thorough")
 class TopologyIT {
     private static final String GRAPH = """
             apiVersion: swarm.claudeflow.io/v1alpha1
@@ -66,7 +67,6 @@ class TopologyIT {
     }
 
     @Test
-    @Tag("thorough")
     void inAStarTheHubIsGivenOnlyWhatNoSpokeMayDo(@TempDir Path folder) throws Exception {
         try (var swarm = new LocalSwarm(new Place("embedded", "thread"), folder.resolve("data"))
                 .up("examples/star-cluster.yaml")) {

@@ -11,42 +11,43 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One SwarmTask flows kubectl -> operator -> hive-mind -> agent -> status, by one command; and what a newcomer types next. */
+@OnSharedSwarm
 class WalkingSkeletonIT {
     @Test
-    void aTaskIsDoneInOneProcess(@TempDir Path folder) {
-        aTaskIsDoneAndItsStatusTellsTheTruth(new Place("embedded", "thread"), folder);
+    void aTaskIsDoneInOneProcess(LocalSwarm swarm) {
+        aTaskIsDoneAndItsStatusTellsTheTruth(swarm);
+        // MemoryCopiesIT has a memory in processes.
+        theMemoryHoldsWhatAManifestSays(swarm);
     }
 
     @Test
-    @Tag("deeper-with-kube-apiserver")
+    @Tag("thorough")
     void aTaskIsDoneWithAProcessForEachPod(@TempDir Path folder) {
-        aTaskIsDoneAndItsStatusTellsTheTruth(new Place(Place.realest().apiServer(), "process"), folder);
+        try (var swarm = new LocalSwarm(new Place(Place.realest().apiServer(), "process"), folder.resolve("data"))
+                .up("examples/memory-cluster.yaml")) {
+            aTaskIsDoneAndItsStatusTellsTheTruth(swarm);
+        }
     }
 
-    private static void aTaskIsDoneAndItsStatusTellsTheTruth(Place place, Path folder) {
-        try (var swarm = new LocalSwarm(place, folder.resolve("data")).up("examples/memory-cluster.yaml")) {
-            swarm.kubectl("apply", "-f", "examples/word-count-task.yaml").ok();
-            swarm.kubectl("wait", "--for=condition=Complete", "swarmtask/word-count", "--timeout=2m").ok();
+    private static void aTaskIsDoneAndItsStatusTellsTheTruth(LocalSwarm swarm) {
+        swarm.kubectl("apply", "-f", "examples/word-count-task.yaml").ok();
+        swarm.kubectl("wait", "--for=condition=Complete", "swarmtask/word-count", "--timeout=2m").ok();
 
-            var status = swarm.object("swarmtask", "word-count", "default").path("status");
-            var agent = status.path("assignedAgents").path(0).asText();
-            assertAll(() -> assertEquals("Completed", status.path("phase").asText()),
-                    () -> assertTrue(status.path("result").asText().contains("words="), status::toString),
-                    () -> assertEquals(0, status.path("exitCode").asInt(-1)),
-                    () -> assertEquals(1, status.path("attempts").asInt()),
-                    () -> assertTrue(status.path("duration").asText().matches("[0-9].*s"), status::toString),
-                    () -> assertTrue(swarm.kubectl("logs", agent).ok().out().contains("words=")));
-            assertTrue(swarm.kubectl("describe", "swarmtask", "word-count").ok().out().contains("Assigned"));
-            var typed = swarm.kubectl("exec", agent, "--", "echo", "hello");
-            assertTrue(typed.out().equals("hello\n")
-                    || place.apiServer().equals("kube-apiserver") && typed.err().contains("use the embedded API"),
-                    typed::toString);
-            theLedgerIsReachedByCurl(swarm);
-            if (place.isolation().equals("thread")) {
-                // MemoryCopiesIT has a memory in processes.
-                theMemoryHoldsWhatAManifestSays(swarm);
-            }
-        }
+        var status = swarm.object("swarmtask", "word-count", "default").path("status");
+        var agent = status.path("assignedAgents").path(0).asText();
+        assertAll(() -> assertEquals("Completed", status.path("phase").asText()),
+                () -> assertTrue(status.path("result").asText().contains("words="), status::toString),
+                () -> assertEquals(0, status.path("exitCode").asInt(-1)),
+                () -> assertEquals(1, status.path("attempts").asInt()),
+                () -> assertTrue(status.path("duration").asText().matches("[0-9].*s"), status::toString),
+                () -> assertTrue(swarm.kubectl("logs", agent).ok().out().contains("words=")));
+        assertTrue(swarm.kubectl("describe", "swarmtask", "word-count").ok().out().contains("Assigned"));
+        var typed = swarm.kubectl("exec", agent, "--", "echo", "hello");
+        assertTrue(typed.out().equals("hello\n")
+                || swarm.place().apiServer().equals("kube-apiserver") && typed.err().contains("use the embedded API"),
+                typed::toString);
+        theLedgerIsReachedByCurl(swarm);
+        swarm.kubectl("delete", "swarmtask/word-count").ok();
     }
 
     /** As docs/tasks.md has it. */
@@ -73,7 +74,7 @@ class WalkingSkeletonIT {
     }
 
     @Test
-    @Tag("deeper-with-kube-apiserver")
+    @Tag("thorough")
     void theResearchSwarmAnswersWhatANewcomerTypes(@TempDir Path folder) {
         try (var swarm = new LocalSwarm(Place.realest(), folder.resolve("data"))
                 .up("examples/hivemind-cluster.yaml")) {

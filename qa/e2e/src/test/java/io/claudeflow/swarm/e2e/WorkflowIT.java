@@ -4,31 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Path;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Graphs of subtasks, suspension and deadlines, by kubectl on a local swarm. */
+@OnSharedSwarm
 class WorkflowIT {
-    @TempDir
-    private static Path folder = Path.of("");
-    private static LocalSwarm swarm = new LocalSwarm(new Place("embedded", "thread"), folder);
+    private final LocalSwarm swarm;
 
-    @BeforeAll
-    static void up() {
-        swarm = new LocalSwarm(new Place("embedded", "thread"), folder.resolve("data"))
-                .up("examples/hivemind-cluster.yaml");
+    WorkflowIT(LocalSwarm swarm) {
+        this.swarm = swarm;
     }
 
-    @AfterAll
-    static void down() {
-        swarm.close();
-    }
-
-    private static void apply(String name, String spec) {
+    private void apply(String name, String spec) {
         swarm.kubectlWithInput("""
                 apiVersion: swarm.claudeflow.io/v1alpha1
                 kind: SwarmTask
@@ -37,11 +25,11 @@ class WorkflowIT {
                 %s""".formatted(name, spec.indent(2)), "apply", "-f", "-").ok();
     }
 
-    private static JsonNode status(String name) {
+    private JsonNode status(String name) {
         return swarm.object("swarmtask", name, "default").path("status");
     }
 
-    private static void ended(String name, String condition) {
+    private void ended(String name, String condition) {
         swarm.kubectl("wait", "--for=condition=" + condition, "swarmtask/" + name, "--timeout=2m").ok();
     }
 
@@ -91,7 +79,7 @@ class WorkflowIT {
         assertTrue(status("late").path("conditions").toString().contains("DeadlineExceeded"));
     }
 
-    private static void phase(String task, String phase) {
+    private void phase(String task, String phase) {
         Awaitility.await(task + " is " + phase)
                 .until(() -> status(task).path("phase").asText().equals(phase));
     }

@@ -32,10 +32,12 @@ import org.apache.ratis.util.FileUtils;
 import org.apache.ratis.util.SizeInBytes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A volume that real Ratis wrote and that has lost data on the disk: 500 seeded cases of each kind. */
+@Tag("fault")
 class PowerFailureIT {
     private static final UUID GROUP = UUID.fromString("2b1f5c1e-0000-4000-8000-000000000003");
     private static final int TASKS = 240;

@@ -30,10 +30,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real Ratis with fsync, with changes of the members while commands are written. */
+@Tag("fault")
 class RaftMembershipIT {
     private static final UUID GROUP = UUID.fromString("2b1f5c1e-0000-4000-8000-000000000002");
 

@@ -34,10 +34,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 @EnabledIf(value = "io.claudeflow.swarm.memory.EtcdProcess#installed", disabledReason = "no etcd on the PATH or in KUBEBUILDER_ASSETS")
+@Tag("kube")
 class EtcdStoreIT extends EntryStoreContract {
     @Override
     protected ServerProcess server(Path folder) {

@@ -13,8 +13,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** Not with a single member, which has no backups and so loses its entries. */
+@Tag("thorough")
 class HazelcastRestartIT extends RestartContract {
     static IntStream sizes() {
         return IntStream.of(2, 3);

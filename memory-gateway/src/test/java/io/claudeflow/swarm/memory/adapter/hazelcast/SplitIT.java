@@ -20,10 +20,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A network partition between members: the side with the entries keeps them, and members without a majority reject requests. */
+@Tag("thorough")
 class SplitIT {
     private static final List<String> HOSTS = List.of("127.48.0.1", "127.48.0.2", "127.48.0.3");
 
