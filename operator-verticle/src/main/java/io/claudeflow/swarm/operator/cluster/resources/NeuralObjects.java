@@ -52,7 +52,6 @@ final class NeuralObjects {
                 .withServiceName(names.neural())
                 .withReplicas(replicas)
                 .withPodManagementPolicy("Parallel")
-                .withUpdateStrategy(ClusterObjects.updates(replicas))
                 .withNewSelector()
                 .withMatchLabels(Labels.selector(names.cluster(), Labels.NEURAL))
                 .endSelector()
