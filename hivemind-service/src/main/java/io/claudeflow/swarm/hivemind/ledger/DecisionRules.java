@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * Applies commands that open, vote in, extend, veto or cancel a decision, and updates open decisions when agents are lost or the queen
  * changes.
  */
-final class DecisionRules {
+public final class DecisionRules {
     static final int MAX_OPEN = 1_000;
     /** Most ballots of one voter in one round, with revote. */
-    private static final int MAX_BALLOTS = 100;
+    public static final int MAX_BALLOTS = 100;
 
     private final LedgerState state;
     private final AnswerRules answers;

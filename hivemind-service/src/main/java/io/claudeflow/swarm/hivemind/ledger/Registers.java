@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The registers by name, and their limits. None is ever deleted. */
 public final class Registers {
-    static final int MAX = 100;
-    static final int MAX_NAME = 63;
-    static final int MAX_VALUE_BYTES = 4 * 1024;
+    public static final int MAX = 100;
+    public static final int MAX_NAME = 63;
+    public static final int MAX_VALUE_BYTES = 4 * 1024;
 
     private final TreeMap<String, Register> registers = new TreeMap<>();
 

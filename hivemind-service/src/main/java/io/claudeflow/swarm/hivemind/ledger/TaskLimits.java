@@ -10,11 +10,11 @@ public final class TaskLimits {
     /** Most runs of all subtasks together, and so most items of one. */
     public static final int RUNS = 10_000;
     /** Most bytes of all items together. Kubernetes stores no object of more than 1.5 MiB. */
-    static final int ITEM_BYTES = 1 << 20;
+    public static final int ITEM_BYTES = 1 << 20;
     /** Most characters of the rest of a spec. */
-    static final int SPEC_CHARS = 256 * 1024;
+    public static final int SPEC_CHARS = 256 * 1024;
     /** Most bytes of the results of all runs together. Replicas must agree on it: another value needs another feature level. */
-    static final long RESULT_BYTES = 64L << 20;
+    public static final long RESULT_BYTES = 64L << 20;
     /** Most runs of a task that is not {@link #wide}. Their results, of 64 KiB each, stay below {@link #RESULT_BYTES}. */
     private static final int NARROW_RUNS = 1_023;
     /** Most Jobs of a task at once, because each is an object in Kubernetes and a line of the task's state. */

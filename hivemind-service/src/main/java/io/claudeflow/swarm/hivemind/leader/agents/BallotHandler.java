@@ -13,7 +13,7 @@ import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
  * the agent repeats the request.
  */
 public final class BallotHandler {
-    private static final int MAX_REASON_CHARS = 4_096;
+    public static final int MAX_REASON_CHARS = 4_096;
 
     private final DecisionService decisions;
     private final ConnectedAgents sessions;

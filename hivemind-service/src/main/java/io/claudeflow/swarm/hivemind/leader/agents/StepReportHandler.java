@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 /** Writes agents' reports about their steps into the log, and acknowledges them after the commit. */
 public final class StepReportHandler {
     private static final Logger LOG = LoggerFactory.getLogger(StepReportHandler.class);
-    private static final int MAX_CHECKPOINT_BYTES = 64 * 1024;
-    private static final int MAX_MESSAGE_CHARS = 1_024;
+    public static final int MAX_CHECKPOINT_BYTES = 64 * 1024;
+    public static final int MAX_MESSAGE_CHARS = 1_024;
     private static final String DRAINING = "draining";
 
     private final TermProposer log;

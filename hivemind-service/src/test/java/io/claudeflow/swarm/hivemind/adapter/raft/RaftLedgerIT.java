@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.codec.SnapshotCodec;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.Samples;
@@ -18,11 +19,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -140,6 +143,41 @@ class RaftLedgerIT {
         assertInstanceOf(LedgerResult.Done.class,
                 replica.submit(new LedgerCommand.Cancel("a", "x".repeat(ProposalBatcher.MAX_COMMAND_BYTES - 100))));
         assertTrue(replica.leads());
+    }
+
+    /** One follower gets every command as an entry, the other one gets the whole ledger as a snapshot. */
+    @Tag("thorough")
+    @Test
+    void aLedgerAtItsLimitsReachesEveryReplica() throws Exception {
+        var ports = Replica.freePorts(3);
+        var group = List.of(replica(GROUP, 0, ports), replica(GROUP, 1, ports), replica(GROUP, 2, ports));
+        var two = group.subList(0, 2);
+        two.forEach(Replica::begin);
+        for (var command : CommandsAtTheLimits.of(1, SnapshotCodec.MAX_NESTED_BYTES)) {
+            await().pollDelay(Duration.ZERO).pollInSameThread().ignoreExceptions().until(() -> {
+                var result = two.stream().filter(Replica::leads).findFirst().orElseThrow().submit(command);
+                return result != null;
+            });
+        }
+        var state = leader(two).state();
+        try (var files = Files.walk(volumes)) {
+            assertTrue(files.noneMatch(file -> file.getFileName().toString().startsWith("log_0-")),
+                    "the beginning of the log is left, so no snapshot would be sent");
+        }
+
+        var late = group.getLast();
+        late.begin();
+        await().until(late::caughtUp);
+        await().ignoreExceptions().until(() -> {
+            if (!late.leads()) {
+                leader(group).handOver(late.ordinal());
+            }
+            return late.leads();
+        });
+
+        assertEquals(4, state.size(), "two tasks, an agent and a decision");
+        // With assertEquals, a failure would print both ledgers.
+        assertTrue(state.equals(late.state()), "the replica has another ledger");
     }
 
     @Test

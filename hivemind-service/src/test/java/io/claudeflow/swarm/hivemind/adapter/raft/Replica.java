@@ -20,8 +20,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -143,6 +145,17 @@ final class Replica implements LedgerLog.Listener {
     int tasks() {
         var now = view;
         return now == null ? -1 : now.tasks().size();
+    }
+
+    /** The tasks, agents and decisions of a leader. */
+    Set<Object> state() throws Exception {
+        return get(onContext(() -> {
+            var now = Objects.requireNonNull(view);
+            var all = new HashSet<Object>(now.tasks());
+            all.addAll(now.agents());
+            all.addAll(now.decisions());
+            return Future.succeededFuture(all);
+        }));
     }
 
     List<Integer> voters() throws Exception {
