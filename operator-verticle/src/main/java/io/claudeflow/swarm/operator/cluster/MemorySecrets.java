@@ -2,7 +2,10 @@ package io.claudeflow.swarm.operator.cluster;
 
 import io.claudeflow.swarm.operator.cluster.resources.MemoryObjects;
 import io.claudeflow.swarm.operator.identity.Labels;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 
 /** The Secrets that memory backends start with. */
 public final class MemorySecrets {
@@ -22,6 +25,19 @@ public final class MemorySecrets {
                 .getItems()
                 .stream()
                 .filter(secret -> secret.getData().containsKey(MemoryObjects.USERS))
-                .forEach(secret -> RandomSecret.memory(secret.getMetadata().getName()).renewed(secret, client));
+                .forEach(secret -> renew(secret, client));
+    }
+
+    /** The client repeats a request whose answer is late, and the repetition conflicts with the first one; the Secret is then read again. */
+    static void renew(Secret secret, KubernetesClient client) {
+        var kind = RandomSecret.memory(secret.getMetadata().getName());
+        try {
+            kind.renewed(secret, client);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
+            }
+            kind.renewed(client.resource(secret).require(), client);
+        }
     }
 }
