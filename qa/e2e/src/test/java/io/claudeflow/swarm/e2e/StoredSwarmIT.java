@@ -26,7 +26,8 @@ class StoredSwarmIT {
     /** Its Sentinels have once chosen another primary, so that Redis too has written paths into its configuration. */
     @Tag("fault")
     @Test
-    void decisionsOf7bfbc09StayOpenWhileThePodsOfTheirVotersAreReplaced(@TempDir Path folder) throws URISyntaxException {
+    void decisionsOf7bfbc09StayOpenWhileThePodsOfTheirVotersAreReplaced(@TempDir Path folder)
+            throws URISyntaxException {
         try (var swarm = start("swarm-7bfbc09.zip", folder)) {
             replaceAgents(swarm, true);
 
