@@ -105,7 +105,7 @@ class TaskRequestsIT {
             var twice = user.post(host, "/v1/tasks", "{\"script\": \"true\", \"priority\": 101}");
             problem(400, "Invalid", "more, see errors", twice);
             assertEquals(3, twice.json().path("errors").size(), () -> twice.json().toString());
-            problem(413, "TooLarge", "allowed are 524288", user.post(host, "/v1/tasks", "x".repeat(600 * 1024)));
+            problem(413, "TooLarge", "allowed are 2097152", user.post(host, "/v1/tasks", "x".repeat(3 << 20)));
             problem(422, "Invalid", "depends on 'b', which is not there", user.post(host, "/v1/tasks",
                     "{\"subtasks\": [{\"name\": \"a\", \"task\": \"true\", \"dependsOn\": [\"b\"]}]}"));
         }

@@ -27,8 +27,8 @@ public record Decision(About about, VotingRules rules, State state, Round round,
         List<Ballot> ballots,
         List<Tally> tallies, @Nullable Outcome outcome, long seq) {
     public Decision {
-        electorate = List.copyOf(electorate);
-        ballots = List.copyOf(ballots);
+        electorate = Voters.of(electorate);
+        ballots = Ballots.of(ballots);
         tallies = List.copyOf(tallies);
     }
 
@@ -124,12 +124,17 @@ public record Decision(About about, VotingRules rules, State state, Round round,
 
     /** The voter with that agent's UID; null: the agent does not vote. */
     public @Nullable Voter voter(String agentUid) {
-        for (var voter : electorate) {
-            if (voter.agentUid().equals(agentUid)) {
-                return voter;
-            }
-        }
-        return null;
+        return Voters.of(electorate).find(agentUid);
+    }
+
+    /** An agent's ballots of all rounds, in order. */
+    public List<Ballot> ballotsOf(String agentUid) {
+        return Ballots.of(ballots).by(agentUid);
+    }
+
+    /** Whether an agent has voted in the present round. */
+    public boolean hasVoted(String agentUid) {
+        return Ballots.of(ballots).last(agentUid, round.number()) != null;
     }
 
     /** The hash of the last ballot; without ballots, that of the decision's id. */
@@ -146,9 +151,8 @@ public record Decision(About about, VotingRules rules, State state, Round round,
     }
 
     Decision with(Ballot ballot) {
-        var more = new ArrayList<>(ballots);
-        more.add(ballot);
-        return new Decision(about, rules, state, round, electorate, more, tallies, outcome, seq);
+        return new Decision(about, rules, state, round, electorate, Ballots.of(ballots).and(ballot), tallies, outcome,
+                seq);
     }
 
     Decision with(Tally over) {

@@ -7,9 +7,7 @@ import io.claudeflow.swarm.hivemind.decision.VotingRules.TieBreak;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,19 +25,19 @@ public final class RoundCount {
     private final boolean answers;
     private final List<Integer> standing;
     private final int round;
-    private final List<Voter> electorate;
-    /** By agent, only the last one: with revote a later ballot replaces an earlier one. */
-    private final Map<String, List<Integer>> ballots = new HashMap<>();
+    private final Voters electorate;
+    private final Ballots ballots;
+    private final Turnout.Basis basis;
     private final long[] votes;
-    private long weight;
-    private long castWeight;
-    private long decisive;
-    private int cast;
-    private int abstained;
-    private int lost;
-    private long lostWeight;
-    private int open;
-    private long openWeight;
+    private final long weight;
+    private final long castWeight;
+    private final long decisive;
+    private final int cast;
+    private final int abstained;
+    private final int lost;
+    private final long lostWeight;
+    private final int open;
+    private final long openWeight;
 
     /** @param standing indexes of the options that may win in this round */
     public RoundCount(VotingRules rules, Question question, List<Integer> standing, int round, List<Voter> electorate,
@@ -49,37 +47,27 @@ public final class RoundCount {
         this.answers = question.kind() == Kind.ANSWERS;
         this.standing = List.copyOf(standing);
         this.round = round;
-        this.electorate = List.copyOf(electorate);
-        votes = new long[question.options().size()];
-        for (var ballot : ballots) {
-            if (ballot.round() == round) {
-                this.ballots.put(ballot.agentUid(), standing.containsAll(ballot.ranking())
-                        ? ballot.ranking()
-                        : ballot.ranking().stream().filter(standing::contains).toList());
-            }
-        }
-        electorate.forEach(this::add);
+        this.electorate = Voters.of(electorate);
+        this.ballots = Ballots.of(ballots);
+        basis = new Turnout.Basis(round, question.options().size(), this.standing, this.electorate);
+        var turnout = this.ballots.turnout(basis);
+        votes = new long[basis.options()];
+        Arrays.setAll(votes, turnout.votes()::get);
+        open = turnout.open().voters();
+        openWeight = turnout.open().weight();
+        lost = turnout.lost().voters();
+        lostWeight = turnout.lost().weight();
+        abstained = turnout.abstained().voters();
+        decisive = turnout.decisive().weight();
+        cast = abstained + turnout.decisive().voters();
+        castWeight = turnout.abstained().weight() + decisive;
+        weight = castWeight + openWeight + lostWeight;
     }
 
-    private void add(Voter voter) {
-        weight += voter.weight();
-        var ranking = ballots.get(voter.agentUid());
-        if (ranking == null && voter.lost()) {
-            lost++;
-            lostWeight += voter.weight();
-        } else if (ranking == null) {
-            open++;
-            openWeight += voter.weight();
-        } else {
-            cast++;
-            castWeight += voter.weight();
-            if (ranking.isEmpty()) {
-                abstained++;
-            } else {
-                decisive += voter.weight();
-                votes[ranking.getFirst()] += voter.weight();
-            }
-        }
+    /** What a voter has voted for in this round; empty: it has abstained, or not voted. */
+    private List<Integer> ranking(Voter voter) {
+        var ballot = ballots.last(voter.agentUid(), round);
+        return ballot == null ? List.of() : basis.ranking(ballot);
     }
 
     private int decisiveBallots() {
@@ -118,8 +106,8 @@ public final class RoundCount {
         }
         var profile = new ArrayList<Ranking.Weighted>();
         for (var voter : electorate) {
-            var ranking = ballots.get(voter.agentUid());
-            if (ranking != null && !ranking.isEmpty()) {
+            var ranking = ranking(voter);
+            if (!ranking.isEmpty()) {
                 profile.add(new Ranking.Weighted(ranking, voter.weight()));
             }
         }
@@ -185,7 +173,7 @@ public final class RoundCount {
         }
         if (rules.tieBreak() == TieBreak.QUEEN) {
             for (var voter : electorate) {
-                var ranking = voter.queen() ? ballots.getOrDefault(voter.agentUid(), List.of()) : List.<Integer>of();
+                var ranking = voter.queen() ? ranking(voter) : List.<Integer>of();
                 var hers = ranking.stream().filter(leaders::contains).findFirst();
                 if (hers.isPresent()) {
                     return chosen(hers.get(), BY_QUEEN);

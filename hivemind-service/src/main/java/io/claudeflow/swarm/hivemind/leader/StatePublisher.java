@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class StatePublisher {
     /** Shortest time between two publications; a change that comes sooner is published with the next tick. */
     private static final long QUIET_MILLIS = 20;
+    /** A publication counts all agents, so among very many the shortest time grows by a millisecond for so many of them. */
+    private static final int AGENTS_PER_MILLI = 50;
     private static final long PUBLISH_MILLIS = 1_000;
 
     private final LeaderDependencies needs;
@@ -53,7 +55,8 @@ final class StatePublisher {
     boolean due(boolean tick) {
         var before = published;
         long passed = needs.millis().getAsLong() - publishedAt;
-        return before == null || passed >= PUBLISH_MILLIS || passed >= QUIET_MILLIS && outdated(before, tick);
+        long quiet = Math.max(QUIET_MILLIS, view.agents().size() / AGENTS_PER_MILLI);
+        return before == null || passed >= PUBLISH_MILLIS || passed >= quiet && outdated(before, tick);
     }
 
     private boolean outdated(SwarmState told, boolean tick) {

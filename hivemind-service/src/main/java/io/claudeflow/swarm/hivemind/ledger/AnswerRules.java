@@ -134,11 +134,11 @@ final class AnswerRules {
         if (task == null || !decision.rules().judged() || decision.state() != Decision.State.SCHEDULED) {
             return decision;
         }
-        boolean working = task.steps().stream().anyMatch(step -> {
+        boolean working = task.tree().havingBackwards(StepTrait.OPEN).anyMatch(step -> {
             var by = step.assignment();
             var voter = by == null ? null : decision.voter(by.agentUid());
             boolean lost = step.path().startsWith(StepKey.CANDIDATE) && voter != null && voter.lost();
-            return !step.path().isEmpty() && step.end() == null && !lost;
+            return !step.path().isEmpty() && !lost;
         });
         return working ? decision : state.transitions().judge(decision, answered(task, decision));
     }
@@ -149,10 +149,11 @@ final class AnswerRules {
             var tally = decision.tally();
             return tally.cast() - tally.abstained();
         }
-        var answers = decision.question().options().stream().map(Question.Option::content).toList();
+        var options = decision.question().options().stream().map(Question.Option::content).collect(Collectors.toSet());
+        var answers = task.answers();
         return (int) decision.electorate()
                 .stream()
-                .filter(voter -> answers.contains(task.answer(voter.agentUid())))
+                .filter(voter -> options.contains(answers.getOrDefault(voter.agentUid(), "")))
                 .count();
     }
 

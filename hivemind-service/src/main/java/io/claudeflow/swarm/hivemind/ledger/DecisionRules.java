@@ -65,13 +65,11 @@ public final class DecisionRules {
             return new Refused(ErrorCode.NOT_FOUND, "there is no decision " + command.decision());
         }
         int voted = 0;
-        for (var ballot : decision.ballots()) {
-            if (ballot.agentUid().equals(command.agentUid())) {
-                if (ballot.id().equals(command.ballotId())) {
-                    return new Receipt(ballot.index(), ballot.hash());
-                }
-                voted += ballot.round() == decision.round().number() ? 1 : 0;
+        for (var ballot : decision.ballotsOf(command.agentUid())) {
+            if (ballot.id().equals(command.ballotId())) {
+                return new Receipt(ballot.index(), ballot.hash());
             }
+            voted += ballot.round() == decision.round().number() ? 1 : 0;
         }
         var refused = obstacle(decision, command, voted);
         if (refused != null) {

@@ -21,6 +21,8 @@ final class Decisions {
     /** Limit on the text of all closed decisions together: questions, options, ballots. */
     static final long MAX_CHARS = 16L << 20;
     static final long MAX_AGE_MILLIS = 24L * 3_600_000;
+    /** Most voters that a message names. */
+    private static final int NAMED = 32;
 
     private final Map<String, Decision> byId = new HashMap<>();
     private final TreeMap<Long, String> closed = new TreeMap<>();
@@ -69,7 +71,7 @@ final class Decisions {
         var option = outcome == null ? null : outcome.option();
         var tally = decision.tally();
         var question = decision.question();
-        var voters = String.join(", ", decision.electorate().stream().map(Voter::name).toList());
+        var voters = names(decision.electorate());
         boolean answers = question.kind() == Question.Kind.ANSWERS;
         var message = answers && decision.rules().judged() && outcome == null
                 ? "Others judge the answers once these have given them: " + voters + "."
@@ -85,6 +87,11 @@ final class Decisions {
                 outcome == null ? null : EnumNames.pascal(outcome.kind()),
                 option == null ? null : question.options().get(option).name(),
                 outcome == null ? null : tally.margin().toPlainString(), message);
+    }
+
+    private static String names(List<Voter> voters) {
+        var names = String.join(", ", voters.stream().limit(NAMED).map(Voter::name).toList());
+        return voters.size() <= NAMED ? names : names + " and " + (voters.size() - NAMED) + " more";
     }
 
     /** The transition kind that reports an outcome. */

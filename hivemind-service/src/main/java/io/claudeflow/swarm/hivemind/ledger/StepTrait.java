@@ -13,6 +13,8 @@ public enum StepTrait {
     UNDER_WAY,
     /** It has not ended, and neither an agent nor a container has it. */
     WAITS, FAILED, CANCELLED, SKIPPED,
+    /** It has no end; the task's own step never has one. */
+    OPEN,
     /** It has ended in another way than by completing. */
     INCOMPLETE,
     /** A part of its result is missing. */
@@ -53,6 +55,7 @@ public enum StepTrait {
             case FAILED -> end != null && end.kind() == End.Kind.FAILED;
             case CANCELLED -> end != null && end.kind() == End.Kind.CANCELLED;
             case SKIPPED -> end != null && end.kind() == End.Kind.SKIPPED;
+            case OPEN -> end == null;
             case INCOMPLETE -> end != null && end.kind() != End.Kind.COMPLETED;
             case TRUNCATED -> end != null && end.truncated();
             case PLACED -> assignment != null;

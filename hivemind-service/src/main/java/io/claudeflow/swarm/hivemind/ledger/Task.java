@@ -16,7 +16,9 @@ import io.claudeflow.swarm.mesh.hivemind.Topology;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -154,10 +156,19 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
 
     /** The answer of one agent, in a task that several agents do; empty: none. */
     String answer(String agentUid) {
-        return steps.stream().filter(step -> {
+        return answers().getOrDefault(agentUid, "");
+    }
+
+    /** The answers of all its candidates, by their agents' UIDs. */
+    Map<String, String> answers() {
+        var answers = new HashMap<String, String>();
+        for (var step : steps) {
             var by = step.assignment();
-            return step.path().startsWith(StepKey.CANDIDATE) && by != null && by.agentUid().equals(agentUid);
-        }).map(Step::said).findFirst().orElse("");
+            if (by != null && step.path().startsWith(StepKey.CANDIDATE)) {
+                answers.putIfAbsent(by.agentUid(), step.said());
+            }
+        }
+        return answers;
     }
 
     /**

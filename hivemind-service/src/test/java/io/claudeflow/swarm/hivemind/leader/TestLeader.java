@@ -110,7 +110,7 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
         return register("a", register);
     }
 
-    private SessionId register(String uid, Register.Builder register) {
+    protected SessionId register(String uid, Register.Builder register) {
         var id = new SessionId(0, ++connections);
         sessions().opened(id);
         sessions().frames(id, List.of(AgentFrame.newBuilder().setRegister(register.setToken("pod-" + uid)).build()));

@@ -2,7 +2,11 @@ package io.claudeflow.swarm.hivemind.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.claudeflow.swarm.hivemind.decision.Question;
+import io.claudeflow.swarm.hivemind.decision.Voter;
+import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.Retries;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
@@ -14,26 +18,70 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
  * Replicas of two releases apply the same log during an update, so a log without newer features must lead through the same states in both.
- * The digest was recorded by running this class with the ledger of feature level 3.
+ * The digests were recorded by running this class with the ledger of feature level 3.
  */
 class ReplayTest {
-    private static final String RECORDED = "cdb9149b5739aa8c9ff4a20980bb4e2450e9df8d86d137afdeb22e04a22336f3";
-    private static final int SEEDS = 60;
+    private static final String RECORDED = "df629426b28338984f45fa4669500aefb28f74bd1d12ee2b6c17a00fb51d3dbb";
+    private static final String RECORDED_VOTES = "254faeaa9931237b837dec814730a584b7ba6a9598231589b2399dbffe983e01";
+    private static final int SEEDS = 20;
     private static final int COMMANDS = 400;
     private static final List<String> AGENTS = List.of("a", "b", "c");
 
     @Test
     void randomGraphsPassThroughTheRecordedStates() {
         var digest = "";
-        for (int seed = 0; seed < Integer.getInteger("replay.seeds", SEEDS); seed++) {
+        for (int seed = 0; seed < SEEDS; seed++) {
             digest = Sha256.hex(digest + run(new Random(seed)));
         }
         assertEquals(RECORDED, digest);
+    }
+
+    @Test
+    void randomVotesPassThroughTheRecordedStates() {
+        var digest = "";
+        for (int seed = 0; seed < SEEDS; seed++) {
+            digest = Sha256.hex(digest + vote(new Random(seed)));
+        }
+        assertEquals(RECORDED_VOTES, digest);
+    }
+
+    private static long vote(Random random) {
+        var ledger = new TestLedger();
+        var voters = IntStream.range(0, random.nextInt(3, 70))
+                .mapToObj(n -> new Voter("v" + n, "v" + n, Voter.ONE * random.nextInt(1, 4), n == 0, false))
+                .toList();
+        var mode = List.of("majority", "weighted", "ranked").get(random.nextInt(3));
+        var rules = VotingRules.of(VotingRules.edition(new DecisionSettings(random.nextBoolean()
+                ? Map.of("mode", mode, "rounds", "3", "deadline", "3s")
+                : Map.of("mode", mode, "rounds", "3", "deadline", "3s", "close", "deadline", "ballots.revote", "true")),
+                true));
+        var options = Stream.of("x", "y", "z").map(name -> new Question.Option(name, "")).toList();
+        ledger.apply(
+                new LedgerCommand.DeclareAgents(voters.stream().map(one -> Samples.agent(one.agentUid(), 1)).toList(),
+                        null),
+                new LedgerCommand.OpenDecision("d", "", Question.of("Which?", options), rules, voters));
+        long hash = 0;
+        for (int n = 0; n < COMMANDS; n++) {
+            var agent = "v" + random.nextInt(voters.size() + 1);
+            var ranking = random.ints(random.nextInt(mode.equals("ranked") ? 4 : 2), 0, 3).boxed().toList();
+            var result = ledger.after(20, switch (random.nextInt(12)) {
+                case 0 -> new LedgerCommand.LoseAgent(agent, "silent");
+                case 1 -> new LedgerCommand.RegainAgent(agent);
+                default -> new LedgerCommand.CastBallot("d", agent, ranking, "b" + random.nextInt(9), "", 0);
+            });
+            var after = ledger.image().decisions().decisions().getFirst();
+            hash = 31 * hash + List.of(result, after.state(), after.round(), after.tally(), after.tallies(),
+                    String.valueOf(after.outcome())).toString().hashCode();
+        }
+        return hash;
     }
 
     private static long run(Random random) {

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.hivemind.port.AnswerFormat;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,17 @@ public final class BallotTasks {
     private final AnswerFormat answers;
     /** Decisions for which a task could not be submitted; tried again. */
     private final Set<String> again = new LinkedHashSet<>();
+    /** By decision, while nobody is to be asked. That lasts at least as long as this voter may answer, so its ballots need no search. */
+    private final Map<String, Awaited> awaited = new HashMap<>();
     private long next;
+
+    private record Awaited(int round, List<Voter> electorate, Voter voter) {
+        /** A decision keeps its list of voters until one of them changes. */
+        @SuppressWarnings("ReferenceEquality")
+        boolean isOf(Decision decision) {
+            return round == decision.round().number() && electorate == decision.electorate();
+        }
+    }
 
     public BallotTasks(LedgerView view, TaskSubmissions submissions, AnswerFormat answers) {
         this.view = view;
@@ -69,10 +80,30 @@ public final class BallotTasks {
     public void changed(Decision decision) {
         var script = decision.rules().settings().fields().get(SCRIPT);
         if (script == null || decision.state() != State.OPEN || decision.question().kind() == Question.Kind.ANSWERS) {
+            awaited.remove(decision.id());
             return;
         }
-        PollOrder.next(decision, voter -> asked(uid(decision, voter)), voter -> working(uid(decision, voter)))
-                .forEach(voter -> ask(decision, voter, script));
+        var known = awaited.get(decision.id());
+        if (known != null && known.isOf(decision) && mayAnswer(decision, known.voter())) {
+            return;
+        }
+        awaited.remove(decision.id());
+        var wave = PollOrder.next(decision, voter -> asked(uid(decision, voter)),
+                voter -> working(uid(decision, voter)));
+        if (wave.isEmpty()) {
+            decision.electorate()
+                    .reversed()
+                    .stream()
+                    .filter(voter -> mayAnswer(decision, voter))
+                    .findFirst()
+                    .ifPresent(voter -> awaited.put(decision.id(),
+                            new Awaited(decision.round().number(), decision.electorate(), voter)));
+        }
+        wave.forEach(voter -> ask(decision, voter, script));
+    }
+
+    private boolean mayAnswer(Decision decision, Voter voter) {
+        return !voter.lost() && !decision.hasVoted(voter.agentUid()) && working(uid(decision, voter));
     }
 
     /** A task has ended: if it was a voter's that has not voted, asks others. */

@@ -80,8 +80,9 @@ public final class Dispatcher {
 
     /** The topology or its agents have changed, or may have. */
     public void arrange() {
-        topology.arrange();
-        view.agents().forEach(agent -> scheduler.move(agent.uid(), place(agent)));
+        if (topology.arrange()) {
+            view.agents().forEach(agent -> scheduler.move(agent.uid(), place(agent)));
+        }
         rebind(_ -> true);
     }
 
@@ -98,7 +99,7 @@ public final class Dispatcher {
     }
 
     private PlacementPreference place(Agent agent) {
-        return topology.positions().shape().place(agent);
+        return topology.shape().place(agent);
     }
 
     /** Queues a step, for one agent or team only if it is restricted. */
@@ -114,7 +115,7 @@ public final class Dispatcher {
 
     /** Whether a ring hands the step to one agent, however many others are free. */
     public boolean waitsForSuccessor(StepKey step) {
-        return positions().shape() instanceof Ring && bound.contains(step);
+        return topology.shape() instanceof Ring && bound.contains(step);
     }
 
     /** The present places of the agents in the topology. */
@@ -131,7 +132,7 @@ public final class Dispatcher {
     /** Name of the queen, if there is one. */
     @Nullable
     public String queen() {
-        return positions().queen().map(Agent::name).orElse(null);
+        return topology.queen().map(Agent::name).orElse(null);
     }
 
     /** A task's state has changed; null: it was not in the ledger before, or has been removed. */

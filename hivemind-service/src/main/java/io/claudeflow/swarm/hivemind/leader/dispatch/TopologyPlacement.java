@@ -13,9 +13,11 @@ import io.claudeflow.swarm.hivemind.topology.Mesh;
 import io.claudeflow.swarm.hivemind.topology.Positions;
 import io.claudeflow.swarm.hivemind.topology.Ring;
 import io.claudeflow.swarm.hivemind.topology.Star;
+import io.claudeflow.swarm.hivemind.topology.TopologyShape;
 import io.claudeflow.swarm.hivemind.topology.TopologyShape.Group;
 import io.claudeflow.swarm.hivemind.topology.Tree;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.hivemind.Topology;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,21 +47,48 @@ public final class TopologyPlacement {
      * steps.
      */
     private final Map<String, String> seats = new HashMap<>();
-    private Positions positions;
+    private TopologyShape shape = new Mesh();
+    private @Nullable Agent queen;
+    /** Null: not needed since the last change. */
+    private @Nullable Positions positions;
 
     TopologyPlacement(LedgerView view, Scheduler scheduler, StepsByAgent stepsByAgent) {
         this.view = view;
         this.scheduler = scheduler;
         this.stepsByAgent = stepsByAgent;
-        positions = Positions.of(view.settings(), view.agents());
+        arrange();
     }
 
-    /** The topology or its agents have changed, or may have. */
-    void arrange() {
-        positions = Positions.of(view.settings(), view.agents());
+    /**
+     * The topology or its agents have changed, or may have. A mesh and a star follow from the queen alone, so a further agent costs them
+     * nothing. Returns whether other agents may have moved.
+     */
+    boolean arrange() {
+        var before = shape;
+        var topology = view.settings().topology();
+        positions = null;
+        queen = view.agent(view.queen().agentUid());
+        if (queen != null && (topology == Topology.MESH || topology == Topology.STAR)) {
+            shape = topology == Topology.MESH ? new Mesh() : new Star(queen);
+        } else {
+            shape = positions().shape();
+            queen = positions().queen().orElse(null);
+        }
+        return !shape.equals(before);
+    }
+
+    TopologyShape shape() {
+        return shape;
+    }
+
+    Optional<Agent> queen() {
+        return Optional.ofNullable(queen);
     }
 
     Positions positions() {
+        if (positions == null) {
+            positions = Positions.of(view.settings(), view.agents());
+        }
         return positions;
     }
 
@@ -86,7 +115,7 @@ public final class TopologyPlacement {
         if (task.spec().workflow().none()) {
             return handedOn(task.about());
         }
-        return switch (positions.shape()) {
+        return switch (shape) {
             case Mesh _,Star _ -> null;
             case Ring ring -> successor(ring, task, step, demand);
             case Tree tree -> {
@@ -103,7 +132,7 @@ public final class TopologyPlacement {
 
     /** For a hedge: the least busy matching agent that does not hold the slow step; in a tree one of the same team, if there is one. */
     private String another(Task task, Step hedge, AgentRequirements demand) {
-        var team = positions.shape() instanceof Tree tree ? seat(tree, task, demand).agents() : List.<Agent>of();
+        var team = shape instanceof Tree tree ? seat(tree, task, demand).agents() : List.<Agent>of();
         return another(team, task, hedge, demand).or(() -> another(view.agents(), task, hedge, demand))
                 .map(Agent::name)
                 .orElse(NOBODY);
@@ -114,7 +143,7 @@ public final class TopologyPlacement {
         return agents.stream()
                 .filter(agent -> !agent.lost() && agent.declaration().job() == null && demand.means(agent)
                         && !HedgeRules.straggles(task, hedge, agent.uid()))
-                .min(Comparator.comparing((Agent agent) -> positions.shape().place(agent).reserve())
+                .min(Comparator.comparing((Agent agent) -> shape.place(agent).reserve())
                         .thenComparingDouble(agent -> (double) stepsByAgent.load(agent.uid())
                                 / agent.declaration().maxConcurrentTasks()));
     }
@@ -133,7 +162,7 @@ public final class TopologyPlacement {
     private Optional<Group> below(Task.About about) {
         var submitter = about.submitter();
         return submitter.startsWith(AGENT)
-                ? positions.named(submitter.substring(AGENT.length())).map(positions.shape()::below)
+                ? positions().named(submitter.substring(AGENT.length())).map(shape::below)
                 : Optional.empty();
     }
 
@@ -146,7 +175,7 @@ public final class TopologyPlacement {
         }
         var names = below.get().agents().stream().limit(SHOWN).map(Agent::name).collect(Collectors.joining(", "));
         int more = below.get().agents().size() - SHOWN;
-        return "topology " + positions.topology().name().toLowerCase(Locale.ROOT) + ": "
+        return "topology " + positions().topology().name().toLowerCase(Locale.ROOT) + ": "
                 + about.submitter().substring(AGENT.length()) + " hands work to " + names
                 + (more > 0 ? " and " + more + " more" : "") + " alone, and nobody there matches the task";
     }
@@ -177,7 +206,7 @@ public final class TopologyPlacement {
         var known = seats.get(task.uid());
         var head = known == null ? doer(task.tree().having(StepTrait.PLACED)).orElse(null) : view.agent(known);
         if (head == null && known != null) {
-            head = positions.queen().orElse(null);
+            head = queen;
         }
         var team = head == null ? idlest(tree.teams(), demand) : tree.team(head);
         seats.put(task.uid(), team.agents().getFirst().uid());
