@@ -152,13 +152,15 @@ class MembershipIT {
     private static void restart(LocalSwarm swarm) {
         long begin = System.nanoTime();
         swarm.kubectl("rollout", "restart", "statefulset/members-hivemind").ok();
-        swarm.bash("""
-                set=statefulset/members-hivemind
-                read -r generation replicas < <(kubectl get $set -o 'jsonpath={.metadata.generation} {.spec.replicas}{"\\n"}')
-                for state in observedGeneration}=$generation updatedReplicas}=$replicas readyReplicas}=$replicas; do
-                  kubectl wait $set --for="jsonpath={.status.$state" --timeout=2m || exit
-                done
-                """).ok();
+        swarm.bash(
+                """
+                        set=statefulset/members-hivemind
+                        read -r generation replicas < <(kubectl get $set -o 'jsonpath={.metadata.generation} {.spec.replicas}{"\\n"}')
+                        for state in observedGeneration}=$generation updatedReplicas}=$replicas readyReplicas}=$replicas; do
+                          kubectl wait $set --for="jsonpath={.status.$state" --timeout=2m || exit
+                        done
+                        """)
+                .ok();
         System.out.println("replicas are all new after " + (System.nanoTime() - begin) / 1_000_000 + " ms");
     }
 }
