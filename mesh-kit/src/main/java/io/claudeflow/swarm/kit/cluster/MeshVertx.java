@@ -38,7 +38,7 @@ public final class MeshVertx {
      * cannot be read. Closing the Vert.x instance leaves the mesh.
      */
     public static Future<MeshVertx> clustered(ClusterConfig config) {
-        var manager = new MeshClusterManager(MemberConfig.of(config));
+        var manager = new CachingCluster(MemberConfig.of(config));
         return Vertx.builder()
                 .with(options().setEventBusOptions(bus(config)))
                 .withClusterManager(manager)

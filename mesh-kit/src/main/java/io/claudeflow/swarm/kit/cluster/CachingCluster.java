@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * share cannot be read. So each member reads all of it every few seconds, and uses that copy when Hazelcast does not answer. The same
  * reading updates Vert.x' own cache, which Hazelcast does not notify when the halves of a split merge.
  */
-final class MeshClusterManager extends HazelcastClusterManager {
+final class CachingCluster extends HazelcastClusterManager {
     private static final long PERIOD_MS = 5_000;
     /** How long a message waits for Hazelcast before it is sent to the consumers that were read last. */
     private static final long LOOKUP_MS = 500;
@@ -41,7 +41,7 @@ final class MeshClusterManager extends HazelcastClusterManager {
     private volatile @Nullable RegistrationListener cache;
     private volatile @Nullable NodeInfo self;
 
-    MeshClusterManager(Config config) {
+    CachingCluster(Config config) {
         super(config);
     }
 
