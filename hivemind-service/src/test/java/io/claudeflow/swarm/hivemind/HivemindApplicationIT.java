@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +108,7 @@ class HivemindApplicationIT {
     }
 
     @Test
+    @Tag("fault")
     void aSilentAgentsWorkIsGivenAwayAndItsResultIsFenced() throws Exception {
         try (var swarm = new TestSwarm(folder, "127.91.2", 1)) {
             swarm.start();
@@ -130,6 +132,7 @@ class HivemindApplicationIT {
     }
 
     @Test
+    @Tag("fault")
     void tasksGoOnWhileReplicasComeAndGo() throws Exception {
         try (var swarm = new TestSwarm(folder, "127.91.4", 1, 5)) {
             swarm.start();
@@ -170,6 +173,7 @@ class HivemindApplicationIT {
     }
 
     @Test
+    @Tag("fault")
     void tasksOutliveTheirLeader() throws Exception {
         try (var swarm = new TestSwarm(folder, "127.91.3", 3)) {
             swarm.start();

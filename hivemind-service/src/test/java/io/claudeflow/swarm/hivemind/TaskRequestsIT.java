@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class TaskRequestsIT {
     }
 
     @Test
+    @Tag("fault")
     void aLeaderThatStopsLetsGoOfThoseWhoWait() throws Exception {
         try (var swarm = new TestSwarm(folder, "127.91.9", 3); var user = new HttpCaller(swarm.tokens().ofUser())) {
             found(swarm, 3);

@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class TasksClientIT {
     }
 
     @Test
+    @Tag("fault")
     void everyRequestFinishesOnceAlthoughTheLeaderDies() throws Exception {
         try (var swarm = new TestSwarm(folder, "127.91.4", 3)) {
             found(swarm, 3);

@@ -92,6 +92,7 @@ class MeshVertxIT {
     }
 
     @Test
+    @Tag("fault")
     void membersWithIpv6AddressesFindEachOther() throws Exception {
         var own = NetworkInterface.networkInterfaces()
                 .flatMap(NetworkInterface::inetAddresses)
@@ -205,6 +206,7 @@ class MeshVertxIT {
     }
 
     @Test
+    @Tag("fault")
     void theBusIsMutualTlsWhenCertificatesAreGiven() throws Exception {
         var ca = TestCertificates.authority("mesh");
         var seeds = new ClusterConfig.Seeds.Members(addresses);
@@ -221,6 +223,7 @@ class MeshVertxIT {
     }
 
     @Test
+    @Tag("fault")
     void aMemberShowsTheCertificateThatItHasNow() throws Exception {
         var ca = TestCertificates.authority("mesh");
         var seeds = new ClusterConfig.Seeds.Members(addresses);

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** How the {@code swarm} launcher starts Java: the same options, and caches of classes that are made once for all tests. */
+/**
+ * How the {@code swarm} launcher starts Java, with the same options. The launcher's caches of classes take more than a minute to make, which
+ * pays off only with {@code -Dthorough}. Otherwise swarms start without a cache, and commands use a small one that takes seconds.
+ */
 final class Launch {
     private static final String MAIN = "io.claudeflow.swarm.cli.Main";
     private static final String OPTIONS = "/io/claudeflow/swarm/cli/jvm.args";
@@ -24,20 +27,44 @@ final class Launch {
     private static final Duration TRAINING = Duration.ofMinutes(5);
     private static final Path UP = FOLDER.resolve("up.aot");
     private static final Path CLIENT = FOLDER.resolve("client.aot");
+    private static final Path SMALL = FOLDER.resolve("client.jsa");
+    private static final boolean THOROUGH = System.getProperty("thorough") != null;
 
     private Launch() {}
 
     /** The words up to and with the main class, for {@code swarm up}. Who asks first makes the caches, and all others wait for them. */
     static synchronized List<String> swarm() {
-        if (!current(UP)) {
+        if (THOROUGH && !current(UP)) {
             train();
         }
-        return words(List.of("-Xms128m", "-Xmn64m", "-XX:AOTCache=" + UP));
+        return words(
+                current(UP) ? List.of("-Xms128m", "-Xmn64m", "-XX:AOTCache=" + UP) : List.of("-Xms128m", "-Xmn64m"));
     }
 
     /** The same for all other commands. It makes no cache, which takes longer than a few commands without it. */
     static synchronized List<String> client() {
-        return words(current(CLIENT) ? List.of("-XX:AOTCache=" + CLIENT, "-XX:CompileThresholdScaling=10") : List.of());
+        if (current(CLIENT)) {
+            return words(List.of("-XX:AOTCache=" + CLIENT, "-XX:CompileThresholdScaling=10"));
+        }
+        return words(current(SMALL)
+                ? List.of("-XX:SharedArchiveFile=" + SMALL, "-XX:CompileThresholdScaling=10")
+                : List.of());
+    }
+
+    /** Makes the small cache, unless there is a cache already, from the classes that one command to this running swarm loads. */
+    static synchronized void learnFrom(Path kubeconfig) {
+        if (current(CLIENT) || current(SMALL)) {
+            return;
+        }
+        try {
+            Files.createDirectories(FOLDER);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        var status = new ArrayList<>(words(List.of("-XX:ArchiveClassesAtExit=" + SMALL)));
+        status.addAll(List.of("status", "--kubeconfig", kubeconfig.toString()));
+        var answer = new Command(status, Map.of(), FOLDER).run();
+        assertTrue(current(SMALL), () -> "the cache of classes for commands is not made: " + answer);
     }
 
     /** An earlier run may have made it from the same jars. */

@@ -49,6 +49,7 @@ final class LocalSwarm implements AutoCloseable {
                 }
                 return text.contains("kubeconfig");
             });
+            Launch.learnFrom(kubeconfig());
             return this;
         } catch (RuntimeException | AssertionError e) {
             // Nobody else has this swarm yet, and all other tests would have it beside them.

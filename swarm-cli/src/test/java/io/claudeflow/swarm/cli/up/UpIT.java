@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a swarm in the background: starts it, uses it, rejects a second one, stops it, starts it again. */
+@Tag("thorough")
 class UpIT {
     private static final String SWARM = """
             apiVersion: swarm.claudeflow.io/v1alpha1

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class GrpcGatewayIT {
     }
 
     @Test
+    @Tag("fault")
     void aReplicaThatFreezesIsGivenUp() throws Exception {
         var sockets = new CopyOnWriteArrayList<NetSocket>();
         var client = vertx.createNetClient();

@@ -77,6 +77,7 @@ class RaftLedgerIT {
     }
 
     @Test
+    @Tag("fault")
     void whatWasAnsweredOutlivesACrash() throws Exception {
         var ports = Replica.freePorts(1);
         var first = replica(GROUP, 0, ports);
@@ -101,6 +102,7 @@ class RaftLedgerIT {
     }
 
     @Test
+    @Tag("fault")
     void anotherReplicaLeadsWhenTheLeaderStops() throws Exception {
         var ports = Replica.freePorts(3);
         var group = List.of(replica(GROUP, 0, ports), replica(GROUP, 1, ports), replica(GROUP, 2, ports));
@@ -181,6 +183,7 @@ class RaftLedgerIT {
     }
 
     @Test
+    @Tag("fault")
     void aLeaderIsCertainWhileAMajorityAnswers() throws Exception {
         var ports = Replica.freePorts(3);
         var group = List.of(replica(GROUP, 0, ports), replica(GROUP, 1, ports), replica(GROUP, 2, ports));

@@ -16,8 +16,10 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("thorough")
 class HazelcastStoreIT extends EntryStoreContract {
     @Override
     protected ServerProcess server(Path folder) {

@@ -31,12 +31,14 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A Redis that takes no writes fails only the writes of a batch, and keeps its connection. */
+@Tag("fault")
 class RefusedWritesIT {
     private static final EntryId ID = new EntryId("team", "note");
 
