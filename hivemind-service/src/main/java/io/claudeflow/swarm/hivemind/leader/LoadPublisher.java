@@ -8,7 +8,6 @@ import io.claudeflow.swarm.hivemind.ledger.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.mesh.autoscaler.LoadMeter;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.HashMap;
 import java.util.Map;
@@ -77,7 +76,7 @@ final class LoadPublisher {
     }
 
     private static int pending(@Nullable Task task) {
-        return task != null && task.phase() == TaskPhase.PENDING ? 1 : 0;
+        return task != null && task.waits() ? 1 : 0;
     }
 
     int pendingTasks() {

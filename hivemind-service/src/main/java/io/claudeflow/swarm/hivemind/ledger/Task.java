@@ -135,7 +135,7 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         return indexed().tree();
     }
 
-    /** So many steps, from the one with that path on. */
+    /** The given number of steps, starting at that path. */
     StepTree range(String first, int count) {
         int from = indexed().find(first);
         return tree().range(from, from + count);
@@ -236,6 +236,11 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
             return TaskPhase.SUSPENDED;
         }
         return tree().any(StepTrait.FINISHED) ? TaskPhase.RUNNING : TaskPhase.PENDING;
+    }
+
+    /** Whether the task has not ended and is not suspended, but none of its steps runs. Between two steps its phase is still RUNNING. */
+    public boolean waits() {
+        return outcome == null && !suspended && !tree().any(StepTrait.RUNNING);
     }
 
     /** The state in the form that is sent over the event bus. */

@@ -68,6 +68,7 @@ class WideTaskTest {
         run(0, "");
         assertEquals(TaskPhase.RUNNING, ledger.task("t").phase());
         assertEquals(List.of(), ledger.task("t").state().agents(), "no agent counts as busy with it");
+        assertTrue(ledger.task("t").waits(), "the autoscaler counts it among the pending tasks");
         ledger.apply(new LedgerCommand.Update("t", 2, true, 50));
         assertEquals(TaskPhase.SUSPENDED, ledger.task("t").phase());
     }
