@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,7 @@ final class CachingCluster extends HazelcastClusterManager {
 
     private final Map<String, List<RegistrationInfo>> consumers = new ConcurrentHashMap<>();
     private final Map<String, NodeInfo> members = new ConcurrentHashMap<>();
+    private final Set<String> running = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Vertx vertx;
     private volatile @Nullable RegistrationListener cache;
     private volatile @Nullable NodeInfo self;
@@ -61,8 +63,16 @@ final class CachingCluster extends HazelcastClusterManager {
     public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
         var known = consumers.computeIfAbsent(address, _ -> List.of());
         var found = read(address);
-        (known.isEmpty() ? found : found.timeout(LOOKUP_MS, TimeUnit.MILLISECONDS).otherwise(known))
-                .onComplete(promise);
+        if (known.isEmpty()) {
+            found.onComplete(promise);
+            return;
+        }
+        found.timeout(LOOKUP_MS, TimeUnit.MILLISECONDS).onComplete(inTime -> {
+            promise.succeed(inTime.succeeded() ? inTime.result() : known);
+            if (inTime.failed()) {
+                var _ = found.onSuccess(late -> updateCache(address, late));
+            }
+        });
     }
 
     /** A member keeps its address and port for as long as it lives. */
@@ -117,14 +127,20 @@ final class CachingCluster extends HazelcastClusterManager {
     /** Goes on until the Vert.x instance is closed. A lookup that fails leaves the copy as it is. */
     void keepRefreshing() {
         var owner = Objects.requireNonNull(vertx);
-        owner.setTimer(PERIOD_MS, _ -> owner.executeBlocking(this::addresses, false)
-                .onSuccess(all -> all.forEach(address -> consumers.putIfAbsent(address, List.of())))
-                .transform(_ -> Future.join(refreshConsumers(), refreshMembers()))
-                .onComplete(_ -> {
-                    if (isActive()) {
-                        keepRefreshing();
-                    }
-                }));
+        owner.setPeriodic(PERIOD_MS, _ -> {
+            if (!isActive()) {
+                return;
+            }
+            consumers.keySet().forEach(this::refresh);
+            unlessRunning("addresses", () -> owner.executeBlocking(this::addresses, false)
+                    .onSuccess(all -> all.stream()
+                            .filter(address -> !consumers.containsKey(address))
+                            .forEach(this::refresh)));
+            var present = getNodes();
+            members.keySet().retainAll(present);
+            present.forEach(member -> unlessRunning("member " + member,
+                    () -> Future.<NodeInfo>future(found -> getNodeInfo(member, found))));
+        });
     }
 
     /** All addresses that have a consumer. Blocks. */
@@ -132,20 +148,19 @@ final class CachingCluster extends HazelcastClusterManager {
         return getHazelcastInstance().<String, Object>getMultiMap(MemberConfig.CONSUMERS).keySet();
     }
 
-    private Future<?> refreshConsumers() {
-        var listener = Objects.requireNonNull(cache);
-        return Future.join(consumers.keySet()
-                .stream()
-                .map(address -> read(address)
-                        .onSuccess(found -> listener.registrationsUpdated(new RegistrationUpdateEvent(address, found))))
-                .toList());
+    private void refresh(String address) {
+        unlessRunning("address " + address, () -> read(address).onSuccess(found -> updateCache(address, found)));
     }
 
-    private Future<?> refreshMembers() {
-        var present = getNodes();
-        members.keySet().retainAll(present);
-        return Future.join(
-                present.stream().map(member -> Future.<NodeInfo>future(found -> getNodeInfo(member, found))).toList());
+    private void updateCache(String address, List<RegistrationInfo> found) {
+        Objects.requireNonNull(cache).registrationsUpdated(new RegistrationUpdateEvent(address, found));
+    }
+
+    /** A lookup that waits for a silent member holds one worker thread, and delays no other lookup. */
+    private void unlessRunning(String name, Supplier<Future<?>> lookup) {
+        if (running.add(name)) {
+            lookup.get().onComplete(_ -> running.remove(name));
+        }
     }
 
     private Future<List<RegistrationInfo>> read(String address) {

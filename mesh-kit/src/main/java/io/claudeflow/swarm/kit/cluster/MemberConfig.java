@@ -13,7 +13,7 @@ import java.util.Map;
 final class MemberConfig {
     /**
      * How long a member may be silent before the others give it up. On a busy node a healthy pod is silent for many seconds, and removing
-     * it only adds work. Nothing waits for this: a killed member is noticed by its connections, and every request has its own deadline.
+     * it only adds work. A killed member is noticed by its connections, and every request has its own deadline.
      */
     static final Duration PATIENCE = Duration.ofSeconds(60);
     /** The name of the multimap in which vertx-hazelcast keeps the consumers of each address. */

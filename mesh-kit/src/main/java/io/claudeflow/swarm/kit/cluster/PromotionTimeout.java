@@ -8,7 +8,7 @@ import java.time.Duration;
 /**
  * Works around a fault of Hazelcast 5.5. When a member is lost, its partitions' backups are promoted. If that takes longer than the timeout
  * of heartbeats, PromotionCommitOperation is dropped between two of its stages and keeps its permit; the master retries for ever, and no
- * partition gets a backup again. A busy node or a large index exceeds our 5 s, and no setting separates the two timeouts.
+ * partition gets a backup again. A busy node or a large index exceeds the memory's 5 s, and no setting separates the two timeouts.
  */
 public final class PromotionTimeout {
 
