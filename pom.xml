@@ -324,10 +324,10 @@
       <modules><module>k8s/images/gpu</module></modules>
     </profile>
     <profile>
-      <!-- Only the tests that kill or freeze processes, and those that need a real etcd and kube-apiserver. -->
+      <!-- Only the tests that kill or freeze processes. -->
       <id>faults</id>
       <activation><property><name>faults</name></property></activation>
-      <properties><groups>fault,kube</groups><excludedGroups>thorough</excludedGroups><tests.timeout>10m</tests.timeout></properties>
+      <properties><groups>fault</groups><excludedGroups>thorough</excludedGroups><tests.timeout>10m</tests.timeout></properties>
     </profile>
     <profile>
       <!-- All tests, also those that take minutes or download something, and all seeds of the simulations. -->

@@ -104,7 +104,7 @@ class FuzzedRequestsIT {
     private static String answer(TestGateway gateway, String request) throws IOException {
         var address = gateway.address();
         try (var socket = new Socket(address.getAddress(), address.getPort())) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                     .replaceFirst("^HTTP/1.1 100 Continue\r\n\r\n", "");

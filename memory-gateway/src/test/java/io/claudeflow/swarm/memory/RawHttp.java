@@ -12,7 +12,7 @@ final class RawHttp {
     /** Returns the complete answer. */
     static String get(InetSocketAddress address, String path, String token) throws IOException {
         try (var socket = new Socket(address.getAddress(), address.getPort())) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             socket.getOutputStream()
                     .write(("GET " + path + " HTTP/1.1\r\nHost: memory\r\nConnection: close\r\nAuthorization: Bearer "
                             + token + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));

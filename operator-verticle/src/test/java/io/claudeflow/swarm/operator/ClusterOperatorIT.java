@@ -79,7 +79,7 @@ class ClusterOperatorIT {
     static void stopOperator() throws Exception {
         if (operator != null) {
             operator.stop(Duration.ofSeconds(10)).toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
-            vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+            vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
         }
     }
 

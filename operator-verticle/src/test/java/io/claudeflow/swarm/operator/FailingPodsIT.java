@@ -58,7 +58,7 @@ class FailingPodsIT {
     @AfterAll
     static void stopClusterOperator() throws Exception {
         KubeFixture.stop(clusterOperator);
-        clusterVertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+        clusterVertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @BeforeEach

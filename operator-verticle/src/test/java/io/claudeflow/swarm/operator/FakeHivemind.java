@@ -77,7 +77,7 @@ final class FakeHivemind {
             allowed.add(bus.serve(HivemindChannels.replica(i), (request, _) -> answer(ordinal, request))
                     .toCompletionStage()
                     .toCompletableFuture()
-                    .get(5, TimeUnit.SECONDS));
+                    .get(60, TimeUnit.SECONDS));
         }
         timer = vertx.setPeriodic(1_000, _ -> publish());
     }

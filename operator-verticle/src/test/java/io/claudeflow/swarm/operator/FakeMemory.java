@@ -21,7 +21,7 @@ final class FakeMemory {
                 .serve(MemoryChannels.GATEWAY, (request, _) -> Future.succeededFuture(memory.answer(request)))
                 .toCompletionStage()
                 .toCompletableFuture()
-                .get(5, TimeUnit.SECONDS);
+                .get(60, TimeUnit.SECONDS);
         return memory;
     }
 

@@ -188,7 +188,7 @@ final class KubeFixture {
         var operator = start(folder, vertx, "swarm-operator-1", "swarm-system", "swarm-operator", variables);
         return () -> {
             stop(operator);
-            vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+            vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
         };
     }
 

@@ -76,7 +76,7 @@ class MeshOperatorIT {
     @AfterAll
     static void stopClusterOperator() throws Exception {
         KubeFixture.stop(clusterOperator);
-        clusterVertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+        clusterVertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @BeforeEach

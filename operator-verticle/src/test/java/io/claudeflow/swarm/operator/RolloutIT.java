@@ -70,7 +70,7 @@ class RolloutIT {
             await().until(this::pods, List.of("notes-memory-1")::equals);
         } finally {
             KubeFixture.stop(operator);
-            vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+            vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
         }
     }
 

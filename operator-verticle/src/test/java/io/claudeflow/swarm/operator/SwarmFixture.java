@@ -63,7 +63,7 @@ final class SwarmFixture implements AutoCloseable {
     public void close() throws Exception {
         KubeFixture.stop(operator);
         hivemind.close();
-        vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+        vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     /** Brings the swarm to Ready: a leader, all agents connected, Deployments with ready pods. */

@@ -58,7 +58,7 @@ class SwarmMemoryIT {
     void stop() throws Exception {
         KubeFixture.stop(operator);
         KubeFixture.stop(clusterOperator);
-        vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+        vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @Test

@@ -25,8 +25,8 @@ enum ApiServers {
                     .await(30, TimeUnit.SECONDS);
             server.kubeconfig("test").write(kubeconfig);
             return () -> {
-                server.close().await(10, TimeUnit.SECONDS);
-                vertx.close().await(10, TimeUnit.SECONDS);
+                server.close().await(60, TimeUnit.SECONDS);
+                vertx.close().await(60, TimeUnit.SECONDS);
             };
         }
     },

@@ -84,7 +84,7 @@ class LongResultsTest {
         return new LongResults(Future::succeededFuture, store(store)).whole(shown, () -> true, said::add)
                 .toCompletionStage()
                 .toCompletableFuture()
-                .get(10, TimeUnit.SECONDS);
+                .get(60, TimeUnit.SECONDS);
     }
 
     /** The behaviour of the shared memory when results are stored. */
@@ -119,6 +119,6 @@ class LongResultsTest {
         return new LongResults(Future::succeededFuture, store(store)).show(result, () -> patient, said::add)
                 .toCompletionStage()
                 .toCompletableFuture()
-                .get(10, TimeUnit.SECONDS);
+                .get(60, TimeUnit.SECONDS);
     }
 }

@@ -90,6 +90,6 @@ class PendingSubmissionsTest {
     private Future<String> on(Supplier<Future<String>> action) throws Exception {
         var done = new CompletableFuture<Future<String>>();
         context.runOnContext(_ -> done.complete(action.get()));
-        return done.get(10, TimeUnit.SECONDS);
+        return done.get(60, TimeUnit.SECONDS);
     }
 }

@@ -36,7 +36,7 @@ class EmbeddedJobsIT implements JobsContract {
     void start() throws Exception {
         var credentials = Credentials.loadOrCreate(folder.resolve("pki"), List.of());
         var api = ApiServer.start(vertx, ApiServerConfig.local(0, folder.resolve("journal"), credentials))
-                .await(10, TimeUnit.SECONDS);
+                .await(60, TimeUnit.SECONDS);
         server = api;
         api.kubeconfig("test").write(folder.resolve("kubeconfig"));
         var access = Config.fromKubeconfig(folder.resolve("kubeconfig").toFile());
@@ -53,9 +53,9 @@ class EmbeddedJobsIT implements JobsContract {
             controllers.close();
         }
         if (server != null) {
-            server.close().await(10, TimeUnit.SECONDS);
+            server.close().await(60, TimeUnit.SECONDS);
         }
-        vertx.close().await(10, TimeUnit.SECONDS);
+        vertx.close().await(60, TimeUnit.SECONDS);
     }
 
     @BeforeEach

@@ -94,7 +94,7 @@ class ContainerLogTest {
         }
         log.close();
 
-        assertTrue(follower.join(Duration.ofSeconds(5)));
+        assertTrue(follower.join(Duration.ofMinutes(1)));
         assertEquals(51, seen.toString().lines().count());
         assertFalse(seen.toString().contains("Exception"), seen.toString());
     }

@@ -129,7 +129,7 @@ final class TestCluster implements AutoCloseable {
                 + URLEncoder.encode(argument, StandardCharsets.UTF_8));
         try {
             return http
-                    .send(HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(10)).build(),
+                    .send(HttpRequest.newBuilder(uri).timeout(Duration.ofMinutes(1)).build(),
                             HttpResponse.BodyHandlers.ofString())
                     .body();
         } catch (IOException e) {

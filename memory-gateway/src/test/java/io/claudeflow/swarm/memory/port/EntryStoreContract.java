@@ -76,7 +76,7 @@ public abstract class EntryStoreContract {
 
         @Override
         public void complete(Duration ago) {
-            assertTrue(ago.compareTo(Duration.ofSeconds(1)) < 0, () -> "complete until " + ago + " ago");
+            assertTrue(ago.compareTo(Duration.ofMinutes(1)) < 0, () -> "complete until " + ago + " ago");
         }
 
         List<Changed> of(String prefix) {

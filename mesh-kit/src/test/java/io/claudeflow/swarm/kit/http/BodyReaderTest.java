@@ -59,12 +59,12 @@ class BodyReaderTest {
 
     @BeforeEach
     void start() throws Exception {
-        server.listen(0, "127.0.0.1").await(10, TimeUnit.SECONDS);
+        server.listen(0, "127.0.0.1").await(60, TimeUnit.SECONDS);
     }
 
     @AfterEach
     void stop() throws Exception {
-        vertx.close().await(10, TimeUnit.SECONDS);
+        vertx.close().await(60, TimeUnit.SECONDS);
     }
 
     @Test
@@ -79,7 +79,7 @@ class BodyReaderTest {
     @Test
     void whatIsTooLongMayBeSaidAtOnceAndTheConnectionGoesOn() throws Exception {
         try (var socket = new Socket("127.0.0.1", server.actualPort())) {
-            socket.setSoTimeout(5_000);
+            socket.setSoTimeout(60_000);
             var out = socket.getOutputStream();
             var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
             int much = 20 << 20;

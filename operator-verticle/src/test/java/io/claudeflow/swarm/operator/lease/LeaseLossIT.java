@@ -60,9 +60,7 @@ class LeaseLossIT {
         var leader = candidate("a", server.endpoint(Way.SLOWLY));
         var leads = leader.hold();
         await().until(leads::succeeded);
-        await().during(TIMES.duration())
-                .atMost(TIMES.duration().multipliedBy(2))
-                .until(leader::holding);
+        await().during(TIMES.duration()).until(leader::holding);
     }
 
     @Test
@@ -82,9 +80,7 @@ class LeaseLossIT {
     void oneThatStartsWithoutAnApiServerLeadsOnceThereIsOne(Way way) throws IOException {
         var endpoint = server.endpoint(way);
         Future<Void> leads = candidate("a", endpoint).hold();
-        await().during(TIMES.request().multipliedBy(2))
-                .atMost(TIMES.request().multipliedBy(4))
-                .until(() -> !leads.isComplete());
+        await().during(TIMES.request().multipliedBy(2)).until(() -> !leads.isComplete());
         endpoint.way = Way.WELL;
         await().until(leads::succeeded);
     }

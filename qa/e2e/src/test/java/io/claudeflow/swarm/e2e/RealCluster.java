@@ -12,15 +12,23 @@ final class RealCluster {
     /** Options for the installation: a cluster that reaches no registry has the memory's servers as images of ours. */
     private static final String SETTINGS = "SWARM_TEST_SETTINGS";
     static final Duration PATIENCE = Duration.ofMinutes(6);
+    private static final String KUBECTL = """
+            kubectl() {
+              case " $* " in
+                *" -w "* | *" logs "*" -f "* | *" port-forward "*) timeout 10 "$KUBECTL" "$@" ;;
+                *) timeout 120 "$KUBECTL" "$@" ;;
+              esac
+            }
+            """;
 
     private RealCluster() {}
 
-    /** What a person types. kubectl is stopped after some seconds, as if by Ctrl-C; {@code $KUBECTL} is not. */
+    /** What a person types. A kubectl that watches, follows or forwards is stopped after some seconds, as if by Ctrl-C; {@code $KUBECTL} is not. */
     static Command.Answer bash(String typed) {
         var settings = Objects.requireNonNullElse(System.getenv(SETTINGS), "");
         var script = typed.replaceFirst("(deploy-hivemind-operator.sh)(?! --uninstall)", "$1 " + settings);
         var kubectl = Place.kubectl();
-        var words = List.of("bash", "-c", "kubectl() { timeout 10 " + kubectl + " \"$@\"; }\n" + script);
+        var words = List.of("bash", "-c", KUBECTL + script);
         return new Command(words, Map.of("KUBECONFIG", System.getenv(KUBECONFIG), "KUBECTL", kubectl, "PATH",
                 pathWith(kubectl)), LocalSwarm.REPOSITORY).run(PATIENCE, "");
     }

@@ -39,6 +39,8 @@ class RealClusterIT {
             "research-swarm-memory", "<name>", "research-swarm");
     /** What the commands answer that go on until they are stopped. */
     private static final int STOPPED = 124;
+    /** A Lease of 15 s that was renewed 2 s ago expires no sooner than this; a new holder before then means that it was released. */
+    private static final Duration LEASE = Duration.ofSeconds(13);
 
     private static final Set<String> REFUSED = Set.of("kubectl get swarmclusters,swarmagents -w",
             "kubectl port-forward -n monitoring svc/grafana 3000:3000");
@@ -278,7 +280,7 @@ class RealClusterIT {
         var before = bash(holder).ok().out();
         var begun = Instant.now();
         bash("kubectl -n swarm-system delete pod --wait=false " + before).ok();
-        Awaitility.await("another holder of the Lease").atMost(Duration.ofSeconds(5)).until(() -> {
+        Awaitility.await("another holder of the Lease").atMost(LEASE).until(() -> {
             var now = bash(holder).out();
             return !now.isEmpty() && !now.equals(before);
         });

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The definitions on old releases of kube-apiserver, which know fewer functions in rules and estimate their cost higher. */
-@Tag("fault")
+@Tag("kube")
 @ParameterizedClass(name = "{0}")
 @MethodSource("programs")
 @EnabledIfEnvironmentVariable(named = "OLD_KUBE_APISERVERS", matches = ".+", //

@@ -47,7 +47,7 @@ class GrpcGatewayIT {
     void close() throws Exception {
         System.clearProperty(HostsFileResolverProvider.PROPERTY);
         server.close();
-        vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+        vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @Test

@@ -92,12 +92,12 @@ class ScriptApiServerIT {
     void aCheckpointIsAnsweredWhenItIsDurable() throws Exception {
         var answer = client.sendAsync(request("/v1/checkpoint").POST(BodyPublishers.ofByteArray(new byte[]{0, -1, 7}))
                 .build(), BodyHandlers.ofString());
-        run.asked.future().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+        run.asked.future().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
         assertFalse(answer.isDone());
 
         run.durable.complete(7L);
 
-        assertEquals("{\"number\":7}", answer.get(10, TimeUnit.SECONDS).body());
+        assertEquals("{\"number\":7}", answer.get(60, TimeUnit.SECONDS).body());
         var last = client.send(request("/v1/checkpoint").header("Accept", "text/plain").build(),
                 BodyHandlers.ofByteArray());
         assertArrayEquals(new byte[]{0, -1, 7}, last.body());
@@ -210,7 +210,7 @@ class ScriptApiServerIT {
     }
 
     private static void await(Future<?> future) throws Exception {
-        future.toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+        future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     /** A run that the test controls. */

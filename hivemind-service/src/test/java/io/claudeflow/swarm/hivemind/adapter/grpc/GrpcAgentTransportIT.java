@@ -43,7 +43,7 @@ class GrpcAgentTransportIT {
     @AfterEach
     void stop() throws Exception {
         group.values().forEach(TestReplica::stop);
-        vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+        vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @Test

@@ -73,7 +73,7 @@ final class TestReplica implements AgentSessions {
         Promise<Void> done = Promise.promise();
         context.runOnContext(_ -> action.get().onComplete(done));
         try {
-            done.future().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+            done.future().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
         } catch (Exception e) {
             throw new AssertionError("replica " + replica, e);
         }

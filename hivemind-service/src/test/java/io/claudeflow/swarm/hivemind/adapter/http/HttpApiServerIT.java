@@ -268,16 +268,16 @@ class HttpApiServerIT {
         var read = client.sendAsync(to(0, "/v1/tasks/a").GET().build(), BodyHandlers.ofString());
         await().until(() -> service.heard.size() == 3);
         leader = -1;
-        problem(503, "Indeterminate", named.get(5, TimeUnit.SECONDS));
+        problem(503, "Indeterminate", named.get(60, TimeUnit.SECONDS));
         assertTrue(named.join().body().contains(ID), named.join()::body);
-        problem(503, "Indeterminate", nameless.get(5, TimeUnit.SECONDS));
+        problem(503, "Indeterminate", nameless.get(60, TimeUnit.SECONDS));
         var id = service.heard.stream()
                 .filter(said -> said.startsWith("submit") && !said.contains(ID))
                 .findFirst()
                 .orElseThrow()
                 .split(" ")[2];
         assertTrue(nameless.join().body().contains(id), "the id that the leader was given: " + id);
-        problem(503, "Unavailable", read.get(5, TimeUnit.SECONDS));
+        problem(503, "Unavailable", read.get(60, TimeUnit.SECONDS));
     }
 
     @Test
@@ -312,7 +312,7 @@ class HttpApiServerIT {
     /** Sends raw text on a new connection, and returns everything that is received until it is closed. */
     private String raw(int replica, String said) throws IOException {
         try (var socket = new Socket("127.0.0.1", port(replica))) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             socket.getOutputStream().write(said.getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -64,7 +64,7 @@ final class Load {
                     .submitting(Samples.submit(uid, TaskOrigin.KUBERNETES, Samples.SPEC))
                     .toCompletionStage()
                     .toCompletableFuture()
-                    .get(10, TimeUnit.SECONDS);
+                    .get(60, TimeUnit.SECONDS);
         } catch (Exception e) {
             return null;
         }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real Ratis with fsync, with changes of the members while commands are written. */
-@Tag("fault")
+@Tag("thorough")
 class RaftMembershipIT {
     private static final UUID GROUP = UUID.fromString("2b1f5c1e-0000-4000-8000-000000000002");
 

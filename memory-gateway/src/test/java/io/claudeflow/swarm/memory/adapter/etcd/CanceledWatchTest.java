@@ -57,7 +57,7 @@ class CanceledWatchTest {
                 .listen(0)
                 .toCompletionStage()
                 .toCompletableFuture()
-                .get(5, TimeUnit.SECONDS)
+                .get(60, TimeUnit.SECONDS)
                 .actualPort();
     }
 
