@@ -17,7 +17,7 @@ import java.util.OptionalInt;
  */
 public record Submission(String name, String script, Map<String, String> parameters, OptionalInt priority,
         String agentType, List<String> capabilities) {
-    /** Below the ledger's limit of 256 KiB for a whole task. */
+    /** Below the ledger's limit of 256 KiB for a task without items. */
     public static final int MAX_BYTES = 240 * 1024;
 
     public Submission {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class StatePublisher {
     /** Shortest time between two publications; a change that comes sooner is published with the next tick. */
     private static final long QUIET_MILLIS = 20;
-    /** A publication counts all agents, so among very many the shortest time grows by a millisecond for so many of them. */
+    /** A publication counts all agents, so the shortest interval grows by 1 ms per this number of agents. */
     private static final int AGENTS_PER_MILLI = 50;
     private static final long PUBLISH_MILLIS = 1_000;
 

@@ -90,7 +90,7 @@ public final class Results {
                 : said.stream().map(one -> cut(one, room / said.size())).toList());
     }
 
-    /** The first results that fit into so many bytes of JSON, then the number of the others: an even share of thousands says nothing. */
+    /** The first results that fit into so many bytes of JSON, then the number of the others: among thousands, equal shares would be too short. */
     private static List<String> leading(List<String> said, int room) {
         var kept = new ArrayList<String>();
         long left = room;

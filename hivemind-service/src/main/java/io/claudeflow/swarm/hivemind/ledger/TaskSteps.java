@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** All steps of a task: an immutable list that finds a step by its path. Steps are replaced and appended, never removed. Any thread. */
 final class TaskSteps extends AbstractList<Step> {
-    /** So few steps are searched faster than an index is made. */
+    /** Up to this size, a linear search is cheaper than an index. */
     private static final int FEW = 4;
 
     private final StepTree tree;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The specification of a task, with all defaults filled in. At most 256 KiB as JSON.
+ * The specification of a task, with all defaults filled in. At most 256 KiB as JSON, plus 1 MiB of items.
  *
  * @param executor    the word of a {@link ExecutorType}
  * @param script      the script's text

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  * older release, which closes an open decision as soon as the Pods of its voters are gone. Any thread that may block.
  */
 final class AgentPodHold {
-    /** How long one look at the hive-mind's Pods counts, for all agents. */
+    /** How long the list of the hive-mind's Pods is cached, for all agents. */
     static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final String REVISION = "controller-revision-hash";
 

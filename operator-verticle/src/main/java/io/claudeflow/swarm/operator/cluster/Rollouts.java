@@ -39,7 +39,7 @@ final class Rollouts {
                 {"spec": {"updateStrategy": {"type": "OnDelete", "rollingUpdate": null}}}""");
     }
 
-    /** Deletes the pods whose turn it is. The cache may show a pod as ready that is already gone, so the API server has the last word. */
+    /** Deletes the pods whose turn it is. The cache may show a pod as ready that is already gone, so the pods are read again first. */
     void advance(SwarmCluster cluster, StatefulSet set, List<Pod> cached, KubernetesClient client) {
         // After a restart of the whole cluster, the times in a pod's status may be those from before it.
         var waited = clock.instant().minus(PATIENCE);

@@ -143,8 +143,9 @@ public final class TaskSubmissions {
             return new SwarmException(ErrorCode.INVALID, excess);
         }
         if (TaskLimits.wide(about.spec()) && !releases.readWideTasks()) {
-            return new SwarmException(ErrorCode.UNAVAILABLE, "subtasks: replicas are away, or of an older release that"
-                    + " does not take so many runs; try again when all replicas are ready");
+            return new SwarmException(ErrorCode.UNAVAILABLE,
+                    "subtasks: a task of more than 1,023 runs needs all replicas to be"
+                            + " connected and of this release; try again when all replicas are ready");
         }
         return null;
     }

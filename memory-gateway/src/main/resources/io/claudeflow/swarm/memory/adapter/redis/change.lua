@@ -1,6 +1,6 @@
 -- Writes and deletes entries if each is in the expected version.
 -- KEYS: the entries. ARGV, three for each: the version ('': none), the entry ('': to be deleted), its expiry ('': none).
--- Answers 1 if it has; 0 if one is in another version; in words what Redis has against writing.
+-- Answers 1 if it has; 0 if one is in another version; Redis' error message if it refuses writes.
 local expired = {}
 for i, key in ipairs(KEYS) do
   local there = redis.call('GETRANGE', key, 1, 16)

@@ -1,6 +1,6 @@
 -- Updates #kept, and always writes, so that a WAIT after it waits for all earlier changes of every gateway.
 -- ARGV: the position of the last change that the gateway knows most copies to have ('': none).
--- Answers the epoch, and the number and the position of the last change; or in words what Redis has against writing.
+-- Answers the epoch, and the number and the position of the last change; or Redis' error message if it refuses writes.
 local known = kept(ARGV[1])
 -- A full Redis lets a script write once it has deleted.
 local answer = redis.pcall('DEL', '#kept')
