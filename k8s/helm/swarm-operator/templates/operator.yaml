@@ -84,10 +84,10 @@ spec:
         - {name: metrics, containerPort: 8080}
         livenessProbe:
           httpGet: {path: /healthz, port: 8080}
-          initialDelaySeconds: 60
+          initialDelaySeconds: 300
           periodSeconds: 10
           timeoutSeconds: 10
-          failureThreshold: 6
+          failureThreshold: 12
         readinessProbe:
           httpGet: {path: /readyz, port: 8080}
           periodSeconds: 2

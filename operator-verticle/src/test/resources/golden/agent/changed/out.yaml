@@ -3,7 +3,7 @@ apiVersion: "v1"
 kind: "Pod"
 metadata:
   annotations:
-    swarm.claudeflow.io/pod-digest: "fa9533930dd14165"
+    swarm.claudeflow.io/pod-digest: "2d4d910574543b6b"
   labels:
     app.kubernetes.io/name: "swarm-agent"
     app.kubernetes.io/instance: "research-swarm"
@@ -64,11 +64,11 @@ spec:
     image: "agent:1"
     imagePullPolicy: "IfNotPresent"
     livenessProbe:
-      failureThreshold: 6
+      failureThreshold: 12
       httpGet:
         path: "/healthz"
         port: 9090
-      initialDelaySeconds: 60
+      initialDelaySeconds: 300
       periodSeconds: 10
       timeoutSeconds: 10
     name: "agent"

@@ -3,7 +3,7 @@ apiVersion: "v1"
 kind: "Pod"
 metadata:
   annotations:
-    swarm.claudeflow.io/pod-digest: "9a4892e51701548c"
+    swarm.claudeflow.io/pod-digest: "3d719c713ba1aad4"
   labels:
     app.kubernetes.io/name: "swarm-agent"
     app.kubernetes.io/instance: "research-swarm"
@@ -65,11 +65,11 @@ spec:
     image: "agent:1"
     imagePullPolicy: "IfNotPresent"
     livenessProbe:
-      failureThreshold: 6
+      failureThreshold: 12
       httpGet:
         path: "/healthz"
         port: 9090
-      initialDelaySeconds: 60
+      initialDelaySeconds: 300
       periodSeconds: 10
       timeoutSeconds: 10
     name: "agent"

@@ -383,11 +383,11 @@ spec:
         image: "operator:1"
         imagePullPolicy: "IfNotPresent"
         livenessProbe:
-          failureThreshold: 6
+          failureThreshold: 12
           httpGet:
             path: "/healthz"
             port: 8080
-          initialDelaySeconds: 60
+          initialDelaySeconds: 300
           periodSeconds: 10
           timeoutSeconds: 10
         name: "operator"
@@ -646,11 +646,11 @@ spec:
         image: "hivemind:1"
         imagePullPolicy: "IfNotPresent"
         livenessProbe:
-          failureThreshold: 6
+          failureThreshold: 12
           httpGet:
             path: "/healthz"
             port: 9090
-          initialDelaySeconds: 60
+          initialDelaySeconds: 300
           periodSeconds: 10
           timeoutSeconds: 10
         name: "hivemind"
@@ -979,11 +979,11 @@ spec:
         image: "gateway:1"
         imagePullPolicy: "IfNotPresent"
         livenessProbe:
-          failureThreshold: 6
+          failureThreshold: 12
           httpGet:
             path: "/healthz"
             port: 9090
-          initialDelaySeconds: 60
+          initialDelaySeconds: 300
           periodSeconds: 10
           timeoutSeconds: 10
         name: "supervisor"
@@ -1145,11 +1145,11 @@ spec:
         image: "gateway:1"
         imagePullPolicy: "IfNotPresent"
         livenessProbe:
-          failureThreshold: 6
+          failureThreshold: 12
           httpGet:
             path: "/healthz"
             port: 9090
-          initialDelaySeconds: 60
+          initialDelaySeconds: 300
           periodSeconds: 10
           timeoutSeconds: 10
         name: "memory-gateway"
@@ -1356,11 +1356,11 @@ spec:
         image: "neural:1"
         imagePullPolicy: "IfNotPresent"
         livenessProbe:
-          failureThreshold: 6
+          failureThreshold: 12
           httpGet:
             path: "/healthz"
             port: 9090
-          initialDelaySeconds: 60
+          initialDelaySeconds: 300
           periodSeconds: 10
           timeoutSeconds: 10
         name: "neural"
@@ -1528,11 +1528,11 @@ spec:
         image: "autoscaler:1"
         imagePullPolicy: "IfNotPresent"
         livenessProbe:
-          failureThreshold: 6
+          failureThreshold: 12
           httpGet:
             path: "/healthz"
             port: 9090
-          initialDelaySeconds: 60
+          initialDelaySeconds: 300
           periodSeconds: 10
           timeoutSeconds: 10
         name: "autoscaler"

@@ -11,7 +11,6 @@ import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,8 +82,6 @@ public final class MeshVertx {
                 .setPort(config.busPort())
                 .setClusterPingInterval(2_000)
                 .setClusterPingReplyInterval(patience)
-                .setSslHandshakeTimeout(patience)
-                .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setConnectTimeout(Math.toIntExact(patience))
                 .setReconnectAttempts(0);
         var certificates = config.certificates();

@@ -36,6 +36,8 @@ public final class LineConfigurator extends ContextAwareBase implements Configur
         context.getLogger("com.hazelcast.client").setLevel(Level.ERROR);
         // It warns about members that have not started yet.
         context.getLogger("com.hazelcast.internal.cluster.impl.TcpIpJoiner").setLevel(Level.ERROR);
+        // It warns that each of our own kinds has the version v1alpha1.
+        context.getLogger("io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils").setLevel(Level.ERROR);
         if (!"none".equals(System.getProperty(APPENDER))) {
             root.addAppender(standardOutput(context));
         }

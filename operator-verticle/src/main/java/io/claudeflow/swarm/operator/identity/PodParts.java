@@ -79,14 +79,14 @@ public final class PodParts {
     }
 
     /**
-     * Liveness probe: it starts after a minute and fails after another minute without an answer. On a node where many pods start at once,
-     * each may be that slow; if restarted, none would ever finish starting.
+     * Liveness probe: it starts after five minutes and fails after two minutes without an answer. On a busy node where many pods start at
+     * once, each may be that slow; if restarted, none would ever finish starting.
      */
     public static Probe liveness(int port) {
-        return probe("/healthz", port).withInitialDelaySeconds(60)
+        return probe("/healthz", port).withInitialDelaySeconds(300)
                 .withPeriodSeconds(10)
                 .withTimeoutSeconds(10)
-                .withFailureThreshold(6)
+                .withFailureThreshold(12)
                 .build();
     }
 

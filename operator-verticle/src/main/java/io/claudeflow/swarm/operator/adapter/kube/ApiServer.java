@@ -30,7 +30,11 @@ public record ApiServer(KubernetesClient client, LongAdder writes) implements Au
     /** Folder in which every pod has its token, the API server's CA and its namespace. */
     public static final String ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
 
-    private static final int TIMEOUT_MS = 10_000;
+    /**
+     * The API server's own limit for a request. It also limits the opening of a watch, which is not repeated when the operator starts; on a
+     * busy node the first TLS handshakes take more than fabric8's default of 10 s.
+     */
+    private static final int TIMEOUT_MS = 60_000;
 
     /**
      * Creates a client for the pod with that environment. Does not connect yet.
