@@ -76,7 +76,7 @@ class ChangedTaskTest extends TestLeader {
         assertTrue(leader.role()
                 .handle(new HivemindCommand.SubmitTask("u", TaskOrigin.KUBERNETES, "ns", "u", "", 1, wide, ""))
                 .failed());
-        assertTrue(change(2, 60, wide).contains("of an older release"));
+        assertTrue(change(2, 60, wide).contains("needs all replicas to be connected"));
         levels.put(1, LedgerEntry.WIDE_LEVEL);
         assertEquals("", change(2, 60, wide));
         assertEquals(1_025, task().steps().size());
