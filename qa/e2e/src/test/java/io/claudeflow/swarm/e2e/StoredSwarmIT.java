@@ -64,7 +64,8 @@ class StoredSwarmIT {
      * StatefulSet has its pods of this release.
      */
     private static void replaceAgents(LocalSwarm swarm, boolean newMemory) {
-        swarm.kubectl("delete", "pods", "--selector=component=agent").ok();
+        // kubectl 1.34 may wait for ever for a pod that is created again with the same name (Kubernetes issue 135562).
+        swarm.kubectl("delete", "pods", "--selector=component=agent", "--wait=false", "--ignore-not-found").ok();
         Awaitility.await("the pods of this release")
                 .atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(500))
