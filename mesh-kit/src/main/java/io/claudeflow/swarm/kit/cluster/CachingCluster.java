@@ -1,12 +1,10 @@
 package io.claudeflow.swarm.kit.cluster;
 
-import com.hazelcast.config.Config;
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.OperationTimeoutException;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
@@ -42,9 +40,10 @@ final class CachingCluster extends HazelcastClusterManager {
     private volatile @Nullable Vertx vertx;
     private volatile @Nullable RegistrationListener cache;
     private volatile @Nullable NodeInfo self;
+    private volatile boolean ownsMember;
 
-    CachingCluster(Config config) {
-        super(config);
+    CachingCluster(HazelcastInstance member) {
+        super(member);
     }
 
     @Override
@@ -91,20 +90,37 @@ final class CachingCluster extends HazelcastClusterManager {
     @Override
     public void setNodeInfo(NodeInfo info, Completable<Void> promise) {
         self = info;
-        write(done -> super.setNodeInfo(info, done), WRITE_ATTEMPTS).onComplete(promise);
+        repeated(() -> Future.<Void>future(done -> super.setNodeInfo(info, done))).onComplete(promise);
     }
 
     @Override
     public void addRegistration(String address, RegistrationInfo consumer, Completable<Void> promise) {
-        write(done -> super.addRegistration(address, consumer, done), WRITE_ATTEMPTS).onComplete(promise);
+        repeated(() -> Future.<Void>future(done -> super.addRegistration(address, consumer, done))).onComplete(promise);
     }
 
-    /** Repeats a write that timed out. Writing the same value twice does no harm. */
-    private static Future<Void> write(Handler<Promise<Void>> write, int attempts) {
-        return Future.future(write)
-                .recover(cause -> attempts > 1 && cause instanceof OperationTimeoutException
-                        ? write(write, attempts - 1)
-                        : Future.failedFuture(cause));
+    /** Repeats a write that timed out. Writing the same value twice must do no harm. */
+    static <T> Future<T> repeated(Supplier<Future<T>> write) {
+        var written = write.get();
+        for (int attempt = 1; attempt < WRITE_ATTEMPTS; attempt++) {
+            written = written
+                    .recover(cause -> cause instanceof OperationTimeoutException
+                            ? write.get()
+                            : Future.failedFuture(cause));
+        }
+        return written;
+    }
+
+    /** The member outlives a failed attempt to start Vert.x on it, and ends with the Vert.x instance that has started. */
+    @Override
+    public void leave(Completable<Void> promise) {
+        if (!ownsMember) {
+            promise.succeed();
+            return;
+        }
+        Future.<Void>future(super::leave).eventually(() -> Objects.requireNonNull(vertx).executeBlocking(() -> {
+            getHazelcastInstance().shutdown();
+            return true;
+        })).onComplete(promise);
     }
 
     /** Event loops call this. The inherited method takes a lock that {@link #memberRemoved} holds while it waits for other members. */
@@ -124,8 +140,9 @@ final class CachingCluster extends HazelcastClusterManager {
         }
     }
 
-    /** Goes on until the Vert.x instance is closed. A lookup that fails leaves the copy as it is. */
-    void keepRefreshing() {
+    /** Refreshes the copy from now on, until the Vert.x instance is closed. A lookup that fails leaves the copy as it is. */
+    void joined() {
+        ownsMember = true;
         var owner = Objects.requireNonNull(vertx);
         owner.setPeriodic(PERIOD_MS, _ -> {
             if (!isActive()) {

@@ -8,6 +8,7 @@ import com.hazelcast.config.MultiMapConfig;
 import com.hazelcast.kubernetes.HazelcastKubernetesDiscoveryStrategyFactory;
 import java.time.Duration;
 import java.util.Map;
+import java.util.UUID;
 
 /** The Hazelcast configuration of a member of the mesh. */
 final class MemberConfig {
@@ -16,6 +17,8 @@ final class MemberConfig {
      * it only adds work. A killed member is noticed by its connections, and every request has its own deadline.
      */
     static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** A member refuses an operation that has waited so long for a thread. */
+    static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
     /** The name of the multimap in which vertx-hazelcast keeps the consumers of each address. */
     static final String CONSUMERS = "__vertx.subs";
 
@@ -29,13 +32,16 @@ final class MemberConfig {
 
     static Config of(ClusterConfig cluster) {
         var config = MemberSettings.at(cluster.mesh(), cluster.address(), cluster.memberPort(), PATIENCE);
+        // vertx-hazelcast needs this attribute on a member that it has not started itself. Closing Vert.x ends the member.
+        config.getMemberAttributeConfig().setAttribute("__vertx.nodeId", UUID.randomUUID().toString());
+        config.setProperty("hazelcast.shutdownhook.enabled", "false");
         // The kernel accepts connections for a process however slow that is. If a member's connection has closed and four new ones time
         // out, its pod is gone, and it is removed without the wait for heartbeats.
         config.setProperty("hazelcast.socket.connect.timeout.seconds", "2");
         config.setProperty("hazelcast.partition.count", String.valueOf(PARTITIONS));
         // No service starts before its consumers are registered, so a lost packet must not hold a partition for long.
         config.setProperty("hazelcast.partition.migration.timeout", "5");
-        config.setProperty("hazelcast.operation.call.timeout.millis", "15000");
+        config.setProperty("hazelcast.operation.call.timeout.millis", String.valueOf(CALL_TIMEOUT.toMillis()));
         var join = config.getNetworkConfig().getJoin();
         switch (cluster.seeds()) {
             case ClusterConfig.Seeds.Members members -> {

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.kit.cluster;
 
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -37,20 +39,35 @@ public final class MeshVertx {
      * cannot be read. Closing the Vert.x instance leaves the mesh.
      */
     public static Future<MeshVertx> clustered(ClusterConfig config) {
-        var manager = new CachingCluster(MemberConfig.of(config));
+        return startMember(config)
+                .compose(member -> CachingCluster.repeated(() -> on(member, config))
+                        .onFailure(_ -> Thread.ofPlatform().start(member::shutdown)))
+                .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
+                        "cannot become a member of mesh " + config.mesh() + " on " + config.address() + " (ports "
+                                + config.busPort() + " and " + config.memberPort() + "): " + cause.getMessage(),
+                        cause)));
+    }
+
+    /** Starting blocks, and there is no Vert.x instance with workers yet. */
+    private static Future<HazelcastInstance> startMember(ClusterConfig config) {
+        return Future.future(started -> Thread.ofPlatform()
+                .name("join " + config.mesh())
+                .uncaughtExceptionHandler((_, cause) -> started.tryFail(cause))
+                .start(() -> started.complete(Hazelcast.newHazelcastInstance(MemberConfig.of(config)))));
+    }
+
+    /** Vert.x registers a listener with every member, one after the other, and fails if one of them is too busy to answer in time. */
+    private static Future<MeshVertx> on(HazelcastInstance member, ClusterConfig config) {
+        var manager = new CachingCluster(member);
         return Vertx.builder()
                 .with(options().setEventBusOptions(bus(config)))
                 .withClusterManager(manager)
                 .buildClustered()
                 .compose(vertx -> BusKeys.follow(vertx, config.certificates()).map(vertx))
                 .map(vertx -> {
-                    manager.keepRefreshing();
+                    manager.joined();
                     return new MeshVertx(vertx, watch(manager, config));
-                })
-                .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
-                        "cannot become a member of mesh " + config.mesh() + " on " + config.address() + " (ports "
-                                + config.busPort() + " and " + config.memberPort() + "): " + cause.getMessage(),
-                        cause)));
+                });
     }
 
     /** A Vert.x instance without a mesh. */

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.spi.impl.operationservice.Operation;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -169,6 +172,37 @@ class MeshVertxIT {
         signal("CONT", third);
 
         eventually(() -> assertEquals("m2", ask(members.getFirst(), "m2", "hello").by()));
+    }
+
+    /** The first member still admits others, for which it has a thread of its own, but runs no ordinary operation. */
+    @Test
+    @Tag("fault")
+    void aMemberJoinsAlthoughAnotherIsTooBusyToAnswerInTime() throws Exception {
+        var seeds = new ClusterConfig.Seeds.Members(addresses);
+        join(seeds, null, 1);
+        var first = ((CachingCluster) ((VertxInternal) members.getFirst()).clusterManager()).getHazelcastInstance();
+        var operations = ((HazelcastInstanceProxy) first).getOriginal().node.nodeEngine.getOperationService();
+        var free = new CountDownLatch(1);
+        for (int i = 0; i < operations.getGenericThreadCount(); i++) {
+            operations.execute(new Operation() {
+                @Override
+                public void run() throws InterruptedException {
+                    free.await();
+                }
+            });
+        }
+
+        var second = joining(addresses.get(1), seeds, null);
+        try {
+            eventually(() -> assertEquals(2, size()));
+            Awaitility.await().during(MemberConfig.CALL_TIMEOUT.plusSeconds(4)).until(() -> !second.isComplete());
+        } finally {
+            free.countDown();
+        }
+
+        members.add(await(second));
+        await(EchoMember.serve(members.getLast(), "m1"));
+        eventually(() -> everyoneHearsEveryone(2));
     }
 
     @Test
