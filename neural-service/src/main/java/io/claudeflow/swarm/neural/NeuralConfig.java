@@ -10,7 +10,7 @@ import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.neural.NeuralVariables;
 import io.claudeflow.swarm.neural.adapter.download.S3Storage;
-import io.claudeflow.swarm.neural.port.Replicas;
+import io.claudeflow.swarm.neural.replication.Replicas;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

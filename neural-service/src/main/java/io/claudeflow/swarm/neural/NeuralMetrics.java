@@ -5,8 +5,8 @@ import io.claudeflow.swarm.kit.metrics.Family;
 import io.claudeflow.swarm.kit.metrics.Metrics;
 import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.neural.port.InferenceMetrics;
-import io.claudeflow.swarm.neural.port.SyncMetrics;
 import io.claudeflow.swarm.neural.sync.Round;
+import io.claudeflow.swarm.neural.sync.SyncMetrics;
 import java.util.List;
 
 /** The service's metrics. */

@@ -3,7 +3,7 @@ package io.claudeflow.swarm.neural.inference;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.neural.Tensor;
-import io.claudeflow.swarm.neural.port.Engine;
+import io.claudeflow.swarm.neural.model.Engine;
 import io.claudeflow.swarm.neural.work.Deadline;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.neural.model;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
-import io.claudeflow.swarm.neural.port.Engine;
 import io.claudeflow.swarm.neural.port.ModelSource;
 import io.claudeflow.swarm.neural.port.ModelStore;
 import java.io.ByteArrayInputStream;

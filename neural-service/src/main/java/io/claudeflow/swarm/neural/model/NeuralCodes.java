@@ -2,6 +2,7 @@ package io.claudeflow.swarm.neural.model;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.ErrorCode.Blame;
+import io.claudeflow.swarm.neural.work.Deadline;
 
 /** The neural service's own error codes. */
 public final class NeuralCodes {
@@ -13,7 +14,7 @@ public final class NeuralCodes {
     public static final ErrorCode INFERENCE_FAILED = new ErrorCode("InferenceFailed", Blame.USER);
     /** The request does not go with the state of the model or its training. */
     public static final ErrorCode CONFLICT = new ErrorCode("Conflict", Blame.USER);
-    public static final ErrorCode DEADLINE_EXCEEDED = new ErrorCode("DeadlineExceeded", Blame.RESOURCE);
+    public static final ErrorCode DEADLINE_EXCEEDED = Deadline.EXCEEDED;
     public static final ErrorCode VOLUME_FAILED = new ErrorCode("VolumeFailed", Blame.RESOURCE);
 
     private NeuralCodes() {}

@@ -6,7 +6,6 @@ import io.claudeflow.swarm.neural.model.NeuralCodes;
 import io.claudeflow.swarm.neural.model.StoredVersions;
 import io.claudeflow.swarm.neural.model.VersionHistory;
 import io.claudeflow.swarm.neural.port.ModelStore;
-import io.claudeflow.swarm.neural.port.Replicas;
 import io.claudeflow.swarm.neural.work.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -6,9 +6,9 @@ import io.claudeflow.swarm.neural.model.Comparison;
 import io.claudeflow.swarm.neural.model.ModelRegistry;
 import io.claudeflow.swarm.neural.model.NeuralCodes;
 import io.claudeflow.swarm.neural.model.ServedModel;
-import io.claudeflow.swarm.neural.port.Learner;
 import io.claudeflow.swarm.neural.replication.ReplicaReply;
 import io.claudeflow.swarm.neural.training.Dataset;
+import io.claudeflow.swarm.neural.training.Learner;
 import io.claudeflow.swarm.neural.training.Trainer;
 import io.claudeflow.swarm.neural.work.Deadline;
 

@@ -1,12 +1,14 @@
 package io.claudeflow.swarm.neural.work;
 
 import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.ErrorCode.Blame;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.neural.model.NeuralCodes;
 import java.time.Duration;
 
 /** Until when somebody waits for an answer. */
 public final class Deadline {
+    public static final ErrorCode EXCEEDED = new ErrorCode("DeadlineExceeded", Blame.RESOURCE);
     public static final Duration USUAL = Duration.ofSeconds(30);
     public static final Duration LONGEST = Duration.ofMinutes(5);
 
@@ -40,7 +42,7 @@ public final class Deadline {
     }
 
     public SwarmException exceeded() {
-        return new SwarmException(NeuralCodes.DEADLINE_EXCEEDED, "no result within " + Durations.format(length)
+        return new SwarmException(EXCEEDED, "no result within " + Durations.format(length)
                 + "; 'swarm model list' shows whether the model is still loading");
     }
 }

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.neural.Tensor;
+import io.claudeflow.swarm.neural.model.Engine;
 import io.claudeflow.swarm.neural.model.NeuralCodes;
 import io.claudeflow.swarm.neural.model.Signature;
-import io.claudeflow.swarm.neural.port.Engine;
 import io.claudeflow.swarm.neural.work.Deadline;
 import io.vertx.core.Future;
 import java.time.Duration;

@@ -7,8 +7,8 @@ import ai.onnxruntime.OrtSession;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.neural.Tensor;
+import io.claudeflow.swarm.neural.model.Engine;
 import io.claudeflow.swarm.neural.model.NeuralCodes;
-import io.claudeflow.swarm.neural.port.Engine;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -3,10 +3,10 @@ package io.claudeflow.swarm.neural.adapter.onnx;
 import static io.claudeflow.swarm.neural.model.Signature.ANY;
 
 import io.claudeflow.swarm.mesh.neural.Tensor;
+import io.claudeflow.swarm.neural.model.Engine;
 import io.claudeflow.swarm.neural.model.Limits;
-import io.claudeflow.swarm.neural.port.Engine;
-import io.claudeflow.swarm.neural.port.Learner;
 import io.claudeflow.swarm.neural.training.Dataset;
+import io.claudeflow.swarm.neural.training.Learner;
 import io.claudeflow.swarm.neural.training.Statistics;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,5 @@
-package io.claudeflow.swarm.neural.port;
+package io.claudeflow.swarm.neural.replication;
 
-import io.claudeflow.swarm.neural.replication.ReplicaCommand;
-import io.claudeflow.swarm.neural.replication.ReplicaReply;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,9 @@
-package io.claudeflow.swarm.neural.port;
+package io.claudeflow.swarm.neural.training;
 
 import io.claudeflow.swarm.mesh.neural.Tensor;
-import io.claudeflow.swarm.neural.training.Dataset;
-import io.claudeflow.swarm.neural.training.Statistics;
 import java.util.List;
 
-/** Fits the weights of a network to the training part of a data set. */
+/** Fits the weights of a network to the training part of a data set. Blocks. */
 public interface Learner {
     /** Weights from ridge regression, for several penalties. */
     List<List<Tensor>> coldStarts(Dataset data);

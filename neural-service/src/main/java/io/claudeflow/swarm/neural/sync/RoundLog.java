@@ -1,6 +1,5 @@
-package io.claudeflow.swarm.neural.port;
+package io.claudeflow.swarm.neural.sync;
 
-import io.claudeflow.swarm.neural.sync.Round;
 import java.util.List;
 
 /** The last rounds of synchronisation, in the hive-mind's ledger. Blocks. */

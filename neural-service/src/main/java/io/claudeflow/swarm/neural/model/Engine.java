@@ -1,12 +1,11 @@
-package io.claudeflow.swarm.neural.port;
+package io.claudeflow.swarm.neural.model;
 
 import io.claudeflow.swarm.mesh.neural.Tensor;
-import io.claudeflow.swarm.neural.model.Signature;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Runs ONNX models. Failures: InvalidModel when opening, InferenceFailed when running. */
+/** Runs ONNX models. Blocks. Failures: InvalidModel when opening, InferenceFailed when running. */
 public interface Engine {
     Session open(Path file);
 

@@ -1,6 +1,5 @@
-package io.claudeflow.swarm.neural.port;
+package io.claudeflow.swarm.neural.sync;
 
-import io.claudeflow.swarm.neural.sync.Round;
 
 /** Counts what happens in rounds of synchronisation. Does not block. */
 public interface SyncMetrics {
