@@ -3,7 +3,7 @@ package io.claudeflow.swarm.operator;
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.kit.metrics.Family;
 import io.claudeflow.swarm.kit.metrics.Metrics;
-import io.claudeflow.swarm.operator.identity.Labels;
+import io.claudeflow.swarm.operator.shared.identity.Labels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.claudeflow.swarm.operator.lease.LeaderLease;
-import io.claudeflow.swarm.operator.lease.LeaseTimes;
+import io.claudeflow.swarm.operator.shared.lease.LeaderLease;
+import io.claudeflow.swarm.operator.shared.lease.LeaseTimes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;

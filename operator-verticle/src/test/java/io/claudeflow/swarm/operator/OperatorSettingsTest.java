@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.config.ConfigException;
-import io.claudeflow.swarm.operator.certificate.Issuer;
+import io.claudeflow.swarm.operator.cluster.certificate.Issuer;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.claudeflow.swarm.operator.identity.Labels;
+import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.operator.shared.identity.OperatorVariables;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.nio.file.Path;
 import java.util.Objects;

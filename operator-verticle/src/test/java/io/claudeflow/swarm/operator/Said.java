@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.operator;
 
-import io.claudeflow.swarm.operator.condition.Conditions;
+import io.claudeflow.swarm.operator.shared.condition.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 

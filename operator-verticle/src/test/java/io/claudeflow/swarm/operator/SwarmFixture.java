@@ -9,6 +9,7 @@ import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.mesh.autoscaler.AutoscalerChannels;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingDecision;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
+import io.claudeflow.swarm.operator.shared.identity.OperatorVariables;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;

@@ -63,15 +63,15 @@ class PureFeaturesTest {
                     "operator\\.cluster\\.(ResourceApplier|ClusterCaches|RetiredVolumes|Rollouts|IssuedAuthority|MemorySecrets|RandomSecret|SecretFiles|SwarmCertificates).*",
                     Set.of(Means.KUBERNETES, Means.LOG),
                     "parts of the reconciler: caches, Secrets, rollouts, volumes of removed replicas"),
-            new Acting("operator\\.job\\.(JobCaches|TaskJobs).*", Set.of(Means.KUBERNETES),
+            new Acting("operator\\.mesh\\.job\\.(JobCaches|TaskJobs).*", Set.of(Means.KUBERNETES),
                     "parts of the tasks' reconciler: Jobs, claims and their pods"),
-            new Acting("operator\\.lease\\..*", Set.of(Means.KUBERNETES, Means.LOG),
+            new Acting("operator\\.shared\\.lease\\..*", Set.of(Means.KUBERNETES, Means.LOG),
                     "a lease is an object of the API"),
             new Acting(
-                    "operator\\.(ledger\\.(Acknowledgements|LedgerSync|ClusterSettingsSync|PodTerminations|TaskChangeReader)|memory\\.MemoryEntrySync).*",
+                    "operator\\.mesh\\.(ledger\\.(Acknowledgements|LedgerSync|PodTerminations|TaskChangeReader)|report\\.ClusterSettingsSync|memory\\.MemoryEntrySync).*",
                     Set.of(Means.LOG),
                     "loops that continue after a failure, which only the log reports"),
-            new Acting("operator\\.agent\\.AgentPod.*", Set.of(Means.KUBERNETES),
+            new Acting("operator\\.mesh\\.agent\\.AgentPod.*", Set.of(Means.KUBERNETES),
                     "the digest of a Pod is over its canonical form, which fabric8 writes"));
 
     static List<House.Module> services() {
@@ -126,6 +126,6 @@ class PureFeaturesTest {
     private static boolean isFeature(House.Module service, JavaClass type) {
         var root = House.ROOT + "." + service.name();
         var name = type.getPackageName();
-        return name.startsWith(root + ".") && !name.startsWith(root + ".adapter") && House.WRITTEN_BY_US.test(type);
+        return name.startsWith(root + ".") && !name.contains(".adapter") && House.WRITTEN_BY_US.test(type);
     }
 }

@@ -11,7 +11,10 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +65,24 @@ class SourcesTest {
     @Test
     void everyPackageSaysWhatItIs() {
         assertEquals(List.of(), breaking((file, _) -> !Files.exists(file.resolveSibling("package-info.java"))));
+    }
+
+    /** Reads sources, because the use of a constant leaves no dependency in a class file. */
+    @Test
+    void anOperatorUsesOnlyItsOwnFolderAndTheSharedOne() {
+        var operators = ROOT.resolve("operator-verticle/src/main/java/io/claudeflow/swarm/operator");
+        var folders = FILES.stream()
+                .filter(file -> file.startsWith(operators) && !file.getParent().equals(operators))
+                .map(file -> operators.relativize(file).getName(0).toString())
+                .collect(Collectors.toSet());
+        assertEquals(Set.of("cluster", "mesh", "shared"), folders);
+
+        for (var folder : folders) {
+            var foreign = Pattern.compile("io\\.claudeflow\\.swarm\\.operator\\.(?!(shared|" + folder + ")\\b)");
+            assertEquals(List.of(),
+                    breaking((file, text) -> file.startsWith(operators.resolve(folder))
+                            && foreign.matcher(text).find()));
+        }
     }
 
     private static List<Path> breaking(BiPredicate<Path, String> rule) {

@@ -14,7 +14,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.kit.text.TextDecoder;
-import io.claudeflow.swarm.operator.autoscaling.ScalingPolicies;
+import io.claudeflow.swarm.operator.mesh.autoscaling.ScalingPolicies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

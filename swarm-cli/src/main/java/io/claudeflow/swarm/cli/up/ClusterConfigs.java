@@ -8,7 +8,7 @@ import io.claudeflow.swarm.local.LocalClusterConfig;
 import io.claudeflow.swarm.local.kubelet.KubeletConfig.JavaCommand;
 import io.claudeflow.swarm.local.process.SearchPath;
 import io.claudeflow.swarm.operator.cluster.MemorySecrets;
-import io.claudeflow.swarm.operator.identity.Labels;
+import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.fabric8.kubernetes.client.Config;
 import java.nio.file.Path;
 import java.util.ArrayList;

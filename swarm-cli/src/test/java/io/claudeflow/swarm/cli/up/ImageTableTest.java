@@ -12,7 +12,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.kubelet.Image;
 import io.claudeflow.swarm.local.process.SearchPath;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
-import io.claudeflow.swarm.operator.identity.Images;
+import io.claudeflow.swarm.operator.shared.identity.Images;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -3,10 +3,11 @@ package io.claudeflow.swarm.operator.cluster.resources;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
-import io.claudeflow.swarm.operator.identity.ClusterNames;
-import io.claudeflow.swarm.operator.identity.Images;
-import io.claudeflow.swarm.operator.identity.Labels;
-import io.claudeflow.swarm.operator.identity.PodParts;
+import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.operator.shared.identity.Images;
+import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.operator.shared.identity.PodParts;
+import io.claudeflow.swarm.operator.shared.spec.ResourceRequests;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 

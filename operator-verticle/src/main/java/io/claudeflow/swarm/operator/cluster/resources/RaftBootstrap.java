@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
-import io.claudeflow.swarm.api.v1alpha1.cluster.HiveMindSpec;
 import io.claudeflow.swarm.mesh.hivemind.HivemindVariables;
+import io.claudeflow.swarm.operator.shared.spec.ClusterDefaults;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -42,19 +42,12 @@ public record RaftBootstrap(String groupId, long epoch, State state, List<Intege
         var uid = cluster.getMetadata().getUid();
         var written = before == null ? null : read(before.getData());
         if (written == null || !written.groupId.equals(uid)) {
-            var ordinals = IntStream.range(0, replicas(cluster)).boxed().toList();
+            var ordinals = IntStream.range(0, ClusterDefaults.hivemindReplicas(cluster)).boxed().toList();
             return new RaftBootstrap(uid, FIRST_EPOCH, State.FOUNDING, ordinals);
         }
         var mesh = cluster.getStatus() == null ? null : cluster.getStatus().mesh();
         boolean quorum = mesh != null && mesh.leader() != null && mesh.voters().size() > written.founders.size() / 2;
         return written.state == State.ESTABLISHED || !quorum ? written : written.established();
-    }
-
-    /** Number of replicas in the spec. */
-    public static int replicas(SwarmCluster cluster) {
-        var hiveMind = cluster.getSpec().hiveMind();
-        var replicas = hiveMind == null ? null : hiveMind.replicas();
-        return replicas == null ? HiveMindSpec.DEFAULT_REPLICAS : replicas;
     }
 
     /** Data of the ConfigMap. */

@@ -1,8 +1,9 @@
 package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
-import io.claudeflow.swarm.operator.condition.ConditionCatalog;
-import io.claudeflow.swarm.operator.condition.ConditionState;
+import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
+import io.claudeflow.swarm.operator.shared.condition.ConditionState;
+import io.claudeflow.swarm.operator.shared.spec.ClusterDefaults;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -35,7 +36,7 @@ public final class RaftVoters {
 
     /** Replicas of the StatefulSet. */
     public static int pods(SwarmCluster cluster, ObservedResources observed, RaftBootstrap group) {
-        int wanted = RaftBootstrap.replicas(cluster);
+        int wanted = ClusterDefaults.hivemindReplicas(cluster);
         if (group.state() == RaftBootstrap.State.FOUNDING) {
             return Math.max(wanted, group.founders().size());
         }
@@ -64,7 +65,7 @@ public final class RaftVoters {
         if (group.state() == RaftBootstrap.State.FOUNDING) {
             return Optional.empty();
         }
-        int wanted = RaftBootstrap.replicas(cluster);
+        int wanted = ClusterDefaults.hivemindReplicas(cluster);
         return Optional.of(ordinals(cluster).map(voters -> {
             var who = voters.stream().map(String::valueOf).collect(Collectors.joining(", "));
             return voters.equals(IntStream.range(0, wanted).boxed().toList())

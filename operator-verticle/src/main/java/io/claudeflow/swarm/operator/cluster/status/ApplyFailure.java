@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.operator.cluster.status;
 
-import io.claudeflow.swarm.operator.condition.ConditionCatalog;
+import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 
 /** Why a desired object does not exist. */
 public sealed interface ApplyFailure {

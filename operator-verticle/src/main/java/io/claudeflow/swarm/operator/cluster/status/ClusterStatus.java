@@ -9,21 +9,21 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus.AgentCounts;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus.Phase;
 import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
-import io.claudeflow.swarm.operator.cluster.resources.AgentTypeAllocation;
 import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
 import io.claudeflow.swarm.operator.cluster.resources.HivemindObjects;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
 import io.claudeflow.swarm.operator.cluster.resources.RaftBootstrap;
 import io.claudeflow.swarm.operator.cluster.resources.RaftVoters;
-import io.claudeflow.swarm.operator.cluster.resources.WarmAgents;
-import io.claudeflow.swarm.operator.condition.ConditionCatalog;
-import io.claudeflow.swarm.operator.condition.ConditionState;
-import io.claudeflow.swarm.operator.condition.Conditions;
-import io.claudeflow.swarm.operator.identity.AgentKind;
-import io.claudeflow.swarm.operator.identity.ClusterNames;
-import io.claudeflow.swarm.operator.identity.Labels;
-import io.claudeflow.swarm.operator.identity.Owner;
-import io.claudeflow.swarm.operator.pod.PodProblem;
+import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
+import io.claudeflow.swarm.operator.shared.condition.ConditionState;
+import io.claudeflow.swarm.operator.shared.condition.Conditions;
+import io.claudeflow.swarm.operator.shared.identity.AgentKind;
+import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.operator.shared.identity.Owner;
+import io.claudeflow.swarm.operator.shared.pod.PodProblem;
+import io.claudeflow.swarm.operator.shared.spec.AgentTypeAllocation;
+import io.claudeflow.swarm.operator.shared.spec.WarmAgents;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,20 +31,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the cluster operator's part of a SwarmCluster's status. The mesh operator's part ({@code status.mesh} and the conditions in
- * {@link #MESH_CONDITIONS}) is read here and never written.
+ * {@link #ConditionCatalog.MESH_CONDITIONS}) is read here and never written.
  */
 public final class ClusterStatus {
-    /** Conditions that the mesh operator owns. */
-    public static final Set<String> MESH_CONDITIONS = Set.of(ConditionCatalog.HIVEMIND_READY,
-            ConditionCatalog.AGENTS_READY,
-            ConditionCatalog.DRAINED, ConditionCatalog.ENCRYPTION_READY, ConditionCatalog.MODELS_READY);
-
     private static final String LOST_OPERATOR = "The mesh operator has no ready replica; see its pods (component=operator).";
 
     private final SwarmCluster cluster;
@@ -84,7 +78,7 @@ public final class ClusterStatus {
                 .autoscaling(null)
                 .conditions(status.conditions()
                         .stream()
-                        .filter(condition -> !MESH_CONDITIONS.contains(condition.getType()))
+                        .filter(condition -> !ConditionCatalog.MESH_CONDITIONS.contains(condition.getType()))
                         .toList())
                 .build();
     }

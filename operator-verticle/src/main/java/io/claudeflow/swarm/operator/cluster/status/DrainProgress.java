@@ -2,8 +2,8 @@ package io.claudeflow.swarm.operator.cluster.status;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MeshStatus;
-import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
+import io.claudeflow.swarm.operator.shared.spec.ClusterDefaults;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Progress of a SwarmCluster's deletion. Computed from the objects alone, so that an operator restart changes nothing. */
 public sealed interface DrainProgress {
-    Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
-
     /** Wait for an event, at most that long. */
     public record Wait(Duration longest) implements DrainProgress {}
 
@@ -35,15 +33,8 @@ public sealed interface DrainProgress {
         if (gone(observed.hivemind()) || gone(observed.operator())) {
             return new Over("nobody is left to drain it");
         }
-        var left = Duration.between(now, deadline(cluster));
+        var left = Duration.between(now, ClusterDefaults.drainDeadline(cluster));
         return left.isPositive() ? new Wait(left) : new Over("spec.drainTimeout is over");
-    }
-
-    /** When the finalizer is removed at the latest. */
-    static Instant deadline(SwarmCluster cluster) {
-        var timeout = cluster.getSpec().drainTimeout();
-        return Instant.parse(cluster.getMetadata().getDeletionTimestamp())
-                .plus(timeout == null ? DEFAULT_TIMEOUT : Durations.parse(timeout));
     }
 
     private static boolean gone(@Nullable HasMetadata object) {

@@ -5,7 +5,7 @@ import io.claudeflow.swarm.operator.Golden;
 import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
 import io.claudeflow.swarm.operator.cluster.resources.ClusterObjectsTest;
 import io.claudeflow.swarm.operator.cluster.resources.MeshOperators;
-import io.claudeflow.swarm.operator.pod.PodProblem;
+import io.claudeflow.swarm.operator.shared.pod.PodProblem;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.List;

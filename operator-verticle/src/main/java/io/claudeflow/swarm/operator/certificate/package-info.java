@@ -1,5 +1,0 @@
-/** Issues the certificates of a swarm's pods and rotates their authorities. Pure except for random keys. */
-@NullMarked
-package io.claudeflow.swarm.operator.certificate;
-
-import org.jspecify.annotations.NullMarked;

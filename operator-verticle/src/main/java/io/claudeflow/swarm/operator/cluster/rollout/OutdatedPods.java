@@ -1,0 +1,169 @@
+package io.claudeflow.swarm.operator.cluster.rollout;
+
+import io.claudeflow.swarm.operator.shared.pod.PodProblem;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the pods of a StatefulSet that are replaced next after its template has changed (ADR 17). A pod that serves is replaced only
+ * while all others are ready. Pods that do not serve have rules of their own, because they may need the new template to become ready. The
+ * first container of a pod is its server.
+ */
+public final class OutdatedPods {
+    /** The update strategy with which Kubernetes leaves the replacement of pods to the operator. */
+    public static final String ON_DELETE = "OnDelete";
+
+    private static final String REVISION = "controller-revision-hash";
+    /** The number of restarts after which a container is not expected to recover. */
+    private static final int CRASHES = 3;
+
+    private OutdatedPods() {}
+
+    /** Whether the operator replaces the pods of this StatefulSet, rather than Kubernetes. */
+    public static boolean leftToOperator(StatefulSet set) {
+        var strategy = set.getSpec().getUpdateStrategy();
+        return strategy != null && ON_DELETE.equals(strategy.getType());
+    }
+
+    /** Whether one of the pods still has to be replaced. */
+    public static boolean remain(StatefulSet set, List<Pod> pods) {
+        return members(set, pods).stream().anyMatch(pod -> outdated(set, pod));
+    }
+
+    /**
+     * The pods to delete now.
+     *
+     * @param pods may include those of other StatefulSets
+     * @param stuckBefore a pod that has not been ready since before this time is no longer waited for
+     */
+    public static List<Pod> next(StatefulSet set, List<Pod> pods, Instant stuckBefore) {
+        var members = members(set, pods);
+        var idle = members.stream()
+                .filter(pod -> neverRan(set, pod) || outdated(set, pod) && server(pod).anyMatch(OutdatedPods::crashes))
+                .toList();
+        if (!idle.isEmpty() || !leftToOperator(set)) {
+            return idle;
+        }
+        if (members.size() < replicas(set) || members.stream().anyMatch(Pod::isMarkedForDeletion)) {
+            return List.of();
+        }
+        var highest = members.stream().filter(pod -> outdated(set, pod)).findFirst();
+        var unready = members.stream().filter(pod -> !ready(pod)).toList();
+        return (unready.isEmpty() || unready.equals(highest.stream().toList())
+                ? highest
+                : stuck(set, unready, stuckBefore)).stream().toList();
+    }
+
+    /**
+     * One of the pods that are not ready, if none of them is expected to become ready. Without volumes, another such pod has to have its
+     * server running with the entries from before the update, because the chosen pod loses its own.
+     */
+    private static Optional<Pod> stuck(StatefulSet set, List<Pod> unready, Instant stuckBefore) {
+        boolean hopeless = unready.stream()
+                .allMatch(pod -> crashes(pod) || unreadySince(pod).isBefore(stuckBefore));
+        boolean harmless = unready.size() == 1 || !set.getSpec().getVolumeClaimTemplates().isEmpty()
+                || unready.stream()
+                        .allMatch(pod -> outdated(set, pod)
+                                && server(pod).anyMatch(server -> Boolean.TRUE.equals(server.getReady())));
+        var candidates = unready.stream().filter(pod -> hopeless && harmless && outdated(set, pod));
+        // A pod that waits may have started empty, and the youngest one is the most likely to have.
+        return unready.stream().allMatch(OutdatedPods::crashes)
+                ? candidates.findFirst()
+                : candidates.max(Comparator.comparing(OutdatedPods::created));
+    }
+
+    /**
+     * Whether the pod has an outdated template and cannot start, for lack of a node, an image or a Secret, so that it can be replaced at
+     * once without losing anything.
+     */
+    static boolean neverRan(StatefulSet set, Pod pod) {
+        return outdated(set, pod)
+                && (condition(pod, "PodScheduled").anyMatch(scheduled -> "False".equals(scheduled.getStatus()))
+                        || containers(set, pod).anyMatch(container -> restarts(container) == 0
+                                && waitsFor(container).anyMatch(reason -> !PodProblem.UNDER_WAY.contains(reason))));
+    }
+
+    /** The pods that exist of those that the StatefulSet wants, from the highest ordinal down. */
+    private static List<Pod> members(StatefulSet set, List<Pod> pods) {
+        return IntStream.range(0, replicas(set))
+                .mapToObj(ordinal -> set.getMetadata().getName() + "-" + ordinal)
+                .flatMap(name -> pods.stream().filter(pod -> pod.getMetadata().getName().equals(name)))
+                .toList()
+                .reversed();
+    }
+
+    private static int replicas(StatefulSet set) {
+        return Objects.requireNonNullElse(set.getSpec().getReplicas(), 1);
+    }
+
+    /** False until the StatefulSet's controller has named the revision of the present template. */
+    private static boolean outdated(StatefulSet set, Pod pod) {
+        var status = set.getStatus();
+        return status != null && status.getUpdateRevision() != null && !pod.isMarkedForDeletion()
+                && Objects.equals(status.getObservedGeneration(), set.getMetadata().getGeneration())
+                && !status.getUpdateRevision().equals(pod.getMetadata().getLabels().get(REVISION));
+    }
+
+    private static boolean ready(Pod pod) {
+        return condition(pod, "Ready").anyMatch(ready -> "True".equals(ready.getStatus()));
+    }
+
+    private static Instant unreadySince(Pod pod) {
+        return condition(pod, "Ready").flatMap(ready -> Stream.ofNullable(ready.getLastTransitionTime()))
+                .map(Instant::parse)
+                .findFirst()
+                .orElseGet(() -> created(pod));
+    }
+
+    private static Instant created(Pod pod) {
+        return Instant.parse(pod.getMetadata().getCreationTimestamp());
+    }
+
+    private static Stream<PodCondition> condition(Pod pod, String type) {
+        return Stream.ofNullable(pod.getStatus())
+                .flatMap(status -> status.getConditions().stream())
+                .filter(condition -> condition.getType().equals(type));
+    }
+
+    private static boolean crashes(Pod pod) {
+        return statuses(pod).anyMatch(OutdatedPods::crashes);
+    }
+
+    private static boolean crashes(ContainerStatus container) {
+        return restarts(container) >= CRASHES && waitsFor(container).anyMatch("CrashLoopBackOff"::equals);
+    }
+
+    private static int restarts(ContainerStatus container) {
+        return Objects.requireNonNullElse(container.getRestartCount(), 0);
+    }
+
+    private static Stream<String> waitsFor(ContainerStatus container) {
+        var waiting = container.getState() == null ? null : container.getState().getWaiting();
+        return waiting == null ? Stream.empty() : Stream.ofNullable(waiting.getReason());
+    }
+
+    private static Stream<ContainerStatus> server(Pod pod) {
+        var server = pod.getSpec().getContainers().getFirst().getName();
+        return statuses(pod).filter(container -> container.getName().equals(server));
+    }
+
+    /** The containers of the template. A server runs and holds entries even if an injected container beside it cannot start. */
+    private static Stream<ContainerStatus> containers(StatefulSet set, Pod pod) {
+        var own = set.getSpec().getTemplate().getSpec().getContainers().stream().map(Container::getName).toList();
+        return statuses(pod).filter(container -> own.contains(container.getName()));
+    }
+
+    private static Stream<ContainerStatus> statuses(Pod pod) {
+        return Stream.ofNullable(pod.getStatus()).flatMap(status -> status.getContainerStatuses().stream());
+    }
+}

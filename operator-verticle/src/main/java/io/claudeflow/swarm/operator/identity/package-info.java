@@ -1,5 +1,0 @@
-/** Names, labels, owner references, images and pod parts of a swarm's objects. Pure; any thread. */
-@NullMarked
-package io.claudeflow.swarm.operator.identity;
-
-import org.jspecify.annotations.NullMarked;

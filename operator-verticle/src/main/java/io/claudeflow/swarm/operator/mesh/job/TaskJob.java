@@ -1,0 +1,139 @@
+package io.claudeflow.swarm.operator.mesh.job;
+
+import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
+import io.claudeflow.swarm.mesh.agent.AgentVariables;
+import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
+import io.claudeflow.swarm.operator.shared.identity.AgentPodParts;
+import io.claudeflow.swarm.operator.shared.identity.Images;
+import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.operator.shared.identity.Owner;
+import io.claudeflow.swarm.operator.shared.identity.PodParts;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The Job of one attempt. With the agent's image it runs an agent for this one step. A foreign image runs the script by a
+ * {@link ForeignCommand}, gets no token, and returns its result in the termination message.
+ */
+final class TaskJob {
+    private static final long GRACE_SECONDS = 30;
+
+    private TaskJob() {}
+
+    static Job desired(SwarmTask task, TaskSpec spec, StepKey step, SwarmClusterSpec cluster, SwarmId swarm,
+            Images images) {
+        var labels = Labels.of(swarm.cluster(), Labels.JOB, Labels.MESH_OPERATOR);
+        labels.put(Labels.TASK, task.getMetadata().getUid());
+        return new JobBuilder().withNewMetadata()
+                .withName(JobNames.job(task.getMetadata().getName(), step))
+                .withNamespace(swarm.namespace())
+                .withLabels(labels)
+                .withAnnotations(about(task, step))
+                .withOwnerReferences(Owner.controlledBy(task))
+                .endMetadata()
+                .withNewSpec()
+                .withBackoffLimit(0)
+                .withNewTemplate()
+                .withNewMetadata()
+                .withLabels(labels)
+                .withAnnotations(about(task, step))
+                .endMetadata()
+                .withSpec(pod(task, spec, step, cluster, swarm, images))
+                .endTemplate()
+                .endSpec()
+                .build();
+    }
+
+    private static Map<String, String> about(SwarmTask task, StepKey step) {
+        var about = new LinkedHashMap<String, String>();
+        about.put(Labels.TASK_NAME, task.getMetadata().getName());
+        about.put(Labels.STEP_PATH, step.path());
+        about.put(Labels.ATTEMPT, String.valueOf(step.attempt()));
+        return about;
+    }
+
+    private static PodSpec pod(SwarmTask task, TaskSpec spec, StepKey step, SwarmClusterSpec cluster, SwarmId swarm,
+            Images images) {
+        var executor = cluster.executor();
+        var image = JobImage.of(task.getSpec(), executor, images);
+        var mounts = Mounts.of(task, swarm.cluster(), executor);
+        var resources = task.getSpec().resources() != null
+                ? task.getSpec().resources()
+                : executor == null ? null : executor.resources();
+        var container = new ContainerBuilder().withName(Labels.JOB)
+                .withImage(image.name())
+                .withImagePullPolicy(images.pullPolicy())
+                .withTerminationMessagePolicy("FallbackToLogsOnError")
+                .withVolumeMounts(mounts.mounts())
+                .withResources(AgentPodParts.requirements(resources))
+                .withSecurityContext(image.foreign() ? PodParts.foreignSecurity() : PodParts.containerSecurity())
+                .build();
+        var pod = new PodSpecBuilder().withEnableServiceLinks(false)
+                .withAutomountServiceAccountToken(false)
+                .withRestartPolicy("Never")
+                .withTerminationGracePeriodSeconds(GRACE_SECONDS)
+                .withSecurityContext(PodParts.podSecurity())
+                .withNodeSelector(task.getSpec().nodeSelector().isEmpty() ? null : task.getSpec().nodeSelector())
+                .withTolerations(task.getSpec().tolerations())
+                .withVolumes(mounts.volumes());
+        if (image.foreign()) {
+            var limit = spec.timeouts().run();
+            return pod.withActiveDeadlineSeconds(limit == null ? null : Math.max(1, limit.toSeconds() + 1))
+                    .withContainers(foreign(container, spec, step.path()))
+                    .build();
+        }
+        var own = pod.withServiceAccountName(swarm.names().jobAccount())
+                .addAllToVolumes(AgentPodParts.volumes(swarm.clusterUid(), null))
+                .withContainers(ours(container, swarm, mounts.paths(),
+                        AgentPodParts.shared(swarm.names(), cluster, swarm.secured())))
+                .build();
+        return swarm.secured() ? AgentPodParts.trusting(own, swarm.names()) : own;
+    }
+
+    private static Container ours(Container container, SwarmId swarm, List<String> paths, List<EnvVar> shared) {
+        var env = AgentPodParts.environment(swarm.names(), swarm.clusterUid(), Labels.JOB,
+                AgentPodParts.JOB_WORKSPACE);
+        env.add(PodParts.env(AgentVariables.ONCE, "true"));
+        if (!paths.isEmpty()) {
+            env.add(PodParts.env(AgentVariables.VOLUMES, String.join(":", paths)));
+        }
+        env.addAll(shared);
+        return new ContainerBuilder(container).withEnv(env)
+                .addAllToVolumeMounts(AgentPodParts.mounts(AgentPodParts.JOB_WORKSPACE))
+                .addNewPort()
+                .withName("metrics")
+                .withContainerPort(MeshPorts.MONITORING)
+                .withProtocol("TCP")
+                .endPort()
+                .build();
+    }
+
+    private static Container foreign(Container container, TaskSpec spec, String path) {
+        var item = spec.workflow().item(path);
+        var env = new ArrayList<EnvVar>();
+        spec.environment().forEach((name, value) -> env.add(PodParts.env(name, value)));
+        spec.parameters()
+                .forEach((name, value) -> env.add(PodParts.env(AgentVariables.parameter(name), value)));
+        env.add(PodParts.env(AgentVariables.PROGRESS, "0"));
+        if (item != null) {
+            env.add(PodParts.env(AgentVariables.ITEM, item));
+        }
+        env.forEach(variable -> variable.setValue(ForeignCommand.literal(variable.getValue())));
+        return new ContainerBuilder(container).withCommand(ForeignCommand.of(spec.script(), !spec.workflow().none()))
+                .withEnv(env)
+                .build();
+    }
+}

@@ -1,0 +1,397 @@
+package io.claudeflow.swarm.operator.mesh.task;
+
+import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
+import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
+import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.trace.Span;
+import io.claudeflow.swarm.kit.trace.TraceContext;
+import io.claudeflow.swarm.kit.trace.Tracer;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.CancelTask;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.SubmitTask;
+import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
+import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.mesh.hivemind.TaskState;
+import io.claudeflow.swarm.operator.mesh.job.JobImage;
+import io.claudeflow.swarm.operator.mesh.job.JobNames;
+import io.claudeflow.swarm.operator.mesh.job.TaskJobs;
+import io.claudeflow.swarm.operator.mesh.ledger.Acknowledgements;
+import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
+import io.claudeflow.swarm.operator.mesh.ledger.DrainState;
+import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
+import io.claudeflow.swarm.operator.mesh.ledger.InitialSyncGate;
+import io.claudeflow.swarm.operator.mesh.ledger.StatusWriteThrottle;
+import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
+import io.claudeflow.swarm.operator.mesh.ledger.TaskStateCache;
+import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
+import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
+import io.claudeflow.swarm.operator.shared.adapter.kube.ReadAfterWriteCache;
+import io.claudeflow.swarm.operator.shared.adapter.kube.ReconcileTriggers;
+import io.claudeflow.swarm.operator.shared.adapter.kube.StatusWriter;
+import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
+import io.claudeflow.swarm.operator.shared.condition.ConditionState;
+import io.claudeflow.swarm.operator.shared.identity.Images;
+import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.operator.shared.reference.ClusterIdentity;
+import io.claudeflow.swarm.operator.shared.reference.ClusterResolution;
+import io.claudeflow.swarm.operator.shared.reference.TaskBinding;
+import io.claudeflow.swarm.operator.shared.retry.RetryDelay;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reconciles SwarmTasks for the mesh operator: submits them to the ledger and writes the ledger's state to their status. */
+public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
+    /** Shortest interval at which the reason why a task waits is read again; the intervals grow. */
+    private static final Duration LOOK = Duration.ofSeconds(1);
+    /** Time within which the ledger's change stream delivers a task that is in the ledger. */
+    private static final Duration TAIL_LAG = Duration.ofSeconds(1);
+
+    private final SwarmTaskParts parts;
+    private final TaskBinding binding = new TaskBinding();
+    private final TaskEvents news;
+    private final PlacementReasons reasons;
+    private final ReadAfterWriteCache<SwarmTask> latest = new ReadAfterWriteCache<>();
+    private final StatusWriter<SwarmTask, SwarmTaskStatus> status = new StatusWriter<>(SwarmTask::new,
+            Labels.MESH_OPERATOR, latest);
+    /** What was sent for each task, by UID, so that this process sends it once. */
+    private final Map<String, SentTask> sent = new ConcurrentHashMap<>();
+    /** Backoff for failures that end without an event: a full volume, a Job that cannot be created. */
+    private final RetryDelay pauses;
+
+    public SwarmTaskReconciler(SwarmTaskParts parts) {
+        this(parts, System::nanoTime);
+    }
+
+    SwarmTaskReconciler(SwarmTaskParts parts, LongSupplier nanoTime) {
+        this.parts = parts;
+        this.news = new TaskEvents(parts.eventRecorder());
+        this.reasons = new PlacementReasons(parts.hivemind(), nanoTime);
+        this.pauses = new RetryDelay(nanoTime);
+    }
+
+    @Override
+    public List<EventSource<?, SwarmTask>> prepareEventSources(EventSourceContext<SwarmTask> context) {
+        var primaries = context.getPrimaryCache();
+        var sources = new ArrayList<EventSource<?, SwarmTask>>(parts.jobs().sources(context));
+        sources.add(parts.view().source(context));
+        sources.add(parts.signals().source(context));
+        sources.add(parts.clusters().triggering(_ -> primaries.keys().collect(Collectors.toUnmodifiableSet())));
+        return sources;
+    }
+
+    @Override
+    public UpdateControl<SwarmTask> reconcile(SwarmTask cached, Context<SwarmTask> context) {
+        if (context.isPrimaryResourceDeleted() || cached.isMarkedForDeletion()) {
+            latest.forget(cached);
+            return deleted(cached);
+        }
+        var task = latest.of(cached);
+        var state = parts.states().get(task.getMetadata().getUid()).orElse(null);
+        if (binding.ended(task)) {
+            return ended(task, state, context);
+        }
+        var cluster = mine(task);
+        if (cluster.isEmpty()) {
+            return UpdateControl.noUpdate();
+        }
+        if (cluster.get().isMarkedForDeletion() && (state == null || !state.phase().terminal())) {
+            return ending(task, context);
+        }
+        return state == null ? unknown(task, cluster.get(), context) : known(task, state, cluster.get(), context);
+    }
+
+    /** Submits everything that has not ended again, under the same keys, because the ledger may have lost it. */
+    public void resubmit() {
+        sent.clear();
+    }
+
+    private Optional<SwarmCluster> mine(SwarmTask task) {
+        var all = parts.clusters().list(parts.swarm().namespace());
+        var resolution = ClusterResolution.of(binding.clusterRef(task), binding.boundUid(task),
+                all.stream().map(ClusterIdentity::of).toList());
+        boolean mine = resolution instanceof ClusterResolution.Taken taken && parts.swarm().is(taken.cluster())
+                || sent(task).submitted();
+        return mine ? all.stream().filter(parts.swarm()::is).findFirst() : Optional.empty();
+    }
+
+    private SentTask sent(SwarmTask task) {
+        return sent.getOrDefault(task.getMetadata().getUid(), SentTask.NOTHING);
+    }
+
+    private void forget(String uid) {
+        sent.remove(uid);
+        pauses.end(uid);
+        news.forget(uid);
+        reasons.forget(uid);
+        parts.pacing().forget(uid);
+        parts.jobs().forget(uid);
+    }
+
+    private UpdateControl<SwarmTask> deleted(SwarmTask task) {
+        var uid = task.getMetadata().getUid();
+        boolean concerned = sent(task).submitted() || parts.states().get(uid).isPresent()
+                || parts.swarm().clusterUid().equals(binding.boundUid(task));
+        if (concerned) {
+            // Sent even while the gate is closed: the sweep may have listed the SwarmTasks before this deletion.
+            parts.hivemind()
+                    .ask(CommandTrigger.TASK_DELETED, new CancelTask(uid, "the SwarmTask was deleted"),
+                            TraceContext.ofUid(uid));
+            parts.states().orphaned(uid);
+        }
+        forget(uid);
+        return UpdateControl.noUpdate();
+    }
+
+    /** A final status is never changed, and its task never submitted again; the ledger may drop the task. */
+    private UpdateControl<SwarmTask> ended(SwarmTask task, @Nullable TaskState state, Context<SwarmTask> context) {
+        if (state != null && state.phase().terminal()) {
+            parts.acknowledgements().add(state.taskUid(), state.seq());
+        }
+        forget(task.getMetadata().getUid());
+        if (parts.swarm().clusterUid().equals(binding.boundUid(task)) && !TaskStatus.observed(task)) {
+            status.write(task, TaskStatus.seen(task), context);
+        }
+        var finished = task.getStatus().finishedAt();
+        if (finished == null) {
+            return UpdateControl.noUpdate();
+        }
+        var ended = Instant.parse(finished);
+        var now = parts.clock().instant();
+        var again = parts.jobs().tidy(task, ended, now, context.getClient());
+        var seconds = task.getSpec().ttlSecondsAfterFinished();
+        if (seconds == null) {
+            var control = UpdateControl.<SwarmTask>noUpdate();
+            return again.map(control::rescheduleAfter).orElse(control);
+        }
+        var left = Duration.between(now, ended.plusSeconds(seconds));
+        if (left.isPositive()) {
+            var next = again.filter(wait -> wait.compareTo(left) < 0).orElse(left.plusMillis(1));
+            return UpdateControl.<SwarmTask>noUpdate().rescheduleAfter(next);
+        }
+        context.getClient().resource(task).delete();
+        return UpdateControl.noUpdate();
+    }
+
+    private UpdateControl<SwarmTask> ending(SwarmTask task, Context<SwarmTask> context) {
+        if (parts.drain().over() && binding.boundUid(task) != null) {
+            status.writeOnVersion(task, binding.unbound(task, parts.clock().instant()), context);
+            forget(task.getMetadata().getUid());
+        }
+        return UpdateControl.noUpdate();
+    }
+
+    /** The task is not in the ledger, as far as its changes have been read. */
+    private UpdateControl<SwarmTask> unknown(SwarmTask task, SwarmCluster cluster, Context<SwarmTask> context) {
+        if (sent(task).submitted()) {
+            return UpdateControl.noUpdate();
+        }
+        if (TaskSpecMapper.cancelled(task.getSpec())) {
+            return cancelledEarly(task, context);
+        }
+        var refusal = UnsupportedFields.of(task.getSpec());
+        if (refusal.isPresent()) {
+            return hold(task, Phase.PENDING, refusal.get(), context);
+        }
+        if (TaskSpecMapper.suspended(task.getSpec())) {
+            return hold(task, Phase.SUSPENDED,
+                    ConditionState.no(ConditionCatalog.ACCEPTED, ConditionCatalog.WAITING,
+                            "spec.suspend is true; it is not submitted."),
+                    context);
+        }
+        if (parts.gate().open()) {
+            return submit(task, cluster, context);
+        }
+        return UpdateControl.noUpdate();
+    }
+
+    private TaskSpec resolved(SwarmTask task, SwarmCluster cluster) {
+        return TaskSpecMapper.of(task, cluster, parts.images(),
+                name -> parts.agents().get(parts.swarm().namespace(), name).isPresent());
+    }
+
+    private UpdateControl<SwarmTask> submit(SwarmTask task, SwarmCluster cluster, Context<SwarmTask> context) {
+        var meta = task.getMetadata();
+        var spec = resolved(task, cluster);
+        var span = span("submit task", task);
+        var trace = span.context();
+        try {
+            parts.hivemind()
+                    .ask(CommandTrigger.TASK_APPLIED, new SubmitTask(meta.getUid(), TaskOrigin.KUBERNETES,
+                            meta.getNamespace(), meta.getName(), submitter(meta), meta.getGeneration(), spec,
+                            trace.header()), trace);
+            span.end();
+        } catch (SwarmException e) {
+            span.fail(String.valueOf(e.getMessage()));
+            if (e.code().equals(ErrorCode.EXHAUSTED)) {
+                return hold(task, Phase.PENDING,
+                        ConditionState.no(ConditionCatalog.ACCEPTED, ConditionCatalog.EXHAUSTED, e.getMessage()),
+                        context).rescheduleAfter(pauses.next(meta.getUid()));
+            }
+            if (e.code().blame() != ErrorCode.Blame.USER) {
+                throw e;
+            }
+            return hold(task, Phase.PENDING,
+                    ConditionState.no(ConditionCatalog.ACCEPTED, ConditionCatalog.INVALID, e.getMessage()), context);
+        }
+        sent.put(meta.getUid(), new SentTask(true, null, meta.getGeneration(), null));
+        pauses.end(meta.getUid());
+        return UpdateControl.noUpdate();
+    }
+
+    private Span span(String name, SwarmTask task) {
+        var meta = task.getMetadata();
+        return parts.tracer()
+                .start(name, TraceContext.ofUid(meta.getUid()),
+                        Map.of("swarm.task", meta.getName(), "swarm.namespace", meta.getNamespace()));
+    }
+
+    /**
+     * An earlier mesh operator may have submitted the task: cancels it in the ledger and waits for the change stream to show the result.
+     */
+    private UpdateControl<SwarmTask> cancelledEarly(SwarmTask task, Context<SwarmTask> context) {
+        if (!parts.gate().open()) {
+            return UpdateControl.noUpdate();
+        }
+        var asked = sent(task).cancelledAt();
+        if (asked == null) {
+            askToCancel(task);
+            return UpdateControl.<SwarmTask>noUpdate().rescheduleAfter(TAIL_LAG);
+        }
+        var left = Duration.between(parts.clock().instant(), asked.plus(TAIL_LAG));
+        if (left.isPositive()) {
+            return UpdateControl.<SwarmTask>noUpdate().rescheduleAfter(left.plusMillis(1));
+        }
+        status.writeOnVersion(task, TaskStatus.cancelled(task, parts.swarm(), parts.clock().instant()), context);
+        return UpdateControl.noUpdate();
+    }
+
+    /** The label says who submitted it. The prefix keeps these submitters apart from other clients of the hive-mind. */
+    private static String submitter(ObjectMeta meta) {
+        var named = meta.getLabels() == null ? null : meta.getLabels().get(Labels.SUBMITTER);
+        return named == null || named.isEmpty() ? "" : "swarmtasks/" + named;
+    }
+
+    private UpdateControl<SwarmTask> hold(SwarmTask task, Phase phase, ConditionState accepted,
+            Context<SwarmTask> context) {
+        var now = TaskStatus.held(task, parts.swarm(), phase, accepted, parts.clock().instant());
+        if (!now.equals(task.getStatus()) && status.writeOnVersion(task, now, context)
+                && !accepted.reason().equals(ConditionCatalog.WAITING)) {
+            parts.eventRecorder().warning(task, accepted.reason(), accepted.message());
+        }
+        return UpdateControl.noUpdate();
+    }
+
+    private UpdateControl<SwarmTask> known(SwarmTask task, TaskState state, SwarmCluster cluster,
+            Context<SwarmTask> context) {
+        cancel(task, state);
+        update(task, state, cluster);
+        boolean jobs = JobImage.place(task.getSpec(), cluster.getSpec().executor(), parts.images()).job();
+        var failure = jobs
+                ? parts.jobs().reconcile(task, state, resolved(task, cluster), cluster, context.getClient())
+                : Optional.<String>empty();
+        var job = jobs ? JobNames.current(task, state) : null;
+        var time = parts.clock().instant();
+        boolean waits = PlacementReasons.waits(state);
+        var placement = waits ? reasons.of(state) : null;
+        var plain = TaskStatus.of(task, parts.swarm(), state, job, sent(task).refused(), placement, time);
+        var problem = jobs && !state.phase().terminal()
+                ? failure.or(() -> parts.jobs().problem(task, time, context.getClient()))
+                : failure;
+        var now = problem.isEmpty() ? plain : plain.toBuilder().message(problem.get()).build();
+        var control = write(task, state, placement, now, context);
+        if (failure.isPresent() || jobs && parts.jobs().waits(task)) {
+            return control.rescheduleAfter(pauses.next(state.taskUid()));
+        }
+        if (waits) {
+            var pause = pauses.next(state.taskUid());
+            return control.rescheduleAfter(pause.compareTo(LOOK) < 0 ? LOOK : pause);
+        }
+        pauses.end(state.taskUid());
+        reasons.forget(state.taskUid());
+        return control;
+    }
+
+    private UpdateControl<SwarmTask> write(SwarmTask task, TaskState state, @Nullable TaskPlacement placement,
+            SwarmTaskStatus now, Context<SwarmTask> context) {
+        if (now.equals(task.getStatus())) {
+            return UpdateControl.noUpdate();
+        }
+        var wait = parts.pacing().next(state.taskUid(), state.phase().terminal());
+        if (!wait.isZero()) {
+            return UpdateControl.<SwarmTask>noUpdate().rescheduleAfter(wait.plusMillis(1));
+        }
+        var span = span("write status", task);
+        boolean written = TaskChange.fixed(task)
+                ? status.write(task, now, context)
+                : status.writeOnVersion(task, now, context);
+        span.end();
+        if (written) {
+            news.tell(task, state);
+            news.unmatched(task, placement);
+            if (state.phase().terminal()) {
+                parts.acknowledgements().add(state.taskUid(), state.seq());
+            }
+        }
+        return UpdateControl.noUpdate();
+    }
+
+    private void cancel(SwarmTask task, TaskState state) {
+        if (TaskSpecMapper.cancelled(task.getSpec()) && !state.phase().terminal() && sent(task).cancelledAt() == null
+                && parts.gate().open()) {
+            askToCancel(task);
+        }
+    }
+
+    private void askToCancel(SwarmTask task) {
+        var uid = task.getMetadata().getUid();
+        parts.hivemind()
+                .ask(CommandTrigger.TASK_CANCELLED, new CancelTask(uid, "spec.cancel is true"),
+                        TraceContext.ofUid(uid));
+        sent.put(uid, sent(task).cancelled(parts.clock().instant()));
+    }
+
+    /**
+     * Sends a changed spec to the ledger. Suspension and priority may change until the task ends, everything else until some of it has run.
+     */
+    private void update(SwarmTask task, TaskState state, SwarmCluster cluster) {
+        long generation = task.getMetadata().getGeneration();
+        var before = sent(task);
+        if (generation <= Math.max(state.generation(), before.generation()) || TaskSpecMapper.cancelled(task.getSpec())
+                || !parts.gate().open()) {
+            return;
+        }
+        var refused = TaskChange.tell(task, () -> resolved(task, cluster), parts.hivemind());
+        sent.put(state.taskUid(), before.updated(generation, refused));
+        if (refused != null) {
+            parts.eventRecorder().warning(task, refused.reason(), refused.message());
+        }
+    }
+
+    /** Dependencies of the reconciler. */
+    public record SwarmTaskParts(SwarmId swarm, Images images, TaskJobs jobs,
+            PrimaryResourceCache<SwarmCluster> clusters,
+            PrimaryResourceCache<SwarmAgent> agents,
+            PrimaryResourceCache<SwarmTask> view, ReconcileTriggers<SwarmTask> signals, HivemindClient hivemind,
+            TaskStateCache states,
+            Acknowledgements acknowledgements, InitialSyncGate gate, DrainState drain, StatusWriteThrottle pacing,
+            EventRecorder eventRecorder, Tracer tracer, Clock clock) {}
+}

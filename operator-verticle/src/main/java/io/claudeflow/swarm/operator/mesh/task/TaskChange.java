@@ -1,0 +1,52 @@
+package io.claudeflow.swarm.operator.mesh.task;
+
+import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.trace.TraceContext;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.UpdateTask;
+import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
+import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
+import io.claudeflow.swarm.operator.shared.condition.ConditionState;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Sends changes of a SwarmTask's spec to the ledger after the task was submitted. */
+final class TaskChange {
+    private TaskChange() {}
+
+    /**
+     * Whether the status says that some of the task has run. That status is first written only if the spec is unchanged (by resource
+     * version); afterwards the API server rejects changes of the spec.
+     */
+    static boolean fixed(SwarmTask task) {
+        var said = task.getStatus();
+        return said != null && (said.startedAt() != null || said.finishedAt() != null);
+    }
+
+    /**
+     * Sends the present spec to the ledger. Blocks.
+     *
+     * @param resolved the spec with all defaults
+     * @return why the change was refused; null: it was accepted
+     */
+    static @Nullable ConditionState tell(SwarmTask task, Supplier<TaskSpec> resolved, HivemindClient hivemind) {
+        var spec = task.getSpec();
+        var uid = task.getMetadata().getUid();
+        boolean fixed = fixed(task);
+        var refusal = fixed ? Optional.<ConditionState>empty() : UnsupportedFields.of(spec);
+        var update = new UpdateTask(uid, task.getMetadata().getGeneration(), TaskSpecMapper.suspended(spec),
+                TaskSpecMapper.priority(spec.priority()), fixed || refusal.isPresent() ? null : resolved.get());
+        try {
+            hivemind.ask(CommandTrigger.TASK_CHANGED, update, TraceContext.ofUid(uid));
+        } catch (SwarmException e) {
+            if (!e.code().equals(ErrorCode.INVALID)) {
+                throw e;
+            }
+            return TaskStatus.changeRefused(e.getMessage());
+        }
+        return refusal.map(missing -> TaskStatus.changeRefused(missing.message())).orElse(null);
+    }
+}

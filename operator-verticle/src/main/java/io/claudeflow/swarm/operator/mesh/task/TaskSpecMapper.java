@@ -1,0 +1,198 @@
+package io.claudeflow.swarm.operator.mesh.task;
+
+import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
+import io.claudeflow.swarm.api.v1alpha1.pod.AgentSelector;
+import io.claudeflow.swarm.api.v1alpha1.pod.PersistentVolumeSpec;
+import io.claudeflow.swarm.api.v1alpha1.task.RetriesSpec;
+import io.claudeflow.swarm.api.v1alpha1.task.SubtaskSpec;
+import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
+import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
+import io.claudeflow.swarm.mesh.hivemind.Matching;
+import io.claudeflow.swarm.mesh.hivemind.OnLost;
+import io.claudeflow.swarm.mesh.hivemind.Resume;
+import io.claudeflow.swarm.mesh.hivemind.Retries;
+import io.claudeflow.swarm.mesh.hivemind.StepPlace;
+import io.claudeflow.swarm.mesh.hivemind.Strategy;
+import io.claudeflow.swarm.mesh.hivemind.Subtask;
+import io.claudeflow.swarm.mesh.hivemind.TaskPriority;
+import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.mesh.hivemind.Timeouts;
+import io.claudeflow.swarm.mesh.hivemind.Workflow;
+import io.claudeflow.swarm.operator.mesh.decision.ConsensusSettings;
+import io.claudeflow.swarm.operator.mesh.job.JobImage;
+import io.claudeflow.swarm.operator.shared.identity.Images;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Maps a SwarmTask's spec, with all defaults resolved, to the ledger's task spec. */
+final class TaskSpecMapper {
+    /** Key of an agent selector that selects by name. */
+    static final String NAME = "name";
+
+    private static final Duration START = Duration.ofSeconds(60);
+    private static final Duration JOB_START = Duration.ofMinutes(10);
+    /** Default interval between checkpoints. */
+    private static final Duration CHECKPOINT = Duration.ofSeconds(5);
+    /** Name of the volume that is checkpointed by default. */
+    private static final String CHECKPOINT_VOLUME = "checkpoint";
+    private static final Duration GRACE = Duration.ofSeconds(30);
+
+    private TaskSpecMapper() {}
+
+    /**
+     * Maps a task that {@link UnsupportedFields} accepts.
+     *
+     * @param cluster its SwarmCluster
+     * @param exists whether there is a SwarmAgent of that name
+     */
+    static TaskSpec of(SwarmTask task, SwarmCluster cluster, Images images, Predicate<String> exists) {
+        var spec = task.getSpec();
+        var place = JobImage.place(spec, cluster.getSpec().executor(), images);
+        var script = spec.task();
+        var matching = new Matching(spec.agentType(), spec.requiredCapabilities(), preferred(task),
+                selector(spec.agentSelector(), cluster.getMetadata().getName(), exists));
+        var timeouts = new Timeouts(duration(spec.timeout()), duration(spec.queueTimeout()),
+                or(spec.startTimeout(), place.job() ? JOB_START : START), duration(spec.heartbeatTimeout()),
+                duration(spec.deadline()), GRACE);
+        return TaskSpec.builder()
+                .executor(spec.executor() == null ? ExecutorType.SHELL.word() : spec.executor().word())
+                .script(script == null ? "" : script)
+                .parameters(spec.parameters())
+                .environment(environment(spec.environment()))
+                .priority(priority(spec.priority()))
+                .matching(matching)
+                .timeouts(timeouts)
+                .retries(retries(spec.retries()))
+                .resume(resume(spec))
+                .place(place)
+                .workflow(workflow(spec))
+                .strategy(strategy(spec, cluster.getSpec(), place))
+                .consensus(ConsensusSettings.of(spec.consensus()))
+                .build();
+    }
+
+    /**
+     * The task's strategy, else the cluster's. Consensus from the cluster does not apply to tasks with subtasks or Jobs, because several
+     * agents would repeat their effects.
+     */
+    private static Strategy strategy(SwarmTaskSpec task, SwarmClusterSpec cluster, StepPlace place) {
+        var said = task.strategy() == null ? cluster.strategy() : task.strategy();
+        if (said == null) {
+            return Strategy.PARALLEL;
+        }
+        return switch (said) {
+            case PARALLEL -> Strategy.PARALLEL;
+            case ADAPTIVE -> Strategy.ADAPTIVE;
+            case SEQUENTIAL -> Strategy.SEQUENTIAL;
+            case CONSENSUS -> task.subtasks().isEmpty() && !place.job() ? Strategy.CONSENSUS : Strategy.PARALLEL;
+        };
+    }
+
+    private static Map<String, String> environment(List<EnvVar> variables) {
+        var environment = new LinkedHashMap<String, String>();
+        variables.forEach(variable -> environment.put(variable.getName(),
+                variable.getValue() == null ? "" : variable.getValue()));
+        return environment;
+    }
+
+    /** A number, or one of four words; the schema allows nothing else. */
+    static int priority(@Nullable IntOrString priority) {
+        if (priority == null) {
+            return TaskPriority.DEFAULT;
+        }
+        if (priority.getIntVal() != null) {
+            return priority.getIntVal();
+        }
+        var number = TaskPriority.WORDS.get(priority.getStrVal());
+        return number == null ? Integer.parseInt(priority.getStrVal()) : number;
+    }
+
+    /**
+     * Words by which agents with a matching specialization are preferred: the required capabilities and the values of the task's labels.
+     */
+    private static List<String> preferred(SwarmTask task) {
+        var words = new LinkedHashSet<>(task.getSpec().requiredCapabilities());
+        var labels = task.getMetadata().getLabels();
+        if (labels != null) {
+            words.addAll(labels.values());
+        }
+        return List.copyOf(words);
+    }
+
+    /** Resolves a short name: {@code analyst-1} means {@code <cluster>-analyst-1}, unless there is an agent named {@code analyst-1}. */
+    private static Map<String, String> selector(@Nullable AgentSelector selector, String cluster,
+            Predicate<String> exists) {
+        if (selector == null) {
+            return Map.of();
+        }
+        var labels = new LinkedHashMap<>(selector.matchLabels());
+        var name = selector.name();
+        if (name != null) {
+            var full = cluster + "-" + name;
+            labels.put(NAME, !exists.test(name) && exists.test(full) ? full : name);
+        }
+        return labels;
+    }
+
+    private static Workflow workflow(SwarmTaskSpec spec) {
+        return new Workflow(spec.subtasks().stream().map(TaskSpecMapper::subtask).toList(),
+                !Boolean.FALSE.equals(spec.failFast()));
+    }
+
+    private static Subtask subtask(SubtaskSpec spec) {
+        var subtask = new Subtask(spec.name(), spec.task(), spec.dependsOn(), spec.agentType(), spec.when(), List.of(),
+                spec.parallelism() == null ? 0 : spec.parallelism(), Boolean.TRUE.equals(spec.optional()));
+        return spec.items() == null ? subtask : subtask.each(spec.items());
+    }
+
+    /** With {@code resume} and no path, the volume named checkpoint is saved. */
+    private static Resume resume(SwarmTaskSpec spec) {
+        boolean enabled = Boolean.TRUE.equals(spec.resume());
+        var said = spec.checkpoint();
+        var path = said == null ? null : said.path();
+        if (path == null && enabled) {
+            path = spec.persistentVolumes()
+                    .stream()
+                    .filter(volume -> volume.name().equals(CHECKPOINT_VOLUME))
+                    .findFirst()
+                    .map(PersistentVolumeSpec::mountPath)
+                    .orElse(null);
+        }
+        return path == null
+                ? new Resume(enabled, null, List.of())
+                : new Resume(enabled, or(said == null ? null : said.interval(), CHECKPOINT), List.of(path));
+    }
+
+    private static Retries retries(@Nullable RetriesSpec spec) {
+        return spec == null
+                ? Retries.DEFAULT
+                : Retries.of(spec.limit(), duration(spec.backoff()),
+                        spec.onLost() == RetriesSpec.OnLost.NEVER ? OnLost.NEVER : OnLost.RETRY);
+    }
+
+    private static @Nullable Duration duration(@Nullable String text) {
+        return text == null ? null : Durations.parse(text);
+    }
+
+    private static Duration or(@Nullable String text, Duration standard) {
+        return text == null ? standard : Durations.parse(text);
+    }
+
+    static boolean cancelled(SwarmTaskSpec spec) {
+        return Boolean.TRUE.equals(spec.cancel());
+    }
+
+    static boolean suspended(SwarmTaskSpec spec) {
+        return Boolean.TRUE.equals(spec.suspend());
+    }
+}

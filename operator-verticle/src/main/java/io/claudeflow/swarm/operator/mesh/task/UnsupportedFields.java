@@ -1,0 +1,45 @@
+package io.claudeflow.swarm.operator.mesh.task;
+
+import io.claudeflow.swarm.api.v1alpha1.task.Strategy;
+import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
+import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
+import io.claudeflow.swarm.operator.shared.condition.ConditionState;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Fields of a SwarmTask that this release does not implement, or that contradict each other. Such a task does not run, and its status says
+ * why.
+ */
+record UnsupportedFields(Predicate<SwarmTaskSpec> asked, String reason, String sentence) {
+    private static final List<UnsupportedFields> ALL = List.of(
+            missing(task -> task.executor() != null && ExecutorType.of(task.executor().word()).isEmpty(),
+                    "spec.executor: this release has only " + ExecutorType.allowed() + "."),
+            missing(task -> task.subtasks().stream().anyMatch(subtask -> subtask.strategy() == Strategy.CONSENSUS),
+                    "spec.subtasks[].strategy consensus: in this release a whole task is agreed on, not a part of it."),
+            missing(task -> task.result() != null && task.result().memoryKey() != null,
+                    "spec.result.memoryKey: results are not written into the shared memory yet; the script can do it (docs/memory.md)."),
+            missing(task -> task.environment().stream().anyMatch(variable -> variable.getValueFrom() != null),
+                    "spec.environment with valueFrom: this release hands plain values to scripts only; spec.secrets"
+                            + " mounts a Secret as files."),
+            new UnsupportedFields(
+                    task -> task.execution() == SwarmTaskSpec.Execution.AGENT
+                            && (task.executorImage() != null || !task.secrets().isEmpty()
+                                    || !task.persistentVolumes().isEmpty()),
+                    ConditionCatalog.INVALID, "spec.execution is agent, but spec.executorImage, spec.secrets and"
+                            + " spec.persistentVolumes need a Job; leave spec.execution out, or say job."));
+
+    private static UnsupportedFields missing(Predicate<SwarmTaskSpec> asked, String sentence) {
+        return new UnsupportedFields(asked, ConditionCatalog.NOT_AVAILABLE, sentence);
+    }
+
+    /** Condition Accepted for the first such field; empty: the task can run. */
+    static Optional<ConditionState> of(SwarmTaskSpec task) {
+        return ALL.stream()
+                .filter(refusal -> refusal.asked.test(task))
+                .findFirst()
+                .map(refusal -> ConditionState.no(ConditionCatalog.ACCEPTED, refusal.reason, refusal.sentence));
+    }
+}

@@ -1,5 +1,0 @@
-/** Which models a swarm and its agents want, and the conditions about them. Pure; called by the mesh operator. */
-@NullMarked
-package io.claudeflow.swarm.operator.neural;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds the SwarmCluster that a resource of its namespace belongs to. Pure; any thread. */
-@NullMarked
-package io.claudeflow.swarm.operator.reference;
-
-import org.jspecify.annotations.NullMarked;

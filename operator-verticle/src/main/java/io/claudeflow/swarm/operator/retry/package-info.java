@@ -1,5 +1,0 @@
-/** Backoff for failures that end without an event, and loops that repeat what may have been lost. Any thread. */
-@NullMarked
-package io.claudeflow.swarm.operator.retry;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,282 @@
+package io.claudeflow.swarm.operator.shared.condition;
+
+import java.util.List;
+import java.util.Set;
+
+/** All condition types and reasons that the operators write. They must not change, because scripts and alerts depend on them. */
+public final class ConditionCatalog {
+    public static final String CLUSTER = "SwarmCluster";
+    public static final String AGENT = "SwarmAgent";
+    public static final String TASK = "SwarmTask";
+    public static final String MEMORY = "SwarmMemory";
+
+    public static final String READY = "Ready";
+    public static final String PROGRESSING = "Progressing";
+    public static final String DEGRADED = "Degraded";
+    public static final String HIVEMIND_READY = "HiveMindReady";
+    public static final String AGENTS_READY = "AgentsReady";
+    public static final String DRAINED = "Drained";
+    public static final String CLUSTER_RESOLVED = "ClusterResolved";
+    public static final String ACCEPTED = "Accepted";
+    public static final String COMPLETE = "Complete";
+    public static final String FAILED = "Failed";
+    public static final String DECIDED = "Decided";
+    public static final String EXPIRED = "Expired";
+
+    public static final String MEMORY_READY = "MemoryReady";
+    public static final String MEMORY_OPTIONS_READY = "MemoryOptionsReady";
+    public static final String ENCRYPTION_READY = "EncryptionReady";
+    public static final String MEMORY_PERSISTENT = "MemoryPersistent";
+    public static final String NEURAL_READY = "NeuralReady";
+    public static final String MODELS_READY = "ModelsReady";
+    public static final String AUTOSCALING_READY = "AutoscalingReady";
+    public static final String MONITORING_READY = "MonitoringReady";
+    public static final String KNOWLEDGE_READY = "KnowledgeReady";
+    public static final String BACKUP_READY = "BackupReady";
+    public static final String MEMBERSHIP_READY = "MembershipReady";
+    public static final String STORAGE_READY = "StorageReady";
+    public static final String RETENTION_READY = "RetentionReady";
+    public static final String CONSENSUS_READY = "ConsensusReady";
+    public static final String VOLUMES_READY = "VolumesReady";
+    public static final String LLM_READY = "LlmReady";
+
+    public static final String NOT_AVAILABLE = "NotAvailable";
+    public static final String ALL_READY = "AllReady";
+    public static final String STARTING = "Starting";
+    public static final String WAITING_FOR_HIVEMIND = "WaitingForHiveMind";
+    public static final String WAITING_FOR_AGENTS = "WaitingForAgents";
+    public static final String WAITING_FOR_NEURAL = "WaitingForNeuralService";
+    public static final String WAITING_FOR_AUTOSCALER = "WaitingForAutoscaler";
+    public static final String SCALING_IMPAIRED = "ScalingImpaired";
+    public static final String LOADING = "Loading";
+    public static final String MODEL_FAILED = "ModelFailed";
+    public static final String NO_NEURAL_SERVICE = "NoNeuralService";
+    public static final String WAITING_FOR_MEMORY = "WaitingForMemory";
+    public static final String MESH_OPERATOR_UNAVAILABLE = "MeshOperatorUnavailable";
+    public static final String MEMORY_UNAVAILABLE = "MemoryUnavailable";
+    public static final String SERVING = "Serving";
+    public static final String NOT_SUPPORTED_BY_BACKEND = "NotSupportedByBackend";
+    public static final String STORED = "Stored";
+    public static final String NO_KEY = "NoKey";
+    public static final String UNREADABLE = "Unreadable";
+    public static final String NAME_TAKEN = "NameTaken";
+    public static final String REFUSED = "Refused";
+    public static final String DRAINING = "Draining";
+    public static final String SETTLED = "Settled";
+    public static final String SCALING = "Scaling";
+    public static final String CHANGING = "Changing";
+    public static final String AS_EXPECTED = "AsExpected";
+    public static final String QUORUM = "Quorum";
+    public static final String NO_LEADER = "NoLeader";
+    public static final String CONNECTED = "Connected";
+    public static final String DISCONNECTED = "Disconnected";
+    public static final String POD_FAILED = "PodFailed";
+    public static final String REPLACING = "Replacing";
+    public static final String HANDED_BACK = "HandedBack";
+    public static final String RESOLVED = "Resolved";
+    public static final String NO_CLUSTER = "NoCluster";
+    public static final String AMBIGUOUS = "Ambiguous";
+    public static final String CLUSTER_DELETED = "ClusterDeleted";
+    public static final String SUBMITTED = "Submitted";
+    public static final String WAITING = "Waiting";
+    public static final String CHANGE_REFUSED = "ChangeRefused";
+    public static final String INVALID = "Invalid";
+    public static final String COMPLETED = "Completed";
+    public static final String RUNNING = "Running";
+    public static final String CANCELLED = "Cancelled";
+    public static final String EXIT_CODE = "ExitCode";
+    public static final String TIMED_OUT = "TimedOut";
+    public static final String QUEUE_TIMEOUT = "QueueTimeout";
+    public static final String START_TIMEOUT = "StartTimeout";
+    public static final String NOT_STARTED = "NotStarted";
+    public static final String DEADLINE_EXCEEDED = "DeadlineExceeded";
+    public static final String POD_GONE = "PodGone";
+    public static final String SUBTASK_FAILED = "SubtaskFailed";
+    public static final String CYCLE = "Cycle";
+    public static final String UNDECIDED = "Undecided";
+    public static final String TOO_FEW_CANDIDATES = "TooFewCandidates";
+    public static final String VOTING = "Voting";
+    public static final String PROVISIONAL = "Provisional";
+    public static final String SELECTED = "Selected";
+    public static final String NODE_RESTART = "NodeRestart";
+    public static final String EXHAUSTED = "Exhausted";
+    public static final String AGENT_LOST = "AgentLost";
+
+    /** Conditions that the mesh operator owns. */
+    public static final Set<String> MESH_CONDITIONS = Set.of(HIVEMIND_READY,
+            AGENTS_READY,
+            DRAINED, ENCRYPTION_READY, MODELS_READY);
+
+    private static final String SECTION = "The section of the spec that the message names asks for something that this"
+            + " release does not have. It does not hold Ready back.";
+
+    /** One row of docs/conditions.md. */
+    public record Entry(String kind, String type, String status, String reason, String meaning) {}
+
+    /** Rows of docs/conditions.md, in its order. */
+    public static final List<Entry> ENTRIES = List.of(
+            row(CLUSTER, READY, "True", ALL_READY,
+                    "The hive-mind has a quorum, every wanted agent is registered, and the shared memory, if the spec has"
+                            + " one, takes writes."),
+            row(CLUSTER, READY, "False", STARTING, "Objects were made; the mesh operator has not reported yet."),
+            row(CLUSTER, READY, "False", WAITING_FOR_HIVEMIND, "The hive-mind has no leader with a quorum."),
+            row(CLUSTER, READY, "False", WAITING_FOR_AGENTS, "Fewer agents are registered than wanted."),
+            row(CLUSTER, READY, "Unknown", MESH_OPERATOR_UNAVAILABLE,
+                    "The mesh operator's Deployment has no ready replica, so nobody knows how the mesh is."),
+            row(CLUSTER, READY, "False", WAITING_FOR_AUTOSCALER,
+                    "The autoscaler has no ready pod. The number of agents stays as it is."),
+            row(CLUSTER, READY, "False", WAITING_FOR_NEURAL,
+                    "The neural service has no ready pod. Tasks run all the same."),
+            row(CLUSTER, READY, "False", WAITING_FOR_MEMORY, "The shared memory has taken no write yet."),
+            row(CLUSTER, READY, "False", MEMORY_UNAVAILABLE, "The shared memory has taken writes and does so no more."),
+            row(CLUSTER, READY, "False", NO_KEY,
+                    "The memory has no key, and refuses entries that are to be encrypted."),
+            row(CLUSTER, READY, "False", NAME_TAKEN,
+                    "An object of a name that the cluster needs belongs to somebody else and is not touched."),
+            row(CLUSTER, READY, "False", REFUSED, "The API server refused an object; its words are the message."),
+            row(CLUSTER, READY, "False", DRAINING, "The SwarmCluster is being deleted."),
+            row(CLUSTER, PROGRESSING, "True", STARTING, "Its first start is under way."),
+            row(CLUSTER, PROGRESSING, "True", SCALING, "Agents are being made or removed, or have yet to register."),
+            row(CLUSTER, PROGRESSING, "True", DRAINING, "Running work is being handed back."),
+            row(CLUSTER, PROGRESSING, "False", SETTLED, "Nothing is under way."),
+            row(CLUSTER, DEGRADED, "True", NO_LEADER, "The hive-mind had a quorum and has lost it."),
+            row(CLUSTER, DEGRADED, "True", MESH_OPERATOR_UNAVAILABLE, "The mesh operator has no ready replica."),
+            row(CLUSTER, DEGRADED, "True", MEMORY_UNAVAILABLE, "As for Ready."),
+            row(CLUSTER, DEGRADED, "True", NO_KEY, "As for Ready."),
+            row(CLUSTER, DEGRADED, "True", POD_FAILED,
+                    "A pod of the swarm's own services does not work, others may do so for it; the message names the"
+                            + " component, the pod and the cause, and says what to do."),
+            row(CLUSTER, DEGRADED, "True", NAME_TAKEN, "As for Ready."),
+            row(CLUSTER, DEGRADED, "True", REFUSED, "As for Ready."),
+            row(CLUSTER, DEGRADED, "False", AS_EXPECTED, "Nothing has failed."),
+            row(CLUSTER, HIVEMIND_READY, "True", QUORUM, "The leader was heard within three seconds."),
+            row(CLUSTER, HIVEMIND_READY, "False", NO_LEADER, "No leader has been heard for three seconds, or ever."),
+            row(CLUSTER, AGENTS_READY, "True", CONNECTED, "Every agent that counts has an open stream."),
+            row(CLUSTER, AGENTS_READY, "False", WAITING_FOR_AGENTS, "Some have not; the message says how many."),
+            row(CLUSTER, DRAINED, "True", HANDED_BACK, "Nothing runs any more and every task was unbound."),
+            row(CLUSTER, DRAINED, "False", DRAINING, "Running work is being handed back."),
+            row(CLUSTER, MEMORY_READY, "True", SERVING,
+                    "A write was acknowledged by most of the copies just now."),
+            row(CLUSTER, MEMORY_READY, "False", STARTING, "None has been yet."),
+            row(CLUSTER, MEMORY_READY, "False", MEMORY_UNAVAILABLE,
+                    "Writes were acknowledged and are so no more; the message names the pod that is the cause, if one is."),
+            row(CLUSTER, MEMORY_OPTIONS_READY, "False", NOT_AVAILABLE, SECTION),
+            row(CLUSTER, ENCRYPTION_READY, "True", SETTLED,
+                    "Every encrypted entry of the memory needs the newest key alone; the message says where it lies."),
+            row(CLUSTER, ENCRYPTION_READY, "False", CHANGING,
+                    "A newer key takes over; older ones are needed until it has."),
+            row(CLUSTER, ENCRYPTION_READY, "False", UNREADABLE,
+                    "Entries need a key that is there no more, or were changed in the backend; the message says how many."),
+            row(CLUSTER, ENCRYPTION_READY, "False", NO_KEY,
+                    "There is no key, and entries that are to be encrypted are refused."),
+            row(CLUSTER, MEMORY_PERSISTENT, "False", NOT_SUPPORTED_BY_BACKEND,
+                    "Entries are to survive a restart of what keeps them, and hazelcast has no volumes."),
+            row(CLUSTER, NEURAL_READY, "True", SERVING, "The neural service is ready, and ModelsReady holds."),
+            row(CLUSTER, NEURAL_READY, "False", WAITING_FOR_NEURAL, "The neural service has no ready pod."),
+            row(CLUSTER, NEURAL_READY, "False", LOADING, "As for ModelsReady."),
+            row(CLUSTER, NEURAL_READY, "False", MODEL_FAILED, "As for ModelsReady."),
+            row(CLUSTER, MODELS_READY, "True", SERVING, "Every model of the spec has loaded."),
+            row(CLUSTER, MODELS_READY, "False", LOADING,
+                    "Models are being fetched, or the neural service does not answer."),
+            row(CLUSTER, MODELS_READY, "False", MODEL_FAILED,
+                    "The message has name, path and cause. The other models serve."),
+            row(CLUSTER, AUTOSCALING_READY, "True", SERVING,
+                    "The autoscaler is ready; status.autoscaling has its last decision."),
+            row(CLUSTER, AUTOSCALING_READY, "False", WAITING_FOR_AUTOSCALER, "The autoscaler has no ready pod."),
+            row(CLUSTER, AUTOSCALING_READY, "False", SCALING_IMPAIRED,
+                    "A metric is missing, a setting is wrong, or no decision arrives; the message says which."),
+            row(CLUSTER, MONITORING_READY, "False", NOT_AVAILABLE, SECTION),
+            row(CLUSTER, KNOWLEDGE_READY, "False", NOT_AVAILABLE, SECTION),
+            row(CLUSTER, BACKUP_READY, "False", NOT_AVAILABLE, SECTION),
+            row(CLUSTER, MEMBERSHIP_READY, "True", SETTLED, "Exactly the wanted replicas vote."),
+            row(CLUSTER, MEMBERSHIP_READY, "False", CHANGING,
+                    "Replicas join or leave the group, one at a time, or a voter has not been heard yet."),
+            row(CLUSTER, MEMBERSHIP_READY, "Unknown", NO_LEADER, "No leader says who votes."),
+            row(CLUSTER, STORAGE_READY, "False", NOT_AVAILABLE,
+                    "hiveMind.databaseSize was changed; the volumes keep the size that they were made with."),
+            row(CLUSTER, RETENTION_READY, "False", NOT_AVAILABLE,
+                    "hiveMind.retainVolumes was changed; the volumes keep what they were made with."),
+            row(CLUSTER, CONSENSUS_READY, "False", NOT_AVAILABLE, SECTION),
+            row(CLUSTER, VOLUMES_READY, "False", NOT_AVAILABLE, SECTION),
+            row(CLUSTER, LLM_READY, "False", NOT_AVAILABLE, SECTION),
+            row(AGENT, CLUSTER_RESOLVED, "True", RESOLVED, "A SwarmCluster has taken it."),
+            row(AGENT, CLUSTER_RESOLVED, "False", NO_CLUSTER, "No SwarmCluster of the namespace can take it."),
+            row(AGENT, CLUSTER_RESOLVED, "False", AMBIGUOUS, "Several could; spec.clusterRef has to name one."),
+            row(AGENT, CLUSTER_RESOLVED, "False", CLUSTER_DELETED, "Its SwarmCluster was deleted."),
+            row(AGENT, READY, "True", CONNECTED, "Its pod has an open stream to the hive-mind."),
+            row(AGENT, READY, "False", STARTING, "Its pod was made and has not connected yet."),
+            row(AGENT, READY, "False", DISCONNECTED, "It was connected and is not any more."),
+            row(AGENT, READY, "False", REPLACING, "Its pod is ending and will be made again."),
+            row(AGENT, READY, "False", POD_FAILED,
+                    "Its pod failed and is made again, or does not work; the message names the cause."),
+            row(AGENT, READY, "False", REFUSED, "The API server refused its pod; its words are the message."),
+            row(AGENT, READY, "False", NAME_TAKEN, "A Pod of its name belongs to somebody else and is not touched."),
+            row(AGENT, NEURAL_READY, "True", SERVING, "Every model of spec.neuralModels serves."),
+            row(AGENT, NEURAL_READY, "False", LOADING,
+                    "Models are being fetched, or the neural service does not answer."),
+            row(AGENT, NEURAL_READY, "False", MODEL_FAILED,
+                    "A model does not load, is unknown, or has the name of another one."),
+            row(AGENT, NEURAL_READY, "False", NO_NEURAL_SERVICE, "Its SwarmCluster has no neural service."),
+            row(AGENT, LLM_READY, "False", NOT_AVAILABLE, SECTION),
+            row(TASK, CLUSTER_RESOLVED, "True", RESOLVED, "A SwarmCluster has taken it."),
+            row(TASK, CLUSTER_RESOLVED, "False", NO_CLUSTER, "No SwarmCluster of the namespace can take it; it waits."),
+            row(TASK, CLUSTER_RESOLVED, "False", AMBIGUOUS, "Several could; it waits until spec.clusterRef names one."),
+            row(TASK, CLUSTER_RESOLVED, "False", CLUSTER_DELETED,
+                    "Its SwarmCluster was deleted before it ended; another one may take it."),
+            row(TASK, ACCEPTED, "True", SUBMITTED, "It is in the ledger: it will not be lost."),
+            row(TASK, ACCEPTED, "False", WAITING, "It is suspended and not submitted yet."),
+            row(TASK, ACCEPTED, "False", EXHAUSTED,
+                    "The hive-mind's volume is nearly full; it is submitted as soon as there is room."),
+            row(TASK, ACCEPTED, "False", NOT_AVAILABLE,
+                    "It asks for something that this release does not have, and is not run."),
+            row(TASK, ACCEPTED, "False", INVALID, "It cannot be run as written; the message says what to change."),
+            row(TASK, ACCEPTED, "False", CHANGE_REFUSED,
+                    "It goes on as it was before its last change; the message says why."),
+            row(TASK, DECIDED, "True", SELECTED,
+                    "The agents that did it have agreed on an answer, which is its result."),
+            row(TASK, DECIDED, "False", TOO_FEW_CANDIDATES,
+                    "Fewer agents that match are there than have to vote; it waits."),
+            row(TASK, DECIDED, "False", VOTING, "They are at work, or not all of them have answered."),
+            row(TASK, DECIDED, "False", PROVISIONAL, "They have agreed, and that may still be vetoed."),
+            row(TASK, DECIDED, "False", UNDECIDED, "They have not agreed; the message says how the votes fell."),
+            row(TASK, COMPLETE, "True", COMPLETED, "It succeeded."),
+            row(TASK, COMPLETE, "False", RUNNING, "It has not ended."),
+            row(TASK, COMPLETE, "False", FAILED, "It ended otherwise."),
+            row(TASK, COMPLETE, "False", CANCELLED, "It was cancelled."),
+            row(TASK, FAILED, "True", EXIT_CODE, "The script's last attempt ended with another exit code than 0."),
+            row(TASK, FAILED, "True", TIMED_OUT, "The last attempt took longer than spec.timeout."),
+            row(TASK, FAILED, "True", QUEUE_TIMEOUT, "No agent was free within spec.queueTimeout."),
+            row(TASK, FAILED, "True", START_TIMEOUT, "No agent began it within spec.startTimeout."),
+            row(TASK, FAILED, "True", DEADLINE_EXCEEDED, "It was not done within spec.deadline."),
+            row(TASK, FAILED, "True", POD_GONE,
+                    "Its Job or the Job's pod was deleted or evicted, and retries are used up or onLost is never."),
+            row(TASK, FAILED, "True", SUBTASK_FAILED, "A subtask that is not optional failed; the message names it."),
+            row(TASK, FAILED, "True", UNDECIDED, "The agents that did it have come to no common answer."),
+            row(TASK, FAILED, "True", CYCLE, "Its subtasks depend on one another; the message names them."),
+            row(TASK, FAILED, "True", NOT_STARTED, "The script could not be started; the message says why."),
+            row(TASK, FAILED, "True", NODE_RESTART, "Its agent was started anew, and retries.onLost is never."),
+            row(TASK, FAILED, "True", AGENT_LOST, "The agent was lost, and retries are used up or onLost is never."),
+            row(TASK, FAILED, "True", CANCELLED, "It was cancelled; the phase is Cancelled."),
+            row(TASK, FAILED, "True", CLUSTER_DELETED, "Its SwarmCluster was deleted after it had begun, and onLost is"
+                    + " never."),
+            row(TASK, FAILED, "False", RUNNING, "It has not ended."),
+            row(TASK, FAILED, "False", COMPLETED, "It succeeded."),
+            row(MEMORY, CLUSTER_RESOLVED, "True", RESOLVED, "A SwarmCluster has taken it."),
+            row(MEMORY, CLUSTER_RESOLVED, "False", NO_CLUSTER, "No SwarmCluster of the namespace can take it."),
+            row(MEMORY, CLUSTER_RESOLVED, "False", AMBIGUOUS, "Several could; spec.clusterRef has to name one."),
+            row(MEMORY, CLUSTER_RESOLVED, "False", CLUSTER_DELETED, "Its SwarmCluster was deleted."),
+            row(MEMORY, READY, "True", STORED, "The shared memory has the entry as the spec says."),
+            row(MEMORY, READY, "False", MEMORY_UNAVAILABLE,
+                    "Its SwarmCluster has no memory, or one that does not answer; it is written as soon as that one does."),
+            row(MEMORY, READY, "False", REFUSED,
+                    "The memory refused the entry, because it is full or the key is somebody else's; its words are the"
+                            + " message."),
+            row(MEMORY, READY, "False", EXPIRED, "Its ttl is over."),
+            row(MEMORY, EXPIRED, "True", EXPIRED, "Its ttl is over; it is written again when the spec changes."));
+
+    private ConditionCatalog() {}
+
+    private static Entry row(String kind, String type, String status, String reason, String meaning) {
+        return new Entry(kind, type, status, reason, meaning);
+    }
+}

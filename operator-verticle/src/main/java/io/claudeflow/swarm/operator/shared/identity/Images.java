@@ -1,0 +1,65 @@
+package io.claudeflow.swarm.operator.shared.identity;
+
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Container images of this release; a variable of the operator can replace each.
+ *
+ * @param pullPolicy of every container that the operators create
+ */
+public record Images(String operator, String hivemind, String agent, String memoryGateway, String neural,
+        String neuralGpu, String autoscaler,
+        Map<MemoryBackend, String> memoryServers, String pullPolicy) {
+    public static final String OPERATOR = "claudeflow/swarm-operator";
+    public static final String HIVEMIND = "claudeflow/swarm-hivemind";
+    public static final String AGENT = "claudeflow/swarm-agent";
+    public static final String MEMORY_GATEWAY = "claudeflow/swarm-memory-gateway";
+    public static final String NEURAL = "claudeflow/swarm-neural";
+    public static final String NEURAL_GPU = "claudeflow/swarm-neural-gpu";
+    public static final String AUTOSCALER = "claudeflow/swarm-autoscaler";
+    public static final String PULL_POLICY = "IfNotPresent";
+
+    /** This project's images, tagged with the release, and the third-party images that belong to it. */
+    public static Images ofRelease() {
+        return new Images(tagged(OPERATOR), tagged(HIVEMIND), tagged(AGENT), tagged(MEMORY_GATEWAY), tagged(NEURAL),
+                tagged(NEURAL_GPU), tagged(AUTOSCALER),
+                memoryServers((_, image) -> image), PULL_POLICY);
+    }
+
+    /** The image of each backend; {@code chosen} gets the name of its variable and the release's image. */
+    public static Map<MemoryBackend, String> memoryServers(BinaryOperator<String> chosen) {
+        return Stream.of(MemoryBackend.values()).collect(Collectors.toUnmodifiableMap(backend -> backend, backend -> {
+            var server = backend.server();
+            return chosen.apply(server.imageVariable(),
+                    server.repository() + ":" + Objects.requireNonNullElseGet(server.tag(), Images::release));
+        }));
+    }
+
+    public String memoryServer(MemoryBackend backend) {
+        return Objects.requireNonNull(memoryServers.get(backend));
+    }
+
+    /** The repository with the release as its tag. */
+    public static String tagged(String repository) {
+        return repository + ":" + release();
+    }
+
+    /** The version of this build. */
+    public static String release() {
+        try (var in = Images.class.getResourceAsStream("/io/claudeflow/swarm/operator/release.properties")) {
+            var properties = new Properties();
+            properties.load(in);
+            return properties.getProperty("version");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

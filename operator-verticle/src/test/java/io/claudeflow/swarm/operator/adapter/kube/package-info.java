@@ -1,5 +1,0 @@
-/** Tests of the status writer, and of the SDK's counterparts. */
-@NullMarked
-package io.claudeflow.swarm.operator.adapter.kube;
-
-import org.jspecify.annotations.NullMarked;

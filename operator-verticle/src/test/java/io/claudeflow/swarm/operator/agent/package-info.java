@@ -1,5 +1,0 @@
-/** Tests of a SwarmAgent's Pod and status. */
-@NullMarked
-package io.claudeflow.swarm.operator.agent;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.claudeflow.swarm.operator.autoscaling;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.claudeflow.swarm.operator.certificate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.claudeflow.swarm.operator.cluster.certificate;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of conditions and of the page that lists them. */
-@NullMarked
-package io.claudeflow.swarm.operator.condition;
-
-import org.jspecify.annotations.NullMarked;

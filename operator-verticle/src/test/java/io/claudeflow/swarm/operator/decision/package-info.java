@@ -1,5 +1,0 @@
-/** Tests of the settings of decisions. */
-@NullMarked
-package io.claudeflow.swarm.operator.decision;
-
-import org.jspecify.annotations.NullMarked;

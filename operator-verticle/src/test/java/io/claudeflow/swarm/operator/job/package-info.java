@@ -1,5 +1,0 @@
-/** Tests of the next actions for a task's Jobs. */
-@NullMarked
-package io.claudeflow.swarm.operator.job;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,32 @@
+package io.claudeflow.swarm.operator.mesh.agent;
+
+import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
+import io.claudeflow.swarm.operator.Golden;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** Golden tests for a SwarmAgent: its desired Pod, the next action and its status, with and without an existing Pod and connection. */
+class AgentPodTest {
+    private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
+
+    @TestFactory
+    Stream<DynamicTest> desired() {
+        return Golden.cases("agent", in -> {
+            var agent = Golden.one(in, SwarmAgent.class);
+            var desired = AgentPod.desired(agent, Golden.SWARM, Golden.IMAGES, List.of());
+            var step = PodAction.of(agent, desired, Golden.all(in, Pod.class).stream().findFirst().orElse(null));
+            boolean connected = "yes".equals(agent.getMetadata().getAnnotations().get("connected"));
+            var status = AgentStatus.of(agent, Golden.SWARM, step, null,
+                    new AgentStatus.Seen(connected, 0, Optional.empty()), NOW);
+            return List.of(desired, new TreeMap<>(Map.of("step", step.getClass().getSimpleName(), "declared",
+                    AgentDeclarations.of(agent, "pod-uid").toString())), status);
+        });
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.claudeflow.swarm.operator.mesh.autoscaling;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,252 @@
+package io.claudeflow.swarm.operator.mesh.task;
+
+import static io.claudeflow.swarm.operator.Said.message;
+import static io.claudeflow.swarm.operator.Said.said;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
+import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.trace.Tracer;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.AckTasks;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.CancelTask;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.SubmitTask;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.UpdateTask;
+import io.claudeflow.swarm.mesh.hivemind.HivemindReply.Placement;
+import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
+import io.claudeflow.swarm.operator.Golden;
+import io.claudeflow.swarm.operator.TaskStateBuilder;
+import io.claudeflow.swarm.operator.TestSwarm;
+import io.claudeflow.swarm.operator.mesh.job.TaskJobs;
+import io.claudeflow.swarm.operator.mesh.job.TaskJobs.TaskJobsParts;
+import io.claudeflow.swarm.operator.mesh.ledger.Acknowledgements;
+import io.claudeflow.swarm.operator.mesh.task.SwarmTaskReconciler.SwarmTaskParts;
+import io.claudeflow.swarm.operator.shared.adapter.kube.ReconcileTriggers;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What the mesh operator does for a SwarmTask, and what users see of it. */
+class SwarmTaskReconcilerTest {
+    private final TestSwarm swarm = new TestSwarm("{topology: mesh}");
+    private final Acknowledgements acknowledgements = new Acknowledgements(swarm.ledger, swarm.ledger.states,
+            swarm.threads);
+    private final SwarmTaskReconciler reconciler = new SwarmTaskReconciler(
+            new SwarmTaskParts(swarm.id, Golden.IMAGES,
+                    new TaskJobs(new TaskJobsParts(swarm.id, Golden.IMAGES, swarm.ledger, swarm.ledger.declarations,
+                            swarm.ledger.gate, swarm.ledger.podEnds, swarm.eventRecorder)),
+                    swarm.clusters, swarm.agents, swarm.cache(SwarmTask.class), new ReconcileTriggers<>("test"),
+                    swarm.ledger, swarm.ledger.states, acknowledgements, swarm.ledger.gate, swarm.ledger.drain,
+                    swarm.pacing, swarm.eventRecorder, Tracer.none(), swarm.clock),
+            swarm.nanos::get);
+    private final SwarmTask task = apply("{task: echo}");
+
+    @AfterEach
+    void close() {
+        acknowledgements.close();
+        swarm.close();
+    }
+
+    private SwarmTask apply(String spec) {
+        return swarm.apply(SwarmTask.class, "t", spec);
+    }
+
+    /** Reconciles the task; returns the status that users see then. */
+    private SwarmTaskStatus reconciled() {
+        swarm.reconcile(reconciler, task);
+        return swarm.now(task).getStatus();
+    }
+
+    private String accepted() {
+        return said(reconciled().conditions(), "Accepted");
+    }
+
+    private List<SubmitTask> submitted() {
+        return swarm.ledger.received(SubmitTask.class);
+    }
+
+    private TaskStateBuilder state(TaskPhase phase) {
+        return TaskStateBuilder.task(task.getMetadata().getUid(), phase).named(swarm.namespace, "t");
+    }
+
+    private void runs() {
+        swarm.ledger.has(state(TaskPhase.RUNNING).attempts(1, "a").started(swarm.clock.instant()).build());
+    }
+
+    private void ends() {
+        swarm.ledger.has(state(TaskPhase.COMPLETED).seq(2)
+                .started(swarm.clock.instant())
+                .finished(swarm.clock.instant(), 0, "42", null)
+                .build());
+    }
+
+    @Test
+    void aNewTaskIsSubmittedOnce() {
+        reconciled();
+        reconciled();
+        assertEquals(1, submitted().size());
+        assertEquals(task.getMetadata().getUid(), submitted().getFirst().taskUid());
+    }
+
+    @Test
+    void itsStatusIsWhatTheLedgerSays() {
+        runs();
+        var status = reconciled();
+        assertEquals(Phase.RUNNING, status.phase());
+        assertEquals(List.of("a"), status.assignedAgents());
+        assertEquals("True/Submitted", said(status.conditions(), "Accepted"));
+        assertEquals(1, status.observedGeneration());
+    }
+
+    @Test
+    void whatThisReleaseCannotDoIsSaidAndNotSubmitted() {
+        apply("{task: echo, executor: llm}");
+        assertEquals("False/NotAvailable", accepted());
+        assertEquals(List.of(), submitted());
+    }
+
+    @Test
+    void aSuspendedTaskIsSubmittedWhenItMayRun() {
+        apply("{task: echo, suspend: true}");
+        assertEquals(Phase.SUSPENDED, reconciled().phase());
+        assertEquals(List.of(), submitted());
+        apply("{task: echo, suspend: false}");
+        reconciled();
+        assertEquals(1, submitted().size());
+    }
+
+    @Test
+    void whatTheHiveMindRejectsIsSaid() {
+        swarm.ledger.fails(ErrorCode.INVALID, "timeout: 0s is too short");
+        assertEquals("False/Invalid", accepted());
+        assertEquals("timeout: 0s is too short", reconciled().message());
+    }
+
+    @Test
+    void aFullLedgerIsAskedAgainAfterGrowingPauses() {
+        swarm.ledger.fails(ErrorCode.EXHAUSTED, "the volume is full");
+        long first = swarm.reconcile(reconciler, task).getScheduleDelay().orElseThrow();
+        swarm.pass(Duration.ofSeconds(20));
+        assertTrue(swarm.reconcile(reconciler, task).getScheduleDelay().orElseThrow() > 2 * first);
+        assertEquals("False/Exhausted", accepted());
+    }
+
+    @Test
+    void aLostHiveMindGetsTheTaskLater() {
+        swarm.ledger.fails(ErrorCode.UNAVAILABLE, "no leader");
+        assertThrows(SwarmException.class, this::reconciled, "the framework tries again");
+        swarm.ledger.works();
+        reconciled();
+        reconciler.resubmit();
+        reconciled();
+        assertEquals(3, submitted().size(), "again if the ledger may have lost it; its UID makes it one task");
+    }
+
+    @Test
+    void aTaskThatWaitsSaysForWhat() {
+        swarm.ledger.has(state(TaskPhase.PENDING).build());
+        reconciled();
+        swarm.pass(Duration.ofSeconds(2));
+        swarm.ledger.answers(new Placement(new TaskPlacement("", TaskPhase.PENDING, List.of(), List.of(
+                new TaskPlacement.WaitingPart(null, TaskPlacement.Reason.NO_MATCHING_AGENT, "no agent of type x")))));
+        assertEquals("no agent of type x", reconciled().message());
+    }
+
+    @Test
+    void aTaskThatRunsCannotBeChangedAndTheErrorNamesTheWayOut() {
+        runs();
+        reconciled();
+        var refusal = assertThrows(KubernetesClientException.class, () -> apply("{task: other}"));
+        assertTrue(refusal.toString().contains("delete it and apply it again, or apply it under another name"));
+        assertEquals(2, apply("{task: echo, priority: high}").getMetadata().getGeneration());
+    }
+
+    @Test
+    void aChangeBeforeTheStartReachesTheLedger() {
+        swarm.ledger.has(state(TaskPhase.PENDING).build());
+        apply("{task: other}");
+        assertEquals(2, reconciled().observedGeneration());
+        var changed = Objects.requireNonNull(swarm.ledger.received(UpdateTask.class).getFirst().spec());
+        assertEquals("other", changed.script());
+    }
+
+    @Test
+    void aChangeThatIsTooLateIsNamedAndTheTaskGoesOn() {
+        runs();
+        apply("{task: other}");
+        swarm.ledger.fails(ErrorCode.INVALID, "it had begun");
+        var status = reconciled();
+        assertEquals(Phase.RUNNING, status.phase());
+        assertEquals("False/ChangeRefused", said(status.conditions(), "Accepted"));
+        assertTrue(message(status.conditions(), "Accepted").contains("it had begun"));
+    }
+
+    @Test
+    void aStartIsNotReportedOverAChangeThatWasNotSeen() {
+        runs();
+        apply("{task: other}");
+        swarm.reconcileOutdated(reconciler, task);
+        assertNull(swarm.now(task).getStatus());
+        swarm.pass(Duration.ofSeconds(1));
+        assertEquals(2, reconciled().observedGeneration());
+    }
+
+    @Test
+    void aCancelledTaskIsCancelledInTheLedgerOnce() {
+        runs();
+        apply("{task: echo, cancel: true}");
+        reconciled();
+        reconciled();
+        assertEquals(1, swarm.ledger.received(CancelTask.class).size());
+    }
+
+    @Test
+    void aDeletedTaskIsCancelledInTheLedger() {
+        reconciled();
+        swarm.client.resource(task).delete();
+        swarm.reconcile(reconciler, task);
+        assertEquals("the SwarmTask was deleted", swarm.ledger.received(CancelTask.class).getFirst().reason());
+    }
+
+    @Test
+    void theLedgerMayDropATaskOnceItsResultIsInTheStatus() {
+        ends();
+        assertEquals("42", reconciled().result());
+        await().until(() -> swarm.ledger.received(AckTasks.class).size() == 1);
+        reconciled();
+        assertEquals(List.of(), submitted(), "it never runs again");
+    }
+
+    @Test
+    void anEndedTaskIsDeletedWhenItsTimeIsOver() {
+        apply("{task: echo, ttlSecondsAfterFinished: 60}");
+        ends();
+        reconciled();
+        assertTrue(swarm.reconcile(reconciler, task).getScheduleDelay().orElseThrow() > 59_000);
+        swarm.pass(Duration.ofSeconds(61));
+        swarm.reconcile(reconciler, task);
+        assertNull(swarm.now(task));
+    }
+
+    @Test
+    void theEndOfItsSwarmFreesTheTaskForAnotherOne() {
+        runs();
+        reconciled();
+        swarm.beginDeletion(swarm.clusters.list(swarm.namespace).getFirst());
+        swarm.ledger.drain.end();
+        var status = reconciled();
+        assertEquals(Phase.PENDING, status.phase());
+        assertEquals("False/ClusterDeleted", said(status.conditions(), "ClusterResolved"));
+        assertNull(status.clusterUid());
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests of the explanations for failing pods. */
-@NullMarked
-package io.claudeflow.swarm.operator.pod;
-
-import org.jspecify.annotations.NullMarked;

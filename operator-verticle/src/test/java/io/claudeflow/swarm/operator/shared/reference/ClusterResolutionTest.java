@@ -1,0 +1,40 @@
+package io.claudeflow.swarm.operator.shared.reference;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ClusterResolutionTest {
+    private static final ClusterIdentity A = new ClusterIdentity("lab", "a", "uid-a", false);
+    private static final ClusterIdentity B = new ClusterIdentity("lab", "b", "uid-b", false);
+    private static final ClusterIdentity ENDING = new ClusterIdentity("lab", "c", "uid-c", true);
+
+    @Test
+    void theOnlyOneTakesWhatNamesNone() {
+        assertEquals(new ClusterResolution.Taken(A), ClusterResolution.of(null, null, List.of(A)));
+        assertEquals(new ClusterResolution.Taken(A), ClusterResolution.of(null, null, List.of(A, ENDING)));
+    }
+
+    @Test
+    void severalAreAmbiguousUnlessOneIsNamed() {
+        assertEquals(new ClusterResolution.Ambiguous(List.of("a", "b")),
+                ClusterResolution.of(null, null, List.of(B, A)));
+        assertEquals(new ClusterResolution.Taken(B), ClusterResolution.of("b", null, List.of(A, B)));
+    }
+
+    @Test
+    void nobodyTakesWhatNamesNobody() {
+        assertInstanceOf(ClusterResolution.NoCluster.class, ClusterResolution.of(null, null, List.of()));
+        assertInstanceOf(ClusterResolution.NoCluster.class, ClusterResolution.of("x", null, List.of(A)));
+        assertInstanceOf(ClusterResolution.NoCluster.class, ClusterResolution.of("c", null, List.of(ENDING)));
+    }
+
+    @Test
+    void aBindingIsFinalUntilItsClusterIsGone() {
+        assertEquals(new ClusterResolution.Taken(B), ClusterResolution.of("a", "uid-b", List.of(A, B)));
+        assertEquals(new ClusterResolution.Taken(ENDING), ClusterResolution.of(null, "uid-c", List.of(A, ENDING)));
+        assertEquals(new ClusterResolution.Gone("uid-x"), ClusterResolution.of("a", "uid-x", List.of(A)));
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests of what is submitted to the ledger for a SwarmTask, and of its status. */
-@NullMarked
-package io.claudeflow.swarm.operator.task;
-
-import org.jspecify.annotations.NullMarked;
