@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.agent;
 
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.config.ConfigException;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.agent;
 
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.ServiceRunner;
 import io.claudeflow.swarm.kit.config.ConfigException;
+import io.claudeflow.swarm.kit.config.Environment;
 import java.util.List;
 
 /** Runs an agent as a process; with {@code --once} for one step only. */

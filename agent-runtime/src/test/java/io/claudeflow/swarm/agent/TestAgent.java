@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.claudeflow.swarm.agent.session.TestGateway;
 import io.claudeflow.swarm.kit.app.Application;
-import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.mesh.agent.v1.StepResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.autoscaler;
 
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.ServiceRunner;
+import io.claudeflow.swarm.kit.config.Environment;
 
 /** Runs the autoscaler as a process. */
 public final class Main {

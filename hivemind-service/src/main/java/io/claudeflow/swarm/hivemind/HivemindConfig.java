@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.hivemind;
 
-import io.claudeflow.swarm.hivemind.leader.AgentLease;
-import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.hivemind.leader.term.AgentLease;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.kit.tls.Certificates;

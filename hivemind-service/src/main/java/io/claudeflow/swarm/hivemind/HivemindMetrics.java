@@ -2,7 +2,7 @@ package io.claudeflow.swarm.hivemind;
 
 import io.claudeflow.swarm.hivemind.adapter.http.RequestMetrics;
 import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.leader.LeaderMetrics;
+import io.claudeflow.swarm.hivemind.leader.term.LeaderMetrics;
 import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.hivemind.ledger.TaskTotals;
 import io.claudeflow.swarm.kit.metrics.Distribution;

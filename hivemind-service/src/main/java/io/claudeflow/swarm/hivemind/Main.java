@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.hivemind;
 
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.ServiceRunner;
+import io.claudeflow.swarm.kit.config.Environment;
 
 /** Runs a hive-mind replica as a process. */
 public final class Main {

@@ -3,8 +3,8 @@ package io.claudeflow.swarm.hivemind;
 import static org.awaitility.Awaitility.await;
 
 import io.claudeflow.swarm.kit.app.Application;
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.kit.names.DnsCaching;
 import io.claudeflow.swarm.kit.names.HostsFileResolverProvider;

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.memory;
 
 import io.claudeflow.swarm.kit.app.Application;
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.StartupSteps;
 import io.claudeflow.swarm.kit.app.SteppedApplication;
 import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
 import io.claudeflow.swarm.memory.access.Quotas;
 import io.claudeflow.swarm.memory.access.RequestRates;

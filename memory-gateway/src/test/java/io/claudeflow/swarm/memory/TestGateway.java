@@ -3,8 +3,8 @@ package io.claudeflow.swarm.memory;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.app.Application;
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;

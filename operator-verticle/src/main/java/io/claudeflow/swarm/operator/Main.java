@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.operator;
 
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.ServiceRunner;
+import io.claudeflow.swarm.kit.config.Environment;
 
 /** Starts an operator as a process; {@link OperatorVariables#ROLE} selects which. */
 public final class Main {

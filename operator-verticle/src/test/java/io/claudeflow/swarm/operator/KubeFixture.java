@@ -7,7 +7,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmMemory;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
-import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ApiServer;
 import io.claudeflow.swarm.operator.shared.identity.OperatorVariables;

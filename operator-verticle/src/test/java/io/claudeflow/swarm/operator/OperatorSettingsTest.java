@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.config.ConfigException;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.operator.cluster.certificate.Issuer;
 import java.nio.file.Path;
 import java.util.Map;

@@ -49,6 +49,8 @@ import io.claudeflow.swarm.cli.command.TokenCommand;
 import io.claudeflow.swarm.cli.command.TopologyCommand;
 import io.claudeflow.swarm.cli.command.UpCommand;
 import io.claudeflow.swarm.cli.command.VersionCommand;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -130,9 +132,9 @@ final class SwarmCommand implements Callable<Integer> {
         commands.put("topology", () -> new TopologyCommand(context));
         commands.put("token", () -> new TokenCommand(context));
         commands.put("endpoint", () -> new EndpointCommand(context));
-        commands.put("completion", () -> new CompletionCommand(context));
+        commands.put("completion", () -> new CompletionCommand(context, () -> Cli.commandLine(context)));
         commands.put("version", () -> new VersionCommand(context));
-        commands.put("train", () -> new AotTrainingCommand(context));
+        commands.put("train", () -> new AotTrainingCommand(context, Cli::run));
         return commands;
     }
 }

@@ -1,6 +1,6 @@
 /**
  * The {@code swarm} command: starts and stops local swarms, and replaces kubectl for people without it. This package has the composition
- * root and the exit codes; each subpackage has one concern. A command runs on the main thread and may block; several streams are read
+ * root; each subpackage has one concern. A command runs on the main thread and may block; several streams are read
  * concurrently on virtual threads.
  */
 @NullMarked

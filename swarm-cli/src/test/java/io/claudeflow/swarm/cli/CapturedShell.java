@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli;
 
 import io.claudeflow.swarm.cli.console.Terminal;
+import io.claudeflow.swarm.cli.process.CommandContext;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

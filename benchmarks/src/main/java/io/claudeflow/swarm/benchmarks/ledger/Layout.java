@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.benchmarks.ledger;
 
 import com.nimbusds.jose.JOSEException;
-import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.hivemind.HivemindVariables;

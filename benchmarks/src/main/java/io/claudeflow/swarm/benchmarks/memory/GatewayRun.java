@@ -3,7 +3,7 @@ package io.claudeflow.swarm.benchmarks.memory;
 import com.nimbusds.jose.JOSEException;
 import io.claudeflow.swarm.benchmarks.ledger.FakeHivemind;
 import io.claudeflow.swarm.benchmarks.ledger.Layout;
-import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.memory.MemoryApplication;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.vertx.core.Vertx;

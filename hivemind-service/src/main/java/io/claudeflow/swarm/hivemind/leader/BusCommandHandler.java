@@ -1,12 +1,13 @@
 package io.claudeflow.swarm.hivemind.leader;
 
 import io.claudeflow.swarm.hivemind.decision.Question;
-import io.claudeflow.swarm.hivemind.leader.agents.AwaitedVoters;
+import io.claudeflow.swarm.hivemind.leader.decisions.AwaitedVoters;
 import io.claudeflow.swarm.hivemind.leader.decisions.DecisionService;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
 import io.claudeflow.swarm.hivemind.leader.dispatch.PlacementReport;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskChangeFeed;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskSubmissions;
+import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.hivemind.leader;
 
+import io.claudeflow.swarm.hivemind.leader.term.LeaderConfig;
+import io.claudeflow.swarm.hivemind.leader.term.LeaderMetrics;
 import io.claudeflow.swarm.hivemind.port.AgentTransport;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
 import io.claudeflow.swarm.hivemind.port.ClientTransport;

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.hivemind.leader;
 
+import io.claudeflow.swarm.hivemind.leader.term.ReleaseCompatibility;
+import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;

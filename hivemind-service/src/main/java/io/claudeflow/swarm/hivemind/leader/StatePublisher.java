@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader;
 
-import io.claudeflow.swarm.hivemind.leader.agents.ConnectedAgents;
+import io.claudeflow.swarm.hivemind.leader.connections.ConnectedAgents;
 import io.claudeflow.swarm.hivemind.leader.decisions.DecisionService;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
 import io.claudeflow.swarm.hivemind.leader.dispatch.StepsByAgent;

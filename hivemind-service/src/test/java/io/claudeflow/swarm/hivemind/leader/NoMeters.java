@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.leader;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
+import io.claudeflow.swarm.hivemind.leader.term.LeaderMetrics;
 import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.hivemind.ledger.TaskTotals;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;

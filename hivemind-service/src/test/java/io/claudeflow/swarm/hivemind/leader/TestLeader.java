@@ -2,6 +2,8 @@ package io.claudeflow.swarm.hivemind.leader;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.claudeflow.swarm.hivemind.leader.term.AgentLease;
+import io.claudeflow.swarm.hivemind.leader.term.LeaderConfig;
 import io.claudeflow.swarm.hivemind.ledger.ApplyResult;
 import io.claudeflow.swarm.hivemind.ledger.Ledger;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;

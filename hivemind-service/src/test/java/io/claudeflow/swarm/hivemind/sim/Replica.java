@@ -2,12 +2,12 @@ package io.claudeflow.swarm.hivemind.sim;
 
 import io.claudeflow.swarm.hivemind.codec.EntryCodec;
 import io.claudeflow.swarm.hivemind.codec.SnapshotCodec;
-import io.claudeflow.swarm.hivemind.leader.AgentLease;
 import io.claudeflow.swarm.hivemind.leader.Coordinator;
-import io.claudeflow.swarm.hivemind.leader.LeaderConfig;
 import io.claudeflow.swarm.hivemind.leader.LeaderDependencies;
 import io.claudeflow.swarm.hivemind.leader.NoMeters;
 import io.claudeflow.swarm.hivemind.leader.PlainAnswers;
+import io.claudeflow.swarm.hivemind.leader.term.AgentLease;
+import io.claudeflow.swarm.hivemind.leader.term.LeaderConfig;
 import io.claudeflow.swarm.hivemind.ledger.Ledger;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import io.vertx.core.Future;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.local.kubelet;
 
-import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.local.kubelet.PodReport.PodView;
 import io.claudeflow.swarm.local.kubelet.stream.CommandEnvironment;
 import io.claudeflow.swarm.local.process.ProcessRecord;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.local.kubelet;
 
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.Health;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.names.HostsFileResolverProvider;

@@ -2,10 +2,10 @@ package io.claudeflow.swarm.local.kubelet;
 
 import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.app.ApplicationFactory;
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.Health;
 import io.claudeflow.swarm.kit.app.ServiceRunner;
 import io.claudeflow.swarm.kit.config.ConfigException;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.local.kubelet;
 
 import io.claudeflow.swarm.kit.app.Application;
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.Health;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.local.kubelet;
 
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.ServiceRunner;
+import io.claudeflow.swarm.kit.config.Environment;
 
 /** Runs {@link EchoApplication} as a process. */
 public final class EchoMain {

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.claudeflow.swarm.kit.app.Application;
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.Health;
 import io.claudeflow.swarm.kit.cluster.ClusterConfig;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.local.kubelet.KubeletConfig.JavaCommand;
 import io.claudeflow.swarm.local.process.SearchPath;
 import io.vertx.core.Future;

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.kit.app;
 
+import io.claudeflow.swarm.kit.config.Environment;
 import io.vertx.core.Vertx;
 
 /** The composition root of a service. Used by its {@code Main} and by kubelets that run images inside their JVM. */

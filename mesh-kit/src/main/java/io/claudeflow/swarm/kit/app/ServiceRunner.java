@@ -3,6 +3,7 @@ package io.claudeflow.swarm.kit.app;
 import io.claudeflow.swarm.kit.cluster.ClusterConfig;
 import io.claudeflow.swarm.kit.cluster.MeshVertx;
 import io.claudeflow.swarm.kit.config.ConfigException;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.log.Logging;

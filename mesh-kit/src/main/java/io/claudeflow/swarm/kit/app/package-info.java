@@ -1,6 +1,6 @@
 /**
  * The life cycle of a service. An {@link io.claudeflow.swarm.kit.app.Application} is created from an
- * {@link io.claudeflow.swarm.kit.app.Environment}; its start-up steps define the start order, the reverse stop order, a deadline and the
+ * {@link io.claudeflow.swarm.kit.config.Environment}; its start-up steps define the start order, the reverse stop order, a deadline and the
  * health. Called by each service's Main and by the local kubelet.
  */
 @NullMarked

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.kit.cluster;
 
-import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.kit.tls;
 
-import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.vertx.core.http.ClientAuth;

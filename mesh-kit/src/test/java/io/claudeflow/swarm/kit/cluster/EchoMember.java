@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.kit.cluster;
 
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.ServiceRunner;
 import io.claudeflow.swarm.kit.app.StartupSteps;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.bus.Channel;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;

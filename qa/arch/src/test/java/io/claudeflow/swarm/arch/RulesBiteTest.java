@@ -14,7 +14,7 @@ class RulesBiteTest {
 
     @Test
     void rulesFailOnWrongCode() {
-        for (ArchRule rule : List.of(NamesTest.TYPES, ProcessTest.ENVIRONMENT,
+        for (ArchRule rule : List.of(NamesTest.TYPES, ProcessTest.ENVIRONMENT, CyclesTest.NO_CYCLES,
                 new VendorHomesTest.Home(List.of("com.tngtech.."), List.of("..nowhere.."), "a test").rule(),
                 new DoorsTest.Door("com.tngtech.archunit.core", List.of()).rule())) {
             assertThrows(AssertionError.class, () -> rule.check(WRONG), rule.getDescription());

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.cli.agent;
 
 import io.claudeflow.swarm.agent.AgentApplication;
 import io.claudeflow.swarm.kit.app.ApplicationFactory;
-import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.agent;
 
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.ServiceRunner;
+import io.claudeflow.swarm.kit.config.Environment;
 
 /** Runs a local agent as a separate process. */
 public final class Main {

@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.cli.Cli;
-import io.claudeflow.swarm.cli.CommandContext;
+import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.up.AotTraining;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.ToIntBiFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,6 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "train", hidden = true, description = "Run a swarm without output, for the launcher's AOT caches.")
 public final class AotTrainingCommand implements Callable<Integer> {
     private final CommandContext context;
+    private final ToIntBiFunction<CommandContext, String[]> commands;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Parameters(index = "0", paramLabel = "DIR", description = "A data directory that nobody needs afterwards.")
@@ -24,16 +25,18 @@ public final class AotTrainingCommand implements Callable<Integer> {
     @Option(names = "--use", description = "Only give the usual commands, to the swarm that lives in DIR.")
     private boolean use;
 
-    public AotTrainingCommand(CommandContext context) {
+    /** @param commands runs one command line */
+    public AotTrainingCommand(CommandContext context, ToIntBiFunction<CommandContext, String[]> commands) {
         this.context = context;
+        this.commands = commands;
     }
 
     @Override
     public Integer call() throws InterruptedException {
         var training = new AotTraining(context, folder);
         if (use) {
-            return training.use(Cli::run);
+            return training.use(commands);
         }
-        return training.live(() -> program.isEmpty() ? training.use(Cli::run) : training.useBy(program));
+        return training.live(() -> program.isEmpty() ? training.use(commands) : training.useBy(program));
     }
 }

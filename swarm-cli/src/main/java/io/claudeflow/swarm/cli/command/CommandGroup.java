@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.cli.ExitCode;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

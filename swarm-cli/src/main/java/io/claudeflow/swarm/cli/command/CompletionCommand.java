@@ -1,11 +1,12 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.cli.Cli;
-import io.claudeflow.swarm.cli.CommandContext;
-import io.claudeflow.swarm.cli.ExitCode;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.AutoComplete;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -15,18 +16,21 @@ import picocli.CommandLine.Parameters;
     "zsh: source <(swarm completion zsh)"})
 public final class CompletionCommand implements Callable<Integer> {
     private final CommandContext context;
+    private final Supplier<CommandLine> commandLine;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Parameters(paramLabel = "SHELL", description = "${COMPLETION-CANDIDATES}.")
     private For kind = For.BASH;
 
-    public CompletionCommand(CommandContext context) {
+    /** @param commandLine creates the command line with all commands */
+    public CompletionCommand(CommandContext context, Supplier<CommandLine> commandLine) {
         this.context = context;
+        this.commandLine = commandLine;
     }
 
     @Override
     public Integer call() {
-        var script = AutoComplete.bash("swarm", Cli.commandLine(context));
+        var script = AutoComplete.bash("swarm", commandLine.get());
         context.terminal().text(kind == For.ZSH ? "autoload -U +X bashcompinit && bashcompinit\n" + script : script);
         return ExitCode.OK;
     }

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.cli.CommandContext;
 import io.claudeflow.swarm.cli.decision.Decisions;
+import io.claudeflow.swarm.cli.process.CommandContext;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.cli.CommandContext;
-import io.claudeflow.swarm.cli.ExitCode;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.resource.Description;
 import io.claudeflow.swarm.cli.resource.Selection;
 import java.util.List;

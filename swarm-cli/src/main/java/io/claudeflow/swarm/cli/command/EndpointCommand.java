@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.cli.CommandContext;
-import io.claudeflow.swarm.cli.ExitCode;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.service.Endpoints;
 import io.claudeflow.swarm.cli.task.Clusters;
 import java.util.concurrent.Callable;

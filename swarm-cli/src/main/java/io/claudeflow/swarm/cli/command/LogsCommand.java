@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.cli.CommandContext;
-import io.claudeflow.swarm.cli.ExitCode;
 import io.claudeflow.swarm.cli.logs.LogRequest;
 import io.claudeflow.swarm.cli.logs.PodLogs;
 import io.claudeflow.swarm.cli.logs.PodSearch;
 import io.claudeflow.swarm.cli.logs.TaskLog;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.resource.ResourceWords;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.cli.CommandContext;
-import io.claudeflow.swarm.cli.ExitCode;
 import io.claudeflow.swarm.cli.model.ModelPrinter;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.service.NeuralClient;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

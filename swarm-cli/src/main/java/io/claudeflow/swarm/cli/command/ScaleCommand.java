@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.command;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.CommandContext;
-import io.claudeflow.swarm.cli.ExitCode;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.resource.ResourceWords;
 import io.claudeflow.swarm.cli.resource.Selection;
 import io.claudeflow.swarm.kit.error.ErrorCode;

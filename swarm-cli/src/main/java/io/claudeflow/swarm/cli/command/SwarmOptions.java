@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.cli.CommandContext;
 import io.claudeflow.swarm.cli.local.DataDirectory;
+import io.claudeflow.swarm.cli.process.CommandContext;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.cli.CommandContext;
-import io.claudeflow.swarm.cli.ExitCode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.graph.MermaidGraph;
 import io.claudeflow.swarm.cli.graph.SvgGraph;
 import io.claudeflow.swarm.cli.graph.TaskGraph;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.TaskPaths;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

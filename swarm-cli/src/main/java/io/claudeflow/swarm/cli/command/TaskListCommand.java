@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.cli.CommandContext;
+import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.resource.ListPrinter;
 import io.claudeflow.swarm.cli.resource.Output;
 import io.claudeflow.swarm.cli.resource.Selection;

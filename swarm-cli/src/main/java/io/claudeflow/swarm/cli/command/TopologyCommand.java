@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.cli.CommandContext;
-import io.claudeflow.swarm.cli.ExitCode;
 import io.claudeflow.swarm.cli.graph.AgentGraph;
 import io.claudeflow.swarm.cli.graph.MermaidGraph;
 import io.claudeflow.swarm.cli.graph.SvgGraph;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.decision;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.ExitCode;
 import io.claudeflow.swarm.cli.console.Terminal;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.service.HivemindClient;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

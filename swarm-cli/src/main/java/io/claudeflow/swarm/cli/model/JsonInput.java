@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.CommandContext;
 import io.claudeflow.swarm.cli.adapter.http.Json;
+import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.service.NeuralClient;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

@@ -2,11 +2,11 @@ package io.claudeflow.swarm.cli.resource;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.ExitCode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.Table;
 import io.claudeflow.swarm.cli.adapter.yaml.Documents;
 import io.claudeflow.swarm.cli.console.Terminal;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.ArrayList;

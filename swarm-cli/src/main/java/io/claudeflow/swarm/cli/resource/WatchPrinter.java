@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.cli.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.ExitCode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeWatch;
 import io.claudeflow.swarm.cli.adapter.kube.Table;
 import io.claudeflow.swarm.cli.adapter.yaml.Documents;
 import io.claudeflow.swarm.cli.console.Terminal;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.task;
 
-import io.claudeflow.swarm.cli.ExitCode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import java.util.Optional;
 
 /**

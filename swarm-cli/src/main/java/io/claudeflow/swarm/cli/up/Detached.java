@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.CommandContext;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.cli.local.RunRecord;
+import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.File;

@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.CommandContext;
-import io.claudeflow.swarm.cli.ExitCode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
 import io.claudeflow.swarm.cli.console.Age;
@@ -11,6 +9,8 @@ import io.claudeflow.swarm.cli.live.Board;
 import io.claudeflow.swarm.cli.live.LiveDisplay;
 import io.claudeflow.swarm.cli.live.Readiness;
 import io.claudeflow.swarm.cli.local.DataDirectory;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.cli.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.config.Environment;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import java.net.InetAddress;
 import java.net.URI;

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.leader.agents;
 
-import io.claudeflow.swarm.hivemind.leader.LeaderMetrics;
+import io.claudeflow.swarm.hivemind.leader.connections.ConnectedAgents;
+import io.claudeflow.swarm.hivemind.leader.term.LeaderMetrics;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;

@@ -1,11 +1,15 @@
 package io.claudeflow.swarm.hivemind.leader.agents;
 
-import io.claudeflow.swarm.hivemind.leader.LeaderConfig;
-import io.claudeflow.swarm.hivemind.leader.TermProposer;
-import io.claudeflow.swarm.hivemind.leader.TokenExpiryGrace;
-import io.claudeflow.swarm.hivemind.leader.agents.AgentSession.Registered;
+import io.claudeflow.swarm.hivemind.leader.callers.TokenExpiryGrace;
+import io.claudeflow.swarm.hivemind.leader.connections.AgentFrames;
+import io.claudeflow.swarm.hivemind.leader.connections.AgentSession;
+import io.claudeflow.swarm.hivemind.leader.connections.AgentSession.Registered;
+import io.claudeflow.swarm.hivemind.leader.connections.ConnectedAgents;
+import io.claudeflow.swarm.hivemind.leader.decisions.AwaitedVoters;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
 import io.claudeflow.swarm.hivemind.leader.dispatch.StepsByAgent;
+import io.claudeflow.swarm.hivemind.leader.term.LeaderConfig;
+import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;

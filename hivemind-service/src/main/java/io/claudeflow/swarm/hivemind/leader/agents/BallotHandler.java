@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.hivemind.leader.agents;
 
+import io.claudeflow.swarm.hivemind.leader.connections.AgentFrames;
+import io.claudeflow.swarm.hivemind.leader.connections.ConnectedAgents;
 import io.claudeflow.swarm.hivemind.leader.decisions.DecisionService;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests;
 import io.claudeflow.swarm.kit.error.ErrorCode;

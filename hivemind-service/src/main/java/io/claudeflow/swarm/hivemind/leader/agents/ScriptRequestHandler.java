@@ -1,5 +1,8 @@
 package io.claudeflow.swarm.hivemind.leader.agents;
 
+import io.claudeflow.swarm.hivemind.leader.connections.AgentFrames;
+import io.claudeflow.swarm.hivemind.leader.connections.ConnectedAgents;
+import io.claudeflow.swarm.hivemind.leader.connections.SubtaskVariables;
 import io.claudeflow.swarm.hivemind.leader.dispatch.TopologyPlacement;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskSubmissions;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;

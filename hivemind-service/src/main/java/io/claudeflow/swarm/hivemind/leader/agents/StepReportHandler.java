@@ -1,8 +1,12 @@
 package io.claudeflow.swarm.hivemind.leader.agents;
 
-import io.claudeflow.swarm.hivemind.leader.TermProposer;
-import io.claudeflow.swarm.hivemind.leader.agents.AgentSession.Registered;
+import io.claudeflow.swarm.hivemind.leader.connections.AgentFrames;
+import io.claudeflow.swarm.hivemind.leader.connections.AgentSession;
+import io.claudeflow.swarm.hivemind.leader.connections.AgentSession.Registered;
+import io.claudeflow.swarm.hivemind.leader.connections.ConnectedAgents;
+import io.claudeflow.swarm.hivemind.leader.connections.ProgressThrottle;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
+import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.Blob;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;

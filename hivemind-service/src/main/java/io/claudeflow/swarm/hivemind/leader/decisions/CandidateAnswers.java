@@ -1,18 +1,17 @@
 package io.claudeflow.swarm.hivemind.leader.decisions;
 
+import io.claudeflow.swarm.hivemind.decision.AnswerVote;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
-import io.claudeflow.swarm.hivemind.leader.TermProposer;
+import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
 import io.claudeflow.swarm.hivemind.scheduler.AgentRequirements;
-import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
-import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,15 +26,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class CandidateAnswers {
     private static final Logger LOG = LoggerFactory.getLogger(CandidateAnswers.class);
-    private static final String MODE = "mode";
-    private static final String MAJORITY = "majority";
-    private static final String DEADLINE = "deadline";
-    private static final String UNLIMITED = "365d";
-    private static final String MOST = "voters.max";
     private static final DecisionSettings ALL_ANSWER = new DecisionSettings(Map.of("close", "deadline"));
     /** Fewest agents if answers are judged by others: of two, each could only vote for the other's answer. */
     private static final int JUDGES = 3;
-    private static final String CANDIDATES = "candidates";
 
     private final LedgerView view;
     private final TermProposer log;
@@ -50,21 +43,6 @@ public final class CandidateAnswers {
         this.log = log;
         this.decisions = decisions;
         this.answers = answers;
-    }
-
-    /** The rules by which the answers to a task are voted on. Throws IllegalArgumentException when they are invalid. */
-    public static VotingRules rules(TaskSpec spec, DecisionSettings cluster) {
-        var run = spec.timeouts().run();
-        // With mode queen, only the queen would do the task: that takes effect if the task itself asks for it, not if the cluster does.
-        boolean queen = "queen".equals(cluster.fields().get(MODE));
-        var own = queen ? spec.consensus().or(MODE, MAJORITY) : spec.consensus();
-        var all = own.over(cluster);
-        // If answers are ballots, a round lasts by default as long as the task may run; if others judge them, as long as any other vote.
-        var said = VotingRules.judged(all)
-                ? all
-                : all.or(DEADLINE, run == null ? UNLIMITED : Durations.format(run));
-        var many = said.fields().get(CANDIDATES);
-        return VotingRules.of(many == null ? said : new DecisionSettings(Map.of(MOST, many)).over(said));
     }
 
     /** A task's state has changed; null: it was not in the ledger before, or has been removed. */
@@ -112,7 +90,7 @@ public final class CandidateAnswers {
         try {
             var cluster = view.settings().consensus();
             // For strategy adaptive, all agents must answer: only then is it known whether they agree.
-            rules = rules(task.spec(), task.birth().choice() == null ? cluster : ALL_ANSWER.over(cluster));
+            rules = AnswerVote.rules(task.spec(), task.birth().choice() == null ? cluster : ALL_ANSWER.over(cluster));
         } catch (IllegalArgumentException e) {
             // The cluster's settings have become invalid since the task was submitted; it waits until they are valid again.
             LOG.atWarn()

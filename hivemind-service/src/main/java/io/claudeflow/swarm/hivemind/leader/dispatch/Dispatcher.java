@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.hivemind.leader.dispatch;
 
-import io.claudeflow.swarm.hivemind.leader.TermProposer;
-import io.claudeflow.swarm.hivemind.leader.agents.AgentFrames;
-import io.claudeflow.swarm.hivemind.leader.agents.AgentSession;
-import io.claudeflow.swarm.hivemind.leader.agents.ConnectedAgents;
-import io.claudeflow.swarm.hivemind.leader.agents.ProgressThrottle;
+import io.claudeflow.swarm.hivemind.leader.connections.AgentFrames;
+import io.claudeflow.swarm.hivemind.leader.connections.AgentSession;
+import io.claudeflow.swarm.hivemind.leader.connections.ConnectedAgents;
+import io.claudeflow.swarm.hivemind.leader.connections.ProgressThrottle;
+import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader.dispatch;
 
-import io.claudeflow.swarm.hivemind.leader.TermProposer;
+import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.DecideSubtask;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.DecideSubtask.Decision;
 import io.claudeflow.swarm.hivemind.ledger.StepTrait;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader.dispatch;
 
-import io.claudeflow.swarm.hivemind.leader.agents.ConnectedAgents;
+import io.claudeflow.swarm.hivemind.leader.connections.ConnectedAgents;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.port.TopologyView;

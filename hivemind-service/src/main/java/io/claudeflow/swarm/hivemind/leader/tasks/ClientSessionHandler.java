@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.hivemind.leader.tasks;
 
-import io.claudeflow.swarm.hivemind.leader.CallerAuthenticator;
-import io.claudeflow.swarm.hivemind.leader.CallerIdentity;
-import io.claudeflow.swarm.hivemind.leader.LeaderConfig;
-import io.claudeflow.swarm.hivemind.leader.TermProposer;
-import io.claudeflow.swarm.hivemind.leader.TokenExpiryGrace;
+import io.claudeflow.swarm.hivemind.leader.callers.CallerAuthenticator;
+import io.claudeflow.swarm.hivemind.leader.callers.CallerIdentity;
+import io.claudeflow.swarm.hivemind.leader.callers.TokenExpiryGrace;
+import io.claudeflow.swarm.hivemind.leader.term.LeaderConfig;
+import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.ClientTask;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;

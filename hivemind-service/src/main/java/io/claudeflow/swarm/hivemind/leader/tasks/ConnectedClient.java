@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader.tasks;
 
-import io.claudeflow.swarm.hivemind.leader.CallerIdentity;
+import io.claudeflow.swarm.hivemind.leader.callers.CallerIdentity;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.hivemind.leader.tasks;
 
-import io.claudeflow.swarm.hivemind.leader.CallerAuthenticator;
-import io.claudeflow.swarm.hivemind.leader.LeaderConfig;
-import io.claudeflow.swarm.hivemind.leader.LedgerWaiters;
-import io.claudeflow.swarm.hivemind.leader.TermProposer;
+import io.claudeflow.swarm.hivemind.leader.callers.CallerAuthenticator;
 import io.claudeflow.swarm.hivemind.leader.dispatch.PlacementReport;
+import io.claudeflow.swarm.hivemind.leader.term.LeaderConfig;
+import io.claudeflow.swarm.hivemind.leader.term.LedgerWaiters;
+import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.ClientTask;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;

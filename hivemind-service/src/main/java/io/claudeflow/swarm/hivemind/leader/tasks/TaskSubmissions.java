@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.hivemind.leader.tasks;
 
-import io.claudeflow.swarm.hivemind.leader.LeaderMetrics;
-import io.claudeflow.swarm.hivemind.leader.ReleaseCompatibility;
-import io.claudeflow.swarm.hivemind.leader.TermProposer;
-import io.claudeflow.swarm.hivemind.leader.decisions.CandidateAnswers;
+import io.claudeflow.swarm.hivemind.decision.AnswerVote;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
+import io.claudeflow.swarm.hivemind.leader.term.LeaderMetrics;
+import io.claudeflow.swarm.hivemind.leader.term.ReleaseCompatibility;
+import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
@@ -133,7 +133,7 @@ public final class TaskSubmissions {
         }
         if (about.spec().strategy() == Strategy.CONSENSUS || about.spec().strategy() == Strategy.ADAPTIVE) {
             try {
-                CandidateAnswers.rules(about.spec(), view.settings().consensus());
+                AnswerVote.rules(about.spec(), view.settings().consensus());
             } catch (IllegalArgumentException e) {
                 return new SwarmException(ErrorCode.INVALID, "consensus." + e.getMessage());
             }

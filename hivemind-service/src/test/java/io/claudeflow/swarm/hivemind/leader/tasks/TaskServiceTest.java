@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.hivemind.leader.LedgerWaiters;
+import io.claudeflow.swarm.hivemind.leader.term.LedgerWaiters;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Caller;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Change;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.local.kubelet.stream;
 
-import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.config.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -17,10 +17,10 @@ public record ResourceRequests(String cpu, String memory, @Nullable String stora
     private static final ResourceRequests SMALL_OPERATOR = new ResourceRequests("100m", "192Mi", null);
     private static final ResourceRequests SMALL_HIVEMIND = new ResourceRequests("100m", "384Mi", "1Gi");
     private static final ResourceRequests SMALL_MEMORY = new ResourceRequests("50m", "64Mi", null);
-    static final ResourceRequests MEMORY_SUPERVISOR = new ResourceRequests("20m", "128Mi", null);
-    static final ResourceRequests AUTOSCALER = new ResourceRequests("50m", "128Mi", null);
-    static final ResourceRequests NEURAL = new ResourceRequests("50m", "256Mi", null);
-    static final ResourceRequests MEMORY_GATEWAY = new ResourceRequests("50m", "128Mi", null);
+    public static final ResourceRequests MEMORY_SUPERVISOR = new ResourceRequests("20m", "128Mi", null);
+    public static final ResourceRequests AUTOSCALER = new ResourceRequests("50m", "128Mi", null);
+    public static final ResourceRequests NEURAL = new ResourceRequests("50m", "256Mi", null);
+    public static final ResourceRequests MEMORY_GATEWAY = new ResourceRequests("50m", "128Mi", null);
     private static final ResourceRequests SMALL_AGENT = new ResourceRequests("50m", "128Mi", null);
 
     private static final ResourceRequests OPERATOR = new ResourceRequests("500m", "512Mi", null);
@@ -56,7 +56,7 @@ public record ResourceRequests(String cpu, String memory, @Nullable String stora
     }
 
     /** Requests with a limit of memory. The request is lowered to the limit, because Kubernetes refuses a higher one. */
-    ResourceRequirements within(Quantity limit) {
+    public ResourceRequirements within(Quantity limit) {
         var request = new Quantity(memory);
         return requirements().toBuilder()
                 .addToRequests("memory", request.compareTo(limit) > 0 ? limit : request)

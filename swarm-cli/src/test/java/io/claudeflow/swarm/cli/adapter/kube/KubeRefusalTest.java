@@ -2,7 +2,7 @@ package io.claudeflow.swarm.cli.adapter.kube;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.claudeflow.swarm.cli.ExitCode;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.memory.adapter.hazelcast.member;
 
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.ServiceRunner;
+import io.claudeflow.swarm.kit.config.Environment;
 
 /** Runs a member of the shared memory as a process. */
 public final class Main {

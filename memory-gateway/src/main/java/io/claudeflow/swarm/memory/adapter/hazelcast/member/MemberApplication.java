@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.memory.adapter.hazelcast.member;
 
 import io.claudeflow.swarm.kit.app.Application;
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.app.StartupSteps;
 import io.claudeflow.swarm.kit.app.SteppedApplication;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.metrics.Metrics;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
 import io.vertx.core.Vertx;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.memory.adapter.hazelcast.member;
 
-import io.claudeflow.swarm.kit.app.Environment;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;

@@ -3,8 +3,8 @@ package io.claudeflow.swarm.memory.adapter.hazelcast.member;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.config.ConfigException;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;

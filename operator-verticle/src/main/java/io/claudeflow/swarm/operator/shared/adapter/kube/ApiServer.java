@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.operator.shared.adapter.kube;
 
-import io.claudeflow.swarm.kit.app.Environment;
 import io.claudeflow.swarm.kit.config.ConfigException;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.fabric8.kubernetes.client.Config;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.leader.agents;
+package io.claudeflow.swarm.hivemind.leader.connections;
 
 import io.claudeflow.swarm.hivemind.port.AgentTransport;
 import io.claudeflow.swarm.hivemind.port.SessionId;
@@ -27,7 +27,7 @@ public final class ConnectedAgents {
     }
 
     /** Sends a frame to an agent over its present session; does nothing if it has none. */
-    void tell(String agentUid, GatewayFrame frame) {
+    public void tell(String agentUid, GatewayFrame frame) {
         var session = byAgent.get(agentUid);
         if (session != null) {
             transport.send(session.id, frame);
@@ -64,26 +64,26 @@ public final class ConnectedAgents {
 
     /** Connects an agent; returns the session that this one replaces, or null. */
     @Nullable
-    AgentSession connect(String agentUid, AgentSession session) {
+    public AgentSession connect(String agentUid, AgentSession session) {
         presence++;
         var before = byAgent.put(agentUid, session);
         return before == session ? null : before;
     }
 
-    void heard(String agentUid, long now) {
+    public void heard(String agentUid, long now) {
         heard.put(agentUid, now);
     }
 
     /** How long an agent has been silent, in milliseconds. */
-    long silence(String agentUid, long now) {
+    public long silence(String agentUid, long now) {
         return now - heard.getOrDefault(agentUid, began);
     }
 
-    void forget(String agentUid) {
+    public void forget(String agentUid) {
         heard.remove(agentUid);
     }
 
-    List<AgentSession> connected() {
+    public List<AgentSession> connected() {
         return new ArrayList<>(byAgent.values());
     }
 

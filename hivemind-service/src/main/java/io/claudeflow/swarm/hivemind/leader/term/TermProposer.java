@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.leader;
+package io.claudeflow.swarm.hivemind.leader.term;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
@@ -25,7 +25,7 @@ public final class TermProposer {
 
     private record Report(LedgerCommand command, Consumer<LedgerResult> then, long at) {}
 
-    TermProposer(LedgerLog ledger, LeaderMetrics meters) {
+    public TermProposer(LedgerLog ledger, LeaderMetrics meters) {
         this.ledger = ledger;
         this.meters = meters;
     }
@@ -66,7 +66,7 @@ public final class TermProposer {
         });
     }
 
-    void tick(long now) {
+    public void tick(long now) {
         ticked = now;
         for (int left = again.size(); left > 0; left--) {
             var report = again.removeFirst();
@@ -82,7 +82,7 @@ public final class TermProposer {
         return closed;
     }
 
-    void close() {
+    public void close() {
         closed = true;
         again.clear();
     }

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.leader.agents;
+package io.claudeflow.swarm.hivemind.leader.connections;
 
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.Assignment;
@@ -16,7 +16,7 @@ public final class AgentSession {
     /** Whether the agent has said that it takes no more steps. */
     public boolean draining;
 
-    AgentSession(SessionId id) {
+    public AgentSession(SessionId id) {
         this.id = id;
     }
 
@@ -33,11 +33,11 @@ public final class AgentSession {
         }
 
         /** Whether the other registration comes from an earlier stream of the same process, and was only delayed. */
-        boolean newerThan(Register other) {
+        public boolean newerThan(Register other) {
             return process.equals(other.getSession()) && stream > other.getStream();
         }
 
-        Registered renewed(Instant until) {
+        public Registered renewed(Instant until) {
             return new Registered(agentUid, podUid, process, stream, until);
         }
     }

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli;
+package io.claudeflow.swarm.cli.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +10,7 @@ public record Version(String number) {
     public static final Version CURRENT = read();
 
     private static Version read() {
-        try (var in = Version.class.getResourceAsStream("version.properties")) {
+        try (var in = Version.class.getResourceAsStream("/io/claudeflow/swarm/cli/version.properties")) {
             var properties = new Properties();
             if (in != null) {
                 properties.load(in);

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.leader;
+package io.claudeflow.swarm.hivemind.leader.callers;
 
 import io.claudeflow.swarm.hivemind.leader.dispatch.TopologyPlacement;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
@@ -12,7 +12,7 @@ public final class CallerAuthenticator {
     private final LedgerView view;
     private final TokenVerifier verifier;
 
-    CallerAuthenticator(LedgerView view, TokenVerifier verifier) {
+    public CallerAuthenticator(LedgerView view, TokenVerifier verifier) {
         this.view = view;
         this.verifier = verifier;
     }

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.leader;
+package io.claudeflow.swarm.hivemind.leader.term;
 
 /**
  * Settings of the leader.

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.leader;
+package io.claudeflow.swarm.hivemind.leader.term;
 
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.config.Settings;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.leader.agents;
+package io.claudeflow.swarm.hivemind.leader.connections;
 
 import io.claudeflow.swarm.hivemind.ledger.Results;
 import io.claudeflow.swarm.hivemind.ledger.Step;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The environment of a graph's steps: the step's item, and the results of the subtasks that it depends on. */
-final class SubtaskVariables {
+public final class SubtaskVariables {
     /** Most bytes of all results in one message; the other half of the message is for everything else. */
     private static final long ROOM = GrpcCalls.MESSAGE / 2;
     /** The same for an item of a subtask. Its agent reads what is longer once, and keeps it for the other items. */
@@ -89,7 +89,7 @@ final class SubtaskVariables {
     }
 
     /** A subtask's results from that item on, as many as fit into one message. */
-    static List<Said> page(Task task, String subtask, int from) {
+    public static List<Said> page(Task task, String subtask, int from) {
         var graph = new SubtaskGraph(task);
         var steps = task.spec().workflow().named(subtask).<List<Step>>map(graph::steps).orElse(List.of());
         var page = new ArrayList<Said>();

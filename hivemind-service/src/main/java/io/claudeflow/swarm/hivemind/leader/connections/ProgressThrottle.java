@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.leader.agents;
+package io.claudeflow.swarm.hivemind.leader.connections;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -36,11 +36,11 @@ public final class ProgressThrottle {
         }
     }
 
-    void started(StepKey step, String agentUid) {
+    public void started(StepKey step, String agentUid) {
         progress.computeIfAbsent(step, _ -> new Sample(agentUid)).startPending = true;
     }
 
-    void progress(StepKey step, String agentUid, long number, int percent, String message) {
+    public void progress(StepKey step, String agentUid, long number, int percent, String message) {
         var sample = progress.computeIfAbsent(step, _ -> new Sample(agentUid));
         if (number > sample.lastNumber) {
             sample.lastNumber = number;

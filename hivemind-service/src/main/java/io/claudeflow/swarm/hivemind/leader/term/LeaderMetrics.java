@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.leader;
+package io.claudeflow.swarm.hivemind.leader.term;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.Task;

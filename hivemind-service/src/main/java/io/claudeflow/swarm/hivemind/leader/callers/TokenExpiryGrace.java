@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.leader;
+package io.claudeflow.swarm.hivemind.leader.callers;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli;
+package io.claudeflow.swarm.cli.process;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli;
+package io.claudeflow.swarm.cli.process;
 
 import io.claudeflow.swarm.cli.console.Terminal;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Environment of a command, read from the process once in {@link Main}.
+ * Environment of a command, read from the process once in {@code Main}.
  *
  * @param terminal output streams
  * @param variables copy of the environment variables

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.leader;
+package io.claudeflow.swarm.hivemind.leader.term;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
@@ -18,7 +18,7 @@ public final class ReleaseCompatibility {
     private final LedgerLog ledger;
     private final AgentTransport transport;
 
-    ReleaseCompatibility(LedgerView view, LedgerLog ledger, AgentTransport transport) {
+    public ReleaseCompatibility(LedgerView view, LedgerLog ledger, AgentTransport transport) {
         this.view = view;
         this.ledger = ledger;
         this.transport = transport;
@@ -26,7 +26,7 @@ public final class ReleaseCompatibility {
 
     /** Ordinals of voters that have not reported that they read registers; null: unknown, because the voters are being changed. */
     @Nullable
-    List<Integer> behind() {
+    public List<Integer> behind() {
         if (!view.registers().isEmpty()) {
             // A register was written already, so every present voter can read them.
             return List.of();

@@ -1,7 +1,7 @@
-package io.claudeflow.swarm.hivemind.leader.agents;
+package io.claudeflow.swarm.hivemind.leader.connections;
 
 import com.google.protobuf.ByteString;
-import io.claudeflow.swarm.hivemind.leader.LeaderConfig;
+import io.claudeflow.swarm.hivemind.leader.term.LeaderConfig;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Verdict;
 import io.claudeflow.swarm.hivemind.ledger.Task;
@@ -32,15 +32,15 @@ public final class AgentFrames {
     }
 
     /** Whether a step belongs to this ledger's epoch. */
-    boolean current(Step step) {
+    public boolean current(Step step) {
         return step.getEpoch() == epoch;
     }
 
-    static StepKey key(Step step) {
+    public static StepKey key(Step step) {
         return new StepKey(step.getTaskUid(), step.getPath(), step.getAttempt());
     }
 
-    Step step(StepKey key) {
+    public Step step(StepKey key) {
         return Step.newBuilder()
                 .setTaskUid(key.taskUid())
                 .setPath(key.path())
@@ -49,7 +49,7 @@ public final class AgentFrames {
                 .build();
     }
 
-    static GatewayFrame welcome(String uid, String name, int max, LeaderConfig config) {
+    public static GatewayFrame welcome(String uid, String name, int max, LeaderConfig config) {
         return GatewayFrame.newBuilder()
                 .setWelcome(Welcome.newBuilder()
                         .setAgentUid(uid)
@@ -60,15 +60,15 @@ public final class AgentFrames {
                 .build();
     }
 
-    static GatewayFrame refused(String code, String message) {
+    public static GatewayFrame refused(String code, String message) {
         return GatewayFrame.newBuilder().setRefused(Refused.newBuilder().setCode(code).setMessage(message)).build();
     }
 
-    static GatewayFrame lease(long sequence) {
+    public static GatewayFrame lease(long sequence) {
         return GatewayFrame.newBuilder().setLeaseGrant(LeaseGrant.newBuilder().setSequence(sequence)).build();
     }
 
-    static GatewayFrame drain(long millis) {
+    public static GatewayFrame drain(long millis) {
         return GatewayFrame.newBuilder().setDrain(Drain.newBuilder().setDeadlineMillis(millis)).build();
     }
 
@@ -79,7 +79,7 @@ public final class AgentFrames {
                 .build();
     }
 
-    static GatewayFrame ack(Step step, Verdict.Kind verdict) {
+    public static GatewayFrame ack(Step step, Verdict.Kind verdict) {
         return GatewayFrame.newBuilder()
                 .setResultAck(ResultAck.newBuilder().setStep(step).setVerdict(switch (verdict) {
                     case STORED -> ResultAck.Verdict.STORED;
@@ -94,7 +94,7 @@ public final class AgentFrames {
         return ack(step(key), Verdict.Kind.FENCED);
     }
 
-    static GatewayFrame checkpointAck(Step step, long number) {
+    public static GatewayFrame checkpointAck(Step step, long number) {
         return GatewayFrame.newBuilder()
                 .setCheckpointAck(CheckpointAck.newBuilder().setStep(step).setNumber(number))
                 .build();
@@ -142,7 +142,7 @@ public final class AgentFrames {
         return duration == null ? 0 : Math.max(1, duration.toMillis());
     }
 
-    static Ending ending(Outcome outcome) {
+    public static Ending ending(Outcome outcome) {
         return switch (outcome) {
             case SUCCEEDED -> Ending.SUCCEEDED;
             case TIMED_OUT -> Ending.TIMED_OUT;

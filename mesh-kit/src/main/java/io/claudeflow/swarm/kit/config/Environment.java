@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.kit.app;
+package io.claudeflow.swarm.kit.config;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
-package io.claudeflow.swarm.hivemind.leader.agents;
+package io.claudeflow.swarm.hivemind.leader.decisions;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.VotingRules.Mode;
-import io.claudeflow.swarm.hivemind.leader.TermProposer;
 import io.claudeflow.swarm.hivemind.leader.dispatch.StepsByAgent;
+import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
@@ -89,16 +89,16 @@ public final class AwaitedVoters {
                 : log.submit(new LedgerCommand.DeclareAgents(waiting, null)).compose(_ -> log.submit(removal));
     }
 
-    void registered(Agent agent) {
+    public void registered(Agent agent) {
         registered.put(agent.uid(), agent.declaration().podUid());
     }
 
-    void gone(String agentUid) {
+    public void gone(String agentUid) {
         registered.remove(agentUid);
     }
 
     /** Whether an agent without steps that has been silent for so many milliseconds is still waited for, though its lease has ended. */
-    boolean awaits(Agent agent, long silence) {
+    public boolean awaits(Agent agent, long silence) {
         var decisions = ballotsOwed(agent);
         if (decisions.stream().anyMatch(decision -> !decision.rules().secondEdition())) {
             return silence < FIRST_EDITION_PATIENCE_MILLIS;
@@ -108,7 +108,7 @@ public final class AwaitedVoters {
     }
 
     /** Removes an agent without a pod once it is no longer waited for. */
-    void release(Agent agent, long silence) {
+    public void release(Agent agent, long silence) {
         if (!awaits(agent, silence) && removing.add(agent.uid())) {
             log.submit(new LedgerCommand.RemoveAgents(List.of(agent.declaration().podUid()), "its pod is gone"))
                     .onComplete(_ -> removing.remove(agent.uid()));

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.leader.agents;
+package io.claudeflow.swarm.hivemind.leader.connections;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

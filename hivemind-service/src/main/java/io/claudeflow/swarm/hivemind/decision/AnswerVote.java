@@ -1,0 +1,33 @@
+package io.claudeflow.swarm.hivemind.decision;
+
+import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import java.util.Map;
+
+/** The vote on the answers to a task that several agents do. */
+public final class AnswerVote {
+    private static final String MODE = "mode";
+    private static final String MAJORITY = "majority";
+    private static final String DEADLINE = "deadline";
+    private static final String UNLIMITED = "365d";
+    private static final String MOST = "voters.max";
+    private static final String CANDIDATES = "candidates";
+
+    private AnswerVote() {}
+
+    /** The rules by which the answers to a task are voted on. Throws IllegalArgumentException when they are invalid. */
+    public static VotingRules rules(TaskSpec spec, DecisionSettings cluster) {
+        var run = spec.timeouts().run();
+        // With mode queen, only the queen would do the task: that takes effect if the task itself asks for it, not if the cluster does.
+        boolean queen = "queen".equals(cluster.fields().get(MODE));
+        var own = queen ? spec.consensus().or(MODE, MAJORITY) : spec.consensus();
+        var all = own.over(cluster);
+        // If answers are ballots, a round lasts by default as long as the task may run; if others judge them, as long as any other vote.
+        var said = VotingRules.judged(all)
+                ? all
+                : all.or(DEADLINE, run == null ? UNLIMITED : Durations.format(run));
+        var many = said.fields().get(CANDIDATES);
+        return VotingRules.of(many == null ? said : new DecisionSettings(Map.of(MOST, many)).over(said));
+    }
+}
