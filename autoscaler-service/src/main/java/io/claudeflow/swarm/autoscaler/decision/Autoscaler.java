@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.autoscaler.decision;
 
 import io.claudeflow.swarm.autoscaler.forecast.Quantiles;
-import io.claudeflow.swarm.autoscaler.metric.MetricStore;
 import io.claudeflow.swarm.autoscaler.metric.Reading;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.autoscaler.Fleet;
+import io.claudeflow.swarm.mesh.autoscaler.LedgerMetric;
 import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingDecision;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
@@ -38,7 +38,7 @@ public final class Autoscaler {
                 .stream()
                 .filter(metric -> metric.kind() == ScalingPolicy.Target.VALUE
                         || metric.kind() == ScalingPolicy.Target.AVERAGE_VALUE)
-                .filter(metric -> metric.query().isEmpty() && !MetricStore.ofLedger(metric.name()))
+                .filter(metric -> metric.query().isEmpty() && LedgerMetric.of(metric.name()).isEmpty())
                 .map(ScalingPolicy.Metric::name)
                 .toList();
         var decision = evaluator.decide(seconds.getAsDouble(), policy, fleet);

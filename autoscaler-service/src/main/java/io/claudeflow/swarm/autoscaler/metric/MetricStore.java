@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.autoscaler.metric;
 
+import io.claudeflow.swarm.mesh.autoscaler.LedgerMetric;
 import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
 import java.util.ArrayDeque;
@@ -16,23 +17,12 @@ public final class MetricStore {
     private static final int UTILIZATION_WINDOW = 15;
     private static final int LEDGER_SILENT = 10;
     private static final int CUSTOM_EXPIRES = 300;
-    private static final Map<String, ToDoubleFunction<MetricStore>> LEDGER = Map.of( //
-            "task_queue_depth", store -> store.samples.getLast().queued(), //
-            "pending_tasks", store -> store.samples.getLast().pendingTasks(), //
-            "avg_task_duration", store -> store.ends().mapToDouble(LoadSample.Timing::ran).average().orElse(0), //
-            "task_latency", MetricStore::latency, //
-            "task_throughput", store -> store.sum(LoadSample::ended) / store.samples.size(), //
-            "task_error_rate", store -> store.sum(LoadSample::failed) / Math.max(1, store.sum(LoadSample::ended)));
 
     private final Deque<LoadSample> samples = new ArrayDeque<>();
     private final Map<String, Reported> custom = new HashMap<>();
     private double heard = Double.NEGATIVE_INFINITY;
 
     private record Reported(double time, Reading reading) {}
-
-    public static boolean ofLedger(String name) {
-        return LEDGER.containsKey(name);
-    }
 
     public void observe(double now, LoadSample sample) {
         if (samples.size() == WINDOW) {
@@ -62,11 +52,11 @@ public final class MetricStore {
     }
 
     public Reading read(double now, ScalingPolicy.Metric metric) {
-        var ledger = metric.query().isEmpty() ? LEDGER.get(metric.name()) : null;
-        if (ledger != null) {
+        var ledger = LedgerMetric.of(metric.name());
+        if (ledger.isPresent() && metric.query().isEmpty()) {
             return load(now).isEmpty()
                     ? new Reading.Missing("the hive-mind is silent")
-                    : Reading.of(ledger.applyAsDouble(this));
+                    : Reading.of(value(ledger.get()));
         }
         var reported = custom.get(metric.name());
         if (reported != null && now - reported.time() <= CUSTOM_EXPIRES) {
@@ -75,6 +65,17 @@ public final class MetricStore {
         return new Reading.Missing(metric.query().isEmpty()
                 ? "nobody has sent it in 5 minutes; see swarm-agent metric"
                 : "Prometheus has not answered yet");
+    }
+
+    private double value(LedgerMetric metric) {
+        return switch (metric) {
+            case TASK_QUEUE_DEPTH -> samples.getLast().queued();
+            case PENDING_TASKS -> samples.getLast().pendingTasks();
+            case TASK_THROUGHPUT -> sum(LoadSample::ended) / samples.size();
+            case AVG_TASK_DURATION -> ends().mapToDouble(LoadSample.Timing::ran).average().orElse(0);
+            case TASK_LATENCY -> latency();
+            case TASK_ERROR_RATE -> sum(LoadSample::failed) / Math.max(1, sum(LoadSample::ended));
+        };
     }
 
     /** Steps that still wait count too: otherwise a swarm that does nothing would have no latency. */

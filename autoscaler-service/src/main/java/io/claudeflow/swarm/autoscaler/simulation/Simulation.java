@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.autoscaler.simulation;
 
-import io.claudeflow.swarm.autoscaler.metric.MetricStore;
+import io.claudeflow.swarm.mesh.autoscaler.LedgerMetric;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
         return policy.metrics()
                 .stream()
                 .filter(metric -> !metric.query().isEmpty()
-                        || !MetricStore.ofLedger(metric.name()) && !metric.name().equals(ScalingPolicy.UTILIZATION))
+                        || LedgerMetric.of(metric.name()).isEmpty() && !metric.name().equals(ScalingPolicy.UTILIZATION))
                 .toList();
     }
 

@@ -4,19 +4,18 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MetricSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.PredictionSpec;
 import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.mesh.autoscaler.LedgerMetric;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HPAScalingPolicy;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HPAScalingRules;
 import java.util.ArrayList;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Fills in the defaults of {@code spec.autoscaling}, and reads the units of its targets. */
 public final class ScalingPolicies {
-    private static final Set<String> TIMES = Set.of("avg_task_duration", "task_latency");
     private static final Pattern TARGET = Pattern.compile("(-?[0-9.]+)(.*)");
 
     private ScalingPolicies() {}
@@ -55,13 +54,14 @@ public final class ScalingPolicies {
         if (unit.equals("%")) {
             return new ScalingPolicy.Metric(name, ScalingPolicy.Target.VALUE, number / 100, query);
         }
-        if (unit.matches(TIMES.contains(name) ? "ms|s|m|h|d" : "ms|s|h|d")) {
+        var measured = LedgerMetric.of(name).map(LedgerMetric::unit).orElse(LedgerMetric.Unit.AMOUNT);
+        if (unit.matches(measured == LedgerMetric.Unit.SECONDS ? "ms|s|m|h|d" : "ms|s|h|d")) {
             return new ScalingPolicy.Metric(name, ScalingPolicy.Target.VALUE,
                     number * Durations.parse("1" + unit).toMillis() / 1e3, query);
         }
-        var kind = TIMES.contains(name) || name.equals("task_error_rate")
-                ? ScalingPolicy.Target.VALUE
-                : ScalingPolicy.Target.AVERAGE_VALUE;
+        var kind = measured == LedgerMetric.Unit.AMOUNT
+                ? ScalingPolicy.Target.AVERAGE_VALUE
+                : ScalingPolicy.Target.VALUE;
         return new ScalingPolicy.Metric(name, custom ? kind : ScalingPolicy.Target.USAGE,
                 new Quantity(target.group()).getNumericalAmount().doubleValue(), query);
     }
