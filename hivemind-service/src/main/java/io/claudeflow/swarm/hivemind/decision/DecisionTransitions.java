@@ -8,7 +8,6 @@ import io.claudeflow.swarm.hivemind.decision.Tally.Result;
 import io.claudeflow.swarm.hivemind.decision.VotingRules.Mode;
 import io.claudeflow.swarm.hivemind.decision.VotingRules.TieBreak;
 import io.claudeflow.swarm.hivemind.decision.VotingRules.VetoBy;
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,9 +51,7 @@ public record DecisionTransitions(long time, Instant wall, @Nullable Voter queen
      */
     public Decision judge(Decision decision, int answered) {
         var answers = decision.question();
-        var rules = decision.rules();
-        var share = rules.quorum().multiply(BigDecimal.valueOf(decision.electorate().size()));
-        if (answered < rules.minBallots() || BigDecimal.valueOf(answered).compareTo(share) < 0) {
+        if (!Tally.reachesQuorum(decision.rules(), answered, answered, decision.electorate().size())) {
             return end(decision, Outcome.Kind.NO_QUORUM, "TooFewAnswers");
         }
         return answers.options().size() == 1

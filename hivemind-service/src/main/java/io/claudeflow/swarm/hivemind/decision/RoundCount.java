@@ -4,7 +4,6 @@ import io.claudeflow.swarm.hivemind.decision.Question.Kind;
 import io.claudeflow.swarm.hivemind.decision.Tally.Result;
 import io.claudeflow.swarm.hivemind.decision.VotingRules.Mode;
 import io.claudeflow.swarm.hivemind.decision.VotingRules.TieBreak;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -74,17 +73,8 @@ public final class RoundCount {
         return cast - abstained;
     }
 
-    // Quorum.
-
     private boolean quorate(long base) {
-        return rules.mode() == Mode.QUEEN
-                ? decisiveBallots() > 0
-                : decisiveBallots() >= rules.minBallots() && reaches(castWeight, base, rules.quorum())
-                        && (!rules.reachable() || 2 * castWeight > weight);
-    }
-
-    private static boolean reaches(long part, long whole, @Nullable BigDecimal share) {
-        return share == null || BigDecimal.valueOf(part).compareTo(share.multiply(BigDecimal.valueOf(whole))) >= 0;
+        return Tally.quorate(rules, decisiveBallots(), castWeight, base, weight);
     }
 
     // Result.
@@ -131,7 +121,7 @@ public final class RoundCount {
                 if (leaders.size() > 1) {
                     yield tie(leaders);
                 }
-                boolean enough = 2 * votes[first] > decisive && reaches(votes[first], decisive, rules.threshold());
+                boolean enough = 2 * votes[first] > decisive && Tally.reaches(votes[first], decisive, rules.threshold());
                 yield enough ? chosen(first, "") : undecided();
             }
         };
@@ -215,7 +205,7 @@ public final class RoundCount {
      */
     boolean awaitsLost() {
         return rules.secondEdition() && !answers && lost > 0 && !tally().result().decided()
-                && decisiveBallots() + open + lost >= rules.minBallots();
+                && Tally.enoughBallots(rules, decisiveBallots() + open + lost);
     }
 
     /**
@@ -229,8 +219,7 @@ public final class RoundCount {
         if (rules.mode() == Mode.QUEEN) {
             return false;
         }
-        if (decisiveBallots() + open < rules.minBallots()
-                || !rules.reachable() && !reaches(castWeight + openWeight, weight, rules.quorum())) {
+        if (!Tally.quorumPossible(rules, decisiveBallots() + open, castWeight + openWeight, weight)) {
             return true;
         }
         // Lost voters may come back, and then the quorum is a share of a larger weight.
@@ -248,7 +237,7 @@ public final class RoundCount {
     private boolean majoritySettled() {
         long all = decisive + openWeight + returning();
         long first = most();
-        boolean won = 2 * first > all && reaches(first, all, rules.threshold());
+        boolean won = 2 * first > all && Tally.reaches(first, all, rules.threshold());
         return yesOrNo ? won && votes[0] == first || cannotBeApproved() : won;
     }
 
@@ -260,6 +249,6 @@ public final class RoundCount {
     private boolean cannotBeApproved() {
         long most = votes[0] + openWeight + returning();
         boolean tie = rules.tieBreak() != TieBreak.STATUS_QUO && most >= votes[1];
-        return !tie && !(most > votes[1] && reaches(most, most + votes[1], rules.threshold()));
+        return !tie && !(most > votes[1] && Tally.reaches(most, most + votes[1], rules.threshold()));
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a round, or what it would be if nobody else voted. Weights are in millionths.
+ * The result of a round, or what it would be if nobody else voted, and the rule of the quorum. Weights are in millionths.
  *
  * @param voters     number of voters
  * @param cast       number of them that cast a ballot
@@ -39,6 +39,42 @@ public record Tally(int round, int voters, int cast, int abstained, int lost, lo
 
     public Tally {
         votes = List.copyOf(votes);
+    }
+
+    /**
+     * Whether the ballots of a round are a quorum. The queen alone needs none. A quorum of the reachable voters also needs more than half
+     * of the whole weight.
+     *
+     * @param ballots number of those that choose an option
+     * @param base    weight of which the quorum is a share
+     * @param weight  of the whole electorate
+     */
+    static boolean quorate(VotingRules rules, int ballots, long castWeight, long base, long weight) {
+        return rules.mode() == VotingRules.Mode.QUEEN
+                ? ballots > 0
+                : reachesQuorum(rules, ballots, castWeight, base) && (!rules.reachable() || 2 * castWeight > weight);
+    }
+
+    /** Whether so many ballots or answers are at least {@code minBallots}, and their weight at least the share {@code quorum} of the base. */
+    static boolean reachesQuorum(VotingRules rules, int ballots, long castWeight, long base) {
+        return enoughBallots(rules, ballots) && reaches(castWeight, base, rules.quorum());
+    }
+
+    /**
+     * Whether a round can still get a quorum with these ballots and this weight at most. The base of a quorum of the reachable voters
+     * shrinks with each lost voter, so then only the number of ballots can rule it out.
+     */
+    static boolean quorumPossible(VotingRules rules, int ballots, long castWeight, long weight) {
+        return rules.reachable() ? enoughBallots(rules, ballots) : reachesQuorum(rules, ballots, castWeight, weight);
+    }
+
+    static boolean enoughBallots(VotingRules rules, int ballots) {
+        return ballots >= rules.minBallots();
+    }
+
+    /** Whether the part is at least that share of the whole, compared exactly; without a share it always is. */
+    static boolean reaches(long part, long whole, @Nullable BigDecimal share) {
+        return share == null || BigDecimal.valueOf(part).compareTo(share.multiply(BigDecimal.valueOf(whole))) >= 0;
     }
 
     /** Share of the electorate's weight that cast a ballot, to four digits. */
