@@ -340,12 +340,12 @@ final class LedgerState {
         retries = retries.at(time).submitted();
     }
 
-    /** Takes one retry from the budget; false: it is used up. */
-    boolean takeRetry() {
-        var now = retries.at(time);
-        boolean allowed = now.allows();
-        retries = allowed ? now.retried() : now;
-        return allowed;
+    /** The milliseconds that a failed step waits; its retry is taken from the budget. */
+    long takeBackoff(Task task, Step step) {
+        long seed = salt ^ ((long) task.uid().hashCode() << 32) ^ step.begun();
+        var backoff = retries.backoff(task.spec().retries(), step.charged(), seed, time);
+        retries = backoff.left();
+        return backoff.millis();
     }
 
     /** The logged time when that duration has passed. */

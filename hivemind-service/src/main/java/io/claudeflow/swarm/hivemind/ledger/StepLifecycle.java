@@ -101,7 +101,7 @@ final class StepLifecycle {
         } else if (step.charged() >= task.spec().retries().limit() || AnswerRules.refuses(step, why)) {
             end(task, lost, TaskPhase.FAILED, why);
         } else {
-            var retry = lost.charge().to(StepPhase.BACKOFF, state.time + backoff(task, step));
+            var retry = lost.charge().to(StepPhase.BACKOFF, state.time + state.takeBackoff(task, step));
             state.put(state.note(task.with(suspended(task, retry)), "Retrying", step.assignment(), step.begun(),
                     why.message + "; tries again"));
         }
@@ -284,24 +284,6 @@ final class StepLifecycle {
                 state.forget(last);
             }
         }
-    }
-
-    private long backoff(Task task, Step step) {
-        var retries = task.spec().retries();
-        long base = Math.max(1, retries.backoff().toMillis());
-        long most = Math.max(base, retries.maxBackoff().toMillis());
-        int doublings = Math.min(step.charged(), 30);
-        long plain = base > most >> doublings || !state.takeRetry() ? most : base << doublings;
-        long random = mix(state.salt ^ ((long) task.uid().hashCode() << 32) ^ step.begun());
-        return Math.max(1, plain * 8 / 10 + Math.floorMod(random, Math.max(1, plain * 4 / 10)));
-    }
-
-    /** Steele, Lea, Flood: Fast Splittable Pseudorandom Number Generators (2014), the mixing function. */
-    private static long mix(long value) {
-        long z = value + 0x9e3779b97f4a7c15L;
-        z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
-        z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
-        return z ^ (z >>> 31);
     }
 
     private long after(@Nullable Duration duration) {
