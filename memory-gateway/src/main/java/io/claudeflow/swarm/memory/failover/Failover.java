@@ -1,8 +1,15 @@
 package io.claudeflow.swarm.memory.failover;
 
 import io.claudeflow.swarm.memory.failover.Copy.Role;
+import io.claudeflow.swarm.memory.failover.Leadership.Vote;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** Decides the next action of one copy. Only the copy's own supervisor calls this and carries out the actions, one at a time. */
+/**
+ * Decides the next action of one copy, and which copy is promoted to primary. Only the copy's own supervisor calls this and carries out the
+ * actions, one at a time.
+ */
 public final class Failover {
     /** The next action of a copy. */
     public sealed interface Action {
@@ -43,7 +50,7 @@ public final class Failover {
         }
         if (primary == null && copy.role() == Role.PRIMARY) {
             // A release that did not use the ledger has made this copy the primary.
-            return new Action.Propose(leadership.claimed(copy.vote()));
+            return new Action.Propose(promoted(leadership, copy.vote()));
         }
         if (primary != null && led) {
             if (voted.isPresent()) {
@@ -61,6 +68,32 @@ public final class Failover {
         }
         return voted.isPresent() && voted.get().run().equals(copy.run())
                 ? STAY
-                : new Action.Propose(leadership.with(copy.vote(), copies));
+                : new Action.Propose(counted(leadership, copy.vote(), copies));
+    }
+
+    /** Adds a vote. When there are enough votes, the copy with the highest position is promoted. */
+    private static Leadership counted(Leadership leadership, Vote vote, int copies) {
+        var all = Stream.concat(leadership.without(vote.pod()).votes().stream(), Stream.of(vote)).toList();
+        return enough(leadership.epoch(), all, copies)
+                ? promoted(leadership, all.stream().max(Comparator.comparing(Vote::position)).orElse(vote))
+                : new Leadership(leadership.epoch(), leadership.primary(), all);
+    }
+
+    /** Makes a copy the primary of a new epoch. */
+    private static Leadership promoted(Leadership leadership, Vote copy) {
+        return new Leadership(Math.max(leadership.epoch(), copy.position().epoch()) + 1, copy, List.of());
+    }
+
+    /**
+     * Whether there are enough votes to choose a primary. An acknowledged write is on a majority of the copies. So at least one complete
+     * voter has it as soon as the complete voters overlap with every majority, and the voter with the highest position has all acknowledged
+     * writes. When all copies have voted, there is nothing left to wait for. When nothing was ever acknowledged, a majority of empty copies
+     * is enough.
+     */
+    private static boolean enough(long epoch, List<Vote> all, int copies) {
+        int majority = copies / 2 + 1;
+        long whole = all.stream().filter(vote -> vote.position().whole()).count();
+        return whole > copies - majority || all.size() == copies
+                || epoch == 0 && whole == 0 && all.size() >= majority;
     }
 }

@@ -1,9 +1,7 @@
 package io.claudeflow.swarm.memory.failover;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,35 +33,5 @@ public record Leadership(long epoch, @Nullable Vote primary, List<Vote> votes) {
 
     Leadership without(String pod) {
         return new Leadership(epoch, primary, votes.stream().filter(vote -> !vote.pod().equals(pod)).toList());
-    }
-
-    /** Makes a copy the primary without a vote. */
-    Leadership claimed(Vote by) {
-        return new Leadership(Math.max(epoch, by.position().epoch()) + 1, by, List.of());
-    }
-
-    /**
-     * Adds a vote, and chooses the new primary when there are enough votes.
-     *
-     * @param copies the total number of copies
-     */
-    Leadership with(Vote vote, int copies) {
-        var all = Stream.concat(without(vote.pod()).votes().stream(), Stream.of(vote)).toList();
-        return enough(all, copies)
-                ? claimed(all.stream().max(Comparator.comparing(Vote::position)).orElse(vote))
-                : new Leadership(epoch, primary, all);
-    }
-
-    /**
-     * Whether there are enough votes to choose a primary. An acknowledged write is on a majority of the copies. So at least one complete
-     * voter has it as soon as the complete voters overlap with every majority, and the voter with the highest position has all acknowledged
-     * writes. When all copies have voted, there is nothing left to wait for. When nothing was ever acknowledged, a majority of empty copies
-     * is enough.
-     */
-    private boolean enough(List<Vote> all, int copies) {
-        int majority = copies / 2 + 1;
-        long whole = all.stream().filter(vote -> vote.position().whole()).count();
-        return whole > copies - majority || all.size() == copies
-                || epoch == 0 && whole == 0 && all.size() >= majority;
     }
 }
