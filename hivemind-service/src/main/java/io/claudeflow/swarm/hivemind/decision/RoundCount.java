@@ -121,7 +121,8 @@ public final class RoundCount {
                 if (leaders.size() > 1) {
                     yield tie(leaders);
                 }
-                boolean enough = 2 * votes[first] > decisive && Tally.reaches(votes[first], decisive, rules.threshold());
+                boolean enough = 2 * votes[first] > decisive
+                        && Tally.reaches(votes[first], decisive, rules.threshold());
                 yield enough ? chosen(first, "") : undecided();
             }
         };

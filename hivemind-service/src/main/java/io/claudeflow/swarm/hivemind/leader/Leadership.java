@@ -108,7 +108,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         costs = scheduler.costs();
         var placements = new PlacementReport(view, scheduler, dispatch::cordoned, log::now);
         var releases = new ReleaseCompatibility(view, ledger, transport);
-        var submissions = new TaskSubmissions(view, log, dispatch, releases, meters);
+        var submissions = new TaskSubmissions(config.cluster(), view, log, dispatch, releases, meters);
         var scripts = new ScriptRequestHandler(view, submissions, sessions);
         var callers = new CallerAuthenticator(view, needs.verifier());
         decisions = new DecisionService(view, log, callers, dispatch::positions, releases, meters, now);
@@ -126,7 +126,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
                 new RegisterService(view, log, releases), placements, costs, dispatch, voters, states::presence,
                 ledger::certain);
         clients = new ClientSessionHandler(config, view, log, needs.clientTransport(), callers, submissions);
-        requests = new TaskService(config, view, log, callers, submissions, placements, now);
+        requests = new TaskService(view, log, callers, submissions, placements, now);
         services = new LeaderServices(requests, decisions,
                 new TopologyReport(view, dispatch::positions, sessions, stepsByAgent)::get);
         load = new LoadPublisher(needs, view, dispatch, candidates);

@@ -50,9 +50,10 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
     protected final List<GatewayFrame> sent = new ArrayList<>();
     public final Map<SessionId, List<GatewayFrame>> told = new HashMap<>();
     protected final List<LoadSample> loads = new ArrayList<>();
+    protected final TestClientTransport clients = new TestClientTransport();
     public final Coordinator leader = new Coordinator(new LeaderDependencies(
             new LeaderConfig("uid", "c", 0, new AgentLease(Duration.ofSeconds(5), Duration.ofSeconds(1))), this, this,
-            new TestClientTransport(),
+            clients,
             (token, _) -> new Verification.Agent(token, token, Instant.MAX.minusSeconds(100)),
             (_, _, _) -> Future.succeededFuture(true), new PlainAnswers(answer -> answer), new NoMeters(), _ -> {},
             loads::add, every -> pace = every, this::now, () -> Instant.EPOCH), _ -> {});

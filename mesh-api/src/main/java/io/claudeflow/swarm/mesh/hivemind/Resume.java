@@ -14,8 +14,22 @@ import org.jspecify.annotations.Nullable;
 public record Resume(boolean enabled, @Nullable Duration interval, List<String> paths) {
     /** Every attempt starts from the beginning. */
     public static final Resume NEVER = new Resume(false, null, List.of());
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     public Resume {
         paths = List.copyOf(paths);
+    }
+
+    /**
+     * How a submitted task resumes.
+     *
+     * @param interval null: every 5 s
+     * @param path     null: only the script takes checkpoints, and the interval does not apply
+     */
+    public static Resume of(boolean enabled, @Nullable Duration interval, @Nullable String path) {
+        if (path == null) {
+            return enabled ? new Resume(true, null, List.of()) : NEVER;
+        }
+        return new Resume(enabled, interval == null ? INTERVAL : interval, List.of(path));
     }
 }

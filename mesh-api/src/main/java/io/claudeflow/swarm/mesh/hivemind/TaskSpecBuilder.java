@@ -2,8 +2,12 @@ package io.claudeflow.swarm.mesh.hivemind;
 
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** Builds a {@link TaskSpec}: a field that is not set has the default of every API, which is written here and nowhere else. */
+/**
+ * Builds a {@link TaskSpec}. A field that is not set has the default of every API. An API only reads its own format, and leaves the defaults
+ * to this class and to {@link Matching#of}, {@link Timeouts#of}, {@link Retries#of} and {@link Resume#of}.
+ */
 public final class TaskSpecBuilder {
     private String executor = ExecutorType.SHELL.word();
     private String script = "";
@@ -37,13 +41,15 @@ public final class TaskSpecBuilder {
         consensus = spec.consensus();
     }
 
-    public TaskSpecBuilder executor(String value) {
-        executor = value;
+    /** Null leaves the executor as it is. */
+    public TaskSpecBuilder executor(@Nullable String value) {
+        executor = value == null ? executor : value;
         return this;
     }
 
-    public TaskSpecBuilder script(String value) {
-        script = value;
+    /** Null leaves the script as it is. */
+    public TaskSpecBuilder script(@Nullable String value) {
+        script = value == null ? script : value;
         return this;
     }
 

@@ -18,4 +18,13 @@ public record Timeouts(@Nullable Duration run, @Nullable Duration queue, Duratio
     /** No limits, except 60 s for the start; grace period 30 s. */
     public static final Timeouts DEFAULT = new Timeouts(null, null, Duration.ofSeconds(60), null, null,
             Duration.ofSeconds(30));
+    /** The pod of a Job has to be scheduled, and its image pulled. */
+    private static final Duration JOB_START = Duration.ofMinutes(10);
+
+    /** The timeouts of a submitted task. Without a start timeout it gets the default of its place. */
+    public static Timeouts of(@Nullable Duration run, @Nullable Duration queue, @Nullable Duration start,
+            @Nullable Duration heartbeat, @Nullable Duration deadline, StepPlace place) {
+        var defaultStart = place.job() ? JOB_START : DEFAULT.start;
+        return new Timeouts(run, queue, start == null ? defaultStart : start, heartbeat, deadline, DEFAULT.grace);
+    }
 }

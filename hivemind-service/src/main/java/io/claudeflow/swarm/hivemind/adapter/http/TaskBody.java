@@ -13,6 +13,7 @@ import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.Resume;
 import io.claudeflow.swarm.mesh.hivemind.Retries;
+import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskPriority;
@@ -22,7 +23,6 @@ import io.claudeflow.swarm.mesh.hivemind.Workflow;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,7 +48,6 @@ final class TaskBody {
     private static final String WORDS = "allowed are lower-case letters, digits and - between them";
     private static final Pattern ABSOLUTE = Pattern.compile("/.*");
     private static final Duration SHORT = Duration.ofMillis(1);
-    private static final Duration CHECKPOINT = Duration.ofSeconds(5);
     private static final Map<String, Integer> PRIORITIES = new TreeMap<>(TaskPriority.WORDS);
     private static final Map<String, OnLost> LOST = new TreeMap<>(
             Map.of("retry", OnLost.RETRY, "never", OnLost.NEVER));
@@ -124,8 +123,8 @@ final class TaskBody {
         }
         var consensus = new DecisionSettings(fields.flat("consensus"));
         return TaskSpec.builder()
-                .executor((executor == null ? ExecutorType.SHELL : executor).word())
-                .script(script == null ? "" : script)
+                .executor(executor == null ? null : executor.word())
+                .script(script)
                 .parameters(fields.texts("parameters", VALUES))
                 .environment(environment(fields))
                 .priority(priority(fields))
@@ -163,25 +162,17 @@ final class TaskBody {
     private static Matching matching(JsonFields fields) {
         var capabilities = fields.list("requiredCapabilities", 64, LONG_NAME);
         var type = fields.text("agentType", NAME, WORD, WORDS);
-        var selector = new LinkedHashMap<String, String>();
-        var said = fields.object("agentSelector");
-        if (said != null) {
-            selector.putAll(said.texts("matchLabels", SELECTORS));
-            var name = said.text("name", NAME);
-            if (name != null) {
-                selector.put("name", name);
-            }
-        }
-        return type == null && capabilities.isEmpty() && selector.isEmpty()
-                ? Matching.ANY
-                : new Matching(type, capabilities, List.copyOf(new LinkedHashSet<>(capabilities)), selector);
+        var selector = fields.object("agentSelector");
+        return selector == null
+                ? Matching.of(type, capabilities, Map.of(), null)
+                : Matching.of(type, capabilities, selector.texts("matchLabels", SELECTORS),
+                        selector.text("name", NAME));
     }
 
     private static Timeouts timeouts(JsonFields fields) {
         var start = fields.duration("startTimeout", SHORT);
-        return new Timeouts(fields.duration("timeout", SHORT), fields.duration("queueTimeout", SHORT),
-                start == null ? Timeouts.DEFAULT.start() : start, fields.duration("heartbeatTimeout", SHORT),
-                fields.duration("deadline", SHORT), Timeouts.DEFAULT.grace());
+        return Timeouts.of(fields.duration("timeout", SHORT), fields.duration("queueTimeout", SHORT), start,
+                fields.duration("heartbeatTimeout", SHORT), fields.duration("deadline", SHORT), StepPlace.AGENT);
     }
 
     private static Retries retries(@Nullable JsonFields fields) {
@@ -196,15 +187,11 @@ final class TaskBody {
 
     private static Resume resume(JsonFields fields) {
         boolean enabled = Boolean.TRUE.equals(fields.flag("resume"));
-        var said = fields.object("checkpoint");
-        if (said == null) {
-            return new Resume(enabled, null, List.of());
-        }
-        var interval = said.duration("interval", SHORT);
-        var path = said.text("path", PATH, ABSOLUTE, "and has to be absolute, for example /checkpoint");
-        return path == null
-                ? new Resume(enabled, null, List.of())
-                : new Resume(enabled, interval == null ? CHECKPOINT : interval, List.of(path));
+        var checkpoint = fields.object("checkpoint");
+        return checkpoint == null
+                ? Resume.of(enabled, null, null)
+                : Resume.of(enabled, checkpoint.duration("interval", SHORT),
+                        checkpoint.text("path", PATH, ABSOLUTE, "and has to be absolute, for example /checkpoint"));
     }
 
     private static Subtask subtask(JsonFields fields) {

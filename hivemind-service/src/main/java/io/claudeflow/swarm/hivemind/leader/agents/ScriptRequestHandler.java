@@ -18,7 +18,6 @@ import io.claudeflow.swarm.mesh.agent.v1.TaskSubmitted;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -83,13 +82,11 @@ public final class ScriptRequestHandler {
     }
 
     private static TaskSpec spec(SubmitTask submit, int priority) {
-        var matching = new Matching(submit.getAgentType().isEmpty() ? null : submit.getAgentType(),
-                submit.getRequiredCapabilitiesList(), List.of(), Map.of());
         return TaskSpec.builder()
                 .script(submit.getScript())
                 .parameters(submit.getParametersMap())
                 .priority(priority)
-                .matching(matching)
+                .matching(Matching.of(submit.getAgentType(), submit.getRequiredCapabilitiesList(), Map.of(), null))
                 .build();
     }
 

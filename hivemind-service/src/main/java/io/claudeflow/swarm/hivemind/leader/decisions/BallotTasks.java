@@ -10,6 +10,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
+import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
 import java.util.HashMap;
@@ -164,14 +165,13 @@ public final class BallotTasks {
     private void ask(Decision decision, Voter voter, String script) {
         var question = shown(decision, voter);
         var names = question.options().stream().map(Question.Option::name).collect(Collectors.joining("\n"));
-        var limits = Timeouts.DEFAULT;
+        var deadline = decision.rules().deadline();
         var spec = TaskSpec.builder()
                 .script(WRAPPED.formatted(decision.id(), answers.options(question), script.stripTrailing()))
                 .environment(Map.of("DECISION_ID", decision.id(), "QUESTION", question.text(), "OPTIONS", names))
                 .priority(PRIORITY)
-                .matching(new Matching(null, List.of(), List.of(), Map.of("name", voter.name())))
-                .timeouts(new Timeouts(limits.run(), decision.rules().deadline().dividedBy(PATIENCE), limits.start(),
-                        limits.heartbeat(), decision.rules().deadline(), limits.grace()))
+                .matching(Matching.of(null, List.of(), Map.of(), voter.name()))
+                .timeouts(Timeouts.of(null, deadline.dividedBy(PATIENCE), null, null, deadline, StepPlace.AGENT))
                 .build();
         submissions.submit(submissions.about(uid(decision, voter), "ballot", ACCOUNT, spec, ""))
                 .onFailure(_ -> again.add(decision.id()));

@@ -2,11 +2,11 @@ package io.claudeflow.swarm.hivemind.leader.tasks;
 
 import io.claudeflow.swarm.hivemind.ledger.Outcome;
 import io.claudeflow.swarm.hivemind.ledger.Task;
-import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.Resume;
 import io.claudeflow.swarm.mesh.hivemind.Retries;
+import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.TaskPriority;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts between the clients' protocol and the ledger's records. */
 final class ClientFrames {
-    private static final Resume RESUME = new Resume(true, null, Resume.NEVER.paths());
-
     private ClientFrames() {}
 
     /**
@@ -33,19 +31,15 @@ final class ClientFrames {
      * @throws IllegalArgumentException with a sentence for the client
      */
     static TaskSpec spec(Work work) {
-        var timeouts = new Timeouts(duration("timeout_millis", work.getTimeoutMillis()),
+        var timeouts = Timeouts.of(duration("timeout_millis", work.getTimeoutMillis()),
                 duration("queue_timeout_millis", work.getQueueTimeoutMillis()),
-                or(duration("start_timeout_millis", work.getStartTimeoutMillis()), Timeouts.DEFAULT.start()),
+                duration("start_timeout_millis", work.getStartTimeoutMillis()),
                 duration("heartbeat_timeout_millis", work.getHeartbeatTimeoutMillis()),
-                duration("deadline_millis", work.getDeadlineMillis()), Timeouts.DEFAULT.grace());
-        var matching = work.getAgentType().isEmpty() && work.getRequiredCapabilitiesCount() == 0
-                && work.getAgentSelectorCount() == 0
-                        ? Matching.ANY
-                        : new Matching(work.getAgentType().isEmpty() ? null : work.getAgentType(),
-                                work.getRequiredCapabilitiesList(), Matching.ANY.specialization(),
-                                work.getAgentSelectorMap());
+                duration("deadline_millis", work.getDeadlineMillis()), StepPlace.AGENT);
+        var matching = Matching.of(work.getAgentType(), work.getRequiredCapabilitiesList(), work.getAgentSelectorMap(),
+                null);
         return TaskSpec.builder()
-                .executor(work.getExecutor().isEmpty() ? ExecutorType.SHELL.word() : work.getExecutor())
+                .executor(work.getExecutor().isEmpty() ? null : work.getExecutor())
                 .script(work.getScript())
                 .parameters(work.getParametersMap())
                 .environment(work.getEnvironmentMap())
@@ -53,7 +47,7 @@ final class ClientFrames {
                 .matching(matching)
                 .timeouts(timeouts)
                 .retries(retries(work))
-                .resume(work.getResume() ? RESUME : Resume.NEVER)
+                .resume(Resume.of(work.getResume(), null, null))
                 .build();
     }
 
@@ -68,10 +62,6 @@ final class ClientFrames {
             throw new IllegalArgumentException("work." + field + ": " + millis + " is below 0");
         }
         return millis == 0 ? null : Duration.ofMillis(millis);
-    }
-
-    private static Duration or(@Nullable Duration said, Duration otherwise) {
-        return said == null ? otherwise : said;
     }
 
     static TaskFrame welcome(int leader, int credit) {

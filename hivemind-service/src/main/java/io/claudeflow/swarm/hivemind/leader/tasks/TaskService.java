@@ -2,7 +2,6 @@ package io.claudeflow.swarm.hivemind.leader.tasks;
 
 import io.claudeflow.swarm.hivemind.leader.callers.CallerAuthenticator;
 import io.claudeflow.swarm.hivemind.leader.dispatch.PlacementReport;
-import io.claudeflow.swarm.hivemind.leader.term.LeaderConfig;
 import io.claudeflow.swarm.hivemind.leader.term.LedgerWaiters;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.ClientTask;
@@ -14,14 +13,11 @@ import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply.Submitted.Outcome;
-import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
-import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class TaskService implements TaskRequests {
     /** How often a change is tried when concurrent changes get in its way. */
     private static final int CHANGES = 3;
-    /** The key of an agent selector that selects by name. */
-    private static final String NAME = "name";
     private static final Comparator<Task> BY_ORDER = Comparator.comparingLong(task -> task.birth().order());
 
-    private final LeaderConfig config;
     private final LedgerView view;
     private final TermProposer log;
     private final CallerAuthenticator callers;
@@ -45,10 +38,8 @@ public final class TaskService implements TaskRequests {
     private final PlacementReport placements;
     private final LedgerWaiters<Task> waiters;
 
-    public TaskService(LeaderConfig config, LedgerView view, TermProposer log, CallerAuthenticator callers,
-            TaskSubmissions submissions,
+    public TaskService(LedgerView view, TermProposer log, CallerAuthenticator callers, TaskSubmissions submissions,
             PlacementReport placements, long now) {
-        this.config = config;
         this.view = view;
         this.log = log;
         this.callers = callers;
@@ -66,7 +57,8 @@ public final class TaskService implements TaskRequests {
     @Override
     public Future<Submitted> submit(Caller caller, Draft draft, Duration wait) {
         var uid = new ClientTask(draft.requestId(), 1).uid();
-        var about = submissions.about(uid, draft.name(), caller.submitter(), named(draft.spec()), draft.traceparent());
+        var about = submissions.about(uid, draft.name(), caller.submitter(), submissions.withFullName(draft.spec()),
+                draft.traceparent());
         return submissions.submit(about)
                 .recover(cause -> Future.failedFuture(unsure(cause, draft)))
                 .compose(result -> switch (result) {
@@ -110,24 +102,6 @@ public final class TaskService implements TaskRequests {
                 && spec.environment().equals(draft.spec().environment())
                 && spec.workflow().equals(draft.spec().workflow())
                 && (draft.name().isEmpty() || known.about().name().equals(draft.name()));
-    }
-
-    /** Completes a short name in a selector: {@code coder-1} means {@code <cluster>-coder-1} if no agent is called {@code coder-1}. */
-    private TaskSpec named(TaskSpec spec) {
-        var matching = spec.matching();
-        var name = matching.selector().get(NAME);
-        var full = config.cluster() + "-" + name;
-        if (name == null || agent(name) || !agent(full)) {
-            return spec;
-        }
-        var selector = new HashMap<>(matching.selector());
-        selector.put(NAME, full);
-        return spec.with(
-                new Matching(matching.agentType(), matching.capabilities(), matching.specialization(), selector));
-    }
-
-    private boolean agent(String name) {
-        return view.agents().stream().anyMatch(agent -> agent.name().equals(name));
     }
 
     @Override

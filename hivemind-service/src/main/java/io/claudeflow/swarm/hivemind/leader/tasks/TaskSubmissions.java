@@ -27,19 +27,28 @@ import org.jspecify.annotations.Nullable;
 public final class TaskSubmissions {
     private static final String NAMELESS = "task";
 
+    private final String cluster;
     private final LedgerView view;
     private final TermProposer log;
     private final Dispatcher dispatch;
     private final ReleaseCompatibility releases;
     private final LeaderMetrics meters;
 
-    public TaskSubmissions(LedgerView view, TermProposer log, Dispatcher dispatch, ReleaseCompatibility releases,
-            LeaderMetrics meters) {
+    public TaskSubmissions(String cluster, LedgerView view, TermProposer log, Dispatcher dispatch,
+            ReleaseCompatibility releases, LeaderMetrics meters) {
+        this.cluster = cluster;
         this.view = view;
         this.log = log;
         this.dispatch = dispatch;
         this.releases = releases;
         this.meters = meters;
+    }
+
+    /** Completes the short name of an agent in a client's spec, as the mesh operator does for a SwarmTask. */
+    TaskSpec withFullName(TaskSpec spec) {
+        var matching = spec.matching()
+                .withFullName(cluster, name -> view.agents().stream().anyMatch(agent -> agent.name().equals(name)));
+        return matching.equals(spec.matching()) ? spec : spec.with(matching);
     }
 
     /** A client's task that counts for the given account. */

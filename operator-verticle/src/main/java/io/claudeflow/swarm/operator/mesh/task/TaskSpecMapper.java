@@ -3,13 +3,11 @@ package io.claudeflow.swarm.operator.mesh.task;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
-import io.claudeflow.swarm.api.v1alpha1.pod.AgentSelector;
 import io.claudeflow.swarm.api.v1alpha1.pod.PersistentVolumeSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.RetriesSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.SubtaskSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
 import io.claudeflow.swarm.kit.config.Durations;
-import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.Resume;
@@ -28,7 +26,6 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -36,16 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Maps a SwarmTask's spec, with all defaults resolved, to the ledger's task spec. */
 final class TaskSpecMapper {
-    /** Key of an agent selector that selects by name. */
-    static final String NAME = "name";
-
-    private static final Duration START = Duration.ofSeconds(60);
-    private static final Duration JOB_START = Duration.ofMinutes(10);
-    /** Default interval between checkpoints. */
-    private static final Duration CHECKPOINT = Duration.ofSeconds(5);
     /** Name of the volume that is checkpointed by default. */
     private static final String CHECKPOINT_VOLUME = "checkpoint";
-    private static final Duration GRACE = Duration.ofSeconds(30);
 
     private TaskSpecMapper() {}
 
@@ -58,19 +47,15 @@ final class TaskSpecMapper {
     static TaskSpec of(SwarmTask task, SwarmCluster cluster, Images images, Predicate<String> exists) {
         var spec = task.getSpec();
         var place = JobImage.place(spec, cluster.getSpec().executor(), images);
-        var script = spec.task();
-        var matching = new Matching(spec.agentType(), spec.requiredCapabilities(), preferred(task),
-                selector(spec.agentSelector(), cluster.getMetadata().getName(), exists));
-        var timeouts = new Timeouts(duration(spec.timeout()), duration(spec.queueTimeout()),
-                or(spec.startTimeout(), place.job() ? JOB_START : START), duration(spec.heartbeatTimeout()),
-                duration(spec.deadline()), GRACE);
+        var timeouts = Timeouts.of(duration(spec.timeout()), duration(spec.queueTimeout()),
+                duration(spec.startTimeout()), duration(spec.heartbeatTimeout()), duration(spec.deadline()), place);
         return TaskSpec.builder()
-                .executor(spec.executor() == null ? ExecutorType.SHELL.word() : spec.executor().word())
-                .script(script == null ? "" : script)
+                .executor(spec.executor() == null ? null : spec.executor().word())
+                .script(spec.task())
                 .parameters(spec.parameters())
                 .environment(environment(spec.environment()))
                 .priority(priority(spec.priority()))
-                .matching(matching)
+                .matching(matching(task).withFullName(cluster.getMetadata().getName(), exists))
                 .timeouts(timeouts)
                 .retries(retries(spec.retries()))
                 .resume(resume(spec))
@@ -117,31 +102,15 @@ final class TaskSpecMapper {
         return number == null ? Integer.parseInt(priority.getStrVal()) : number;
     }
 
-    /**
-     * Words by which agents with a matching specialization are preferred: the required capabilities and the values of the task's labels.
-     */
-    private static List<String> preferred(SwarmTask task) {
-        var words = new LinkedHashSet<>(task.getSpec().requiredCapabilities());
+    /** The values of the task's labels also count as preferred specializations. */
+    private static Matching matching(SwarmTask task) {
+        var spec = task.getSpec();
+        var selector = spec.agentSelector();
+        var matching = selector == null
+                ? Matching.of(spec.agentType(), spec.requiredCapabilities(), Map.of(), null)
+                : Matching.of(spec.agentType(), spec.requiredCapabilities(), selector.matchLabels(), selector.name());
         var labels = task.getMetadata().getLabels();
-        if (labels != null) {
-            words.addAll(labels.values());
-        }
-        return List.copyOf(words);
-    }
-
-    /** Resolves a short name: {@code analyst-1} means {@code <cluster>-analyst-1}, unless there is an agent named {@code analyst-1}. */
-    private static Map<String, String> selector(@Nullable AgentSelector selector, String cluster,
-            Predicate<String> exists) {
-        if (selector == null) {
-            return Map.of();
-        }
-        var labels = new LinkedHashMap<>(selector.matchLabels());
-        var name = selector.name();
-        if (name != null) {
-            var full = cluster + "-" + name;
-            labels.put(NAME, !exists.test(name) && exists.test(full) ? full : name);
-        }
-        return labels;
+        return labels == null ? matching : matching.preferring(labels.values());
     }
 
     private static Workflow workflow(SwarmTaskSpec spec) {
@@ -168,9 +137,7 @@ final class TaskSpecMapper {
                     .map(PersistentVolumeSpec::mountPath)
                     .orElse(null);
         }
-        return path == null
-                ? new Resume(enabled, null, List.of())
-                : new Resume(enabled, or(said == null ? null : said.interval(), CHECKPOINT), List.of(path));
+        return Resume.of(enabled, said == null ? null : duration(said.interval()), path);
     }
 
     private static Retries retries(@Nullable RetriesSpec spec) {
@@ -182,10 +149,6 @@ final class TaskSpecMapper {
 
     private static @Nullable Duration duration(@Nullable String text) {
         return text == null ? null : Durations.parse(text);
-    }
-
-    private static Duration or(@Nullable String text, Duration standard) {
-        return text == null ? standard : Durations.parse(text);
     }
 
     static boolean cancelled(SwarmTaskSpec spec) {
