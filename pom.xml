@@ -59,6 +59,7 @@
     <logback.version>1.5.38</logback.version>
     <zstd.version>1.5.7-6</zstd.version>
     <onnxruntime.version>1.28.0</onnxruntime.version>
+    <djl.version>0.38.0</djl.version>
     <ejml.version>0.44.0</ejml.version>
     <awssdk.version>2.59.7</awssdk.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -165,6 +166,18 @@
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>com.microsoft.onnxruntime</groupId><artifactId>onnxruntime</artifactId><version>${onnxruntime.version}</version></dependency>
+      <dependency>
+        <groupId>ai.djl</groupId><artifactId>api</artifactId><version>${djl.version}</version>
+        <!-- With these it looks for GPUs and unpacks downloaded models. JNA would also write to the home directory. -->
+        <exclusions>
+          <exclusion><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></exclusion>
+          <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency><groupId>ai.djl.onnxruntime</groupId><artifactId>onnxruntime-engine</artifactId><version>${djl.version}</version></dependency>
+      <dependency><groupId>ai.djl.huggingface</groupId><artifactId>tokenizers</artifactId><version>${djl.version}</version></dependency>
+      <!-- DJL and S3Proxy need a newer one than protobuf brings. -->
+      <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.13.1</version></dependency>
       <dependency><groupId>org.ejml</groupId><artifactId>ejml-core</artifactId><version>${ejml.version}</version></dependency>
       <dependency><groupId>org.ejml</groupId><artifactId>ejml-ddense</artifactId><version>${ejml.version}</version></dependency>
       <dependency><groupId>org.gaul</groupId><artifactId>s3proxy</artifactId><version>2.6.0</version></dependency>

@@ -102,7 +102,7 @@ public final class NeuralApplication implements SteppedApplication {
                 mirror, peers);
 
         var history = new LoadHistory();
-        var commands = new CommandHandler(models, inference, store, history, workers, embedders, replicas);
+        var commands = new CommandHandler(models, inference, history, workers, embedders, replicas);
         var monitor = new LoadMonitor(bus, config.clusterUid(), history, commands, models, trainings, workers, clock);
         var calls = new Calls(vertx, config.tracer());
         var busApi = new BusApiServer(bus, config.clusterUid(), commands, calls);

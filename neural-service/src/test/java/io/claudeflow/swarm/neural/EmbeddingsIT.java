@@ -18,9 +18,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** With a model that has BERT's signature, and looks each token up in a table. */
 class EmbeddingsIT {
@@ -29,6 +32,12 @@ class EmbeddingsIT {
     private static final int INT32 = 6;
     private static final int INT64 = 7;
     private static final String VOCABULARY = "[UNK]\n[CLS]\n[SEP]\ndoctor\nphysician\nsoup\n";
+    /** Knows German words, adds no special tokens, and was saved with a truncation and a padding that are not the model's. */
+    private static final String TOKENIZER = """
+            {'truncation': {'max_length': 2, 'strategy': 'LongestFirst', 'stride': 0},
+             'padding': {'strategy': {'Fixed': 9}, 'direction': 'Right', 'pad_id': 3, 'pad_type_id': 0, 'pad_token': 'Arzt'},
+             'pre_tokenizer': {'type': 'Whitespace'},
+             'model': {'type': 'WordLevel', 'unk_token': '?', 'vocab': {'?': 0, 'Arzt': 3, 'Suppe': 5}}}""";
     /** Two values for each token of the vocabulary. */
     private static final float[] TABLE = {0, 0, 0, 0, 0, 0, 1, 0, 0.8f, 0.6f, 0, 1};
 
@@ -70,6 +79,68 @@ class EmbeddingsIT {
             assertEquals("words", answer.path("model").asText());
             assertEquals(0.8, answer.at("/data/1/embedding/0").asDouble(), 1e-6);
             assertEquals(6, answer.at("/usage/total_tokens").asInt());
+        }
+    }
+
+    /** Puts a file beside a model. JSON may have single quotes. */
+    private static DeclaredModel with(DeclaredModel model, String name, String content) throws IOException {
+        var file = Path.of(model.path()).resolveSibling(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, content.replace('\'', '"'));
+        return model;
+    }
+
+    private static String embedded(TestService service, String model, String text) {
+        var answer = service.post("/v1/embeddings", Map.of("model", model, "input", text)).ok();
+        return answer.at("/data/0/embedding") + " of " + answer.at("/usage/total_tokens");
+    }
+
+    @Test
+    void theFilesBesideAModelSayHowItReadsAndPools() throws IOException {
+        var own = with(model("own", INT64, VOCABULARY), "tokenizer.json", TOKENIZER);
+        var brief = with(model("brief", INT64, VOCABULARY), "sentence_bert_config.json", "{'max_seq_length': 8}");
+        var first = with(with(model("first", INT64, VOCABULARY), "tokenizer.json", TOKENIZER), "1_Pooling/config.json",
+                "{'pooling_mode_cls_token': true, 'pooling_mode_mean_tokens': false}");
+        var inner = Files.createDirectory(Path.of(first.path()).resolveSibling("onnx")).resolve("model.onnx");
+        first = DeclaredModel.of("first", "embedding", Files.move(Path.of(first.path()), inner).toString());
+
+        try (var service = new TestService(folder, own, brief, first)) {
+            assertEquals("[0.0,1.0] of 3", embedded(service, "own", "Suppe Suppe Suppe"));
+            assertEquals("[0.0,1.0] of 8", embedded(service, "brief", "soup ".repeat(6) + "doctor"));
+            assertEquals("[1.0,0.0] of 2", embedded(service, "first", "Arzt Suppe"));
+        }
+    }
+
+    @Test
+    void filesThatWouldGiveWrongVectorsAreRefused() throws IOException {
+        var bare = model("a", INT64, VOCABULARY);
+        Files.delete(Path.of(bare.path()).resolveSibling("vocab.txt"));
+        try (var service = new TestService(folder)) {
+            var problems = service.declare(bare, with(model("b", INT64, VOCABULARY), "tokenizer.json", "<html>"),
+                    with(model("c", INT64, VOCABULARY), "1_Pooling/config.json", "{'pooling_mode': 'max'}"),
+                    with(model("d", INT64, VOCABULARY), "2_Dense/config.json", "{'out_features': 1}"),
+                    with(model("e", INT64, VOCABULARY), "sentence_bert_config.json", "{'max_seq_length': 1}"),
+                    with(model("f", INT64, VOCABULARY), "sentence_bert_config.json", "[]"));
+
+            assertLinesMatch(Stream.of("model a .* needs its tokenizer.json or vocab.txt .*",
+                    "model b .* tokenizer.json cannot be read: .*", "model c .* asks for \\[max].*",
+                    "model d .* need the layer in 2_Dense .*", "model e .* max_seq_length .* is 1, .*",
+                    "model f .*/sentence_bert_config.json is no JSON object .*"), problems.lines());
+        }
+    }
+
+    /** The first volume has a vocab.txt and no settings; the second has a tokenizer.json and pools by the first token. */
+    @ParameterizedTest
+    @CsvSource({"vocab-txt, Physician, '[0.8,0.6] of 3'", "tokenizer-json, Arzt Suppe, '[1.0,0.0] of 2'"})
+    void storedModelsServeWithoutTheirSource(String volume, String text, String answer) throws IOException {
+        var golden = Path.of("src/test/resources/golden", volume);
+        try (var files = Files.walk(golden)) {
+            for (var file : files.skip(1).toList()) {
+                Files.copy(file, folder.resolve(golden.relativize(file)));
+            }
+        }
+        try (var service = new TestService(folder, DeclaredModel.of("words", "embedding", "/words/model.onnx"))) {
+            assertEquals(answer, embedded(service, "words", text));
         }
     }
 

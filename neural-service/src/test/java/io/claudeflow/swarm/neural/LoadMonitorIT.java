@@ -50,7 +50,7 @@ class LoadMonitorIT {
                     new Trainer(new ResidualNetwork(engine), engine), store, workers);
             var history = new LoadHistory();
             var monitor = new LoadMonitor(bus, TestService.UID, history,
-                    new CommandHandler(models, inference, store, history, workers, workers,
+                    new CommandHandler(models, inference, history, workers, workers,
                             new BusReplicas(bus, TestService.UID)),
                     models, trainings, workers, clock);
             var events = new CopyOnWriteArrayList<NeuralEvent>();

@@ -1,19 +1,10 @@
 package io.claudeflow.swarm.neural;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.ByteString;
-import io.claudeflow.swarm.mesh.environment.MeshPorts;
-import io.claudeflow.swarm.mesh.neural.DataType;
 import io.claudeflow.swarm.mesh.neural.Tensor;
-import io.claudeflow.swarm.neural.adapter.grpc.v2.Oip;
-import io.vertx.core.net.SocketAddress;
-import io.vertx.grpc.client.GrpcClient;
-import io.vertx.grpc.common.GrpcMessageDecoder;
-import io.vertx.grpc.common.GrpcMessageEncoder;
-import io.vertx.grpc.common.ServiceMethod;
-import io.vertx.grpc.common.ServiceName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,30 +59,13 @@ class ProtocolIT {
 
     @Test
     void grpcAnswersOnTheSamePort() {
-        assertEquals("[2.0, 6.0]", grpc(TestService.PERSON, 1, 3));
-        assertTrue(grpc(TestService.PERSON, 1, Float.NaN).startsWith("INVALID_ARGUMENT"));
-        assertTrue(grpc("forged", 1, 3).startsWith("UNAUTHENTICATED"));
+        assertArrayEquals(new float[]{2, 6}, grpc(TestService.PERSON, 1, 3).outputs().getFirst().floats());
+        assertEquals("INVALID_ARGUMENT", grpc(TestService.PERSON, 1, Float.NaN).status());
+        assertEquals("UNAUTHENTICATED", grpc("forged", 1, 3).status());
     }
 
-    private static String grpc(String token, float... row) {
-        var method = ServiceMethod.<Oip.InferRequest, Oip.InferResponse>client(
-                ServiceName.create("inference", "GRPCInferenceService"), "ModelInfer", GrpcMessageEncoder.encoder(),
-                GrpcMessageDecoder.decoder(Oip.InferResponse.getDefaultInstance()));
-        var request = Oip.InferRequest.newBuilder()
-                .setModelName("twice")
-                .addInputs(Oip.Tensor.newBuilder().setName("x").setDatatype("FP32").addShape(1).addShape(2))
-                .addRawInputContents(ByteString.copyFrom(Tensor.of("x", row).data()))
-                .build();
-        var client = GrpcClient.client(service.vertx);
-        return client.request(SocketAddress.inetSocketAddress(MeshPorts.NEURAL, service.host), method).compose(call -> {
-            call.headers().set("authorization", "Bearer " + token);
-            var answer = call.response()
-                    .compose(response -> response.last()
-                            .map(last -> Arrays.toString(new Tensor("y", DataType.FP32, new long[0],
-                                    last.getRawOutputContents(0).toByteArray()).floats()))
-                            .otherwise(_ -> response.status().name()));
-            return call.end(request).transform(_ -> answer);
-        }).eventually(client::close).await();
+    private static GrpcInference grpc(String token, float... row) {
+        return GrpcInference.of(service, token, "twice", Tensor.of("x", row, 1, 2));
     }
 
     /** {@code -Dneural.requests=100000} for a long run, which prints the resident memory on Linux. */

@@ -2,6 +2,11 @@ package io.claudeflow.swarm.mesh.neural;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.DoublePredicate;
 
 /**
  * An input or output of a model.
@@ -21,6 +26,20 @@ public record Tensor(String name, DataType datatype, long[] shape, byte[] data) 
         return tensor;
     }
 
+    /** A tensor of type BYTES. */
+    public static Tensor ofTexts(String name, List<String> texts, long... shape) {
+        return ofBytes(name, texts.stream().map(text -> text.getBytes(StandardCharsets.UTF_8)).toList(), shape);
+    }
+
+    /** A tensor of type BYTES, from texts in UTF-8. */
+    public static Tensor ofBytes(String name, List<byte[]> texts, long... shape) {
+        var tensor = new Tensor(name, DataType.BYTES, shape,
+                new byte[texts.stream().mapToInt(text -> Integer.BYTES + text.length).sum()]);
+        var data = tensor.buffer();
+        texts.forEach(text -> data.putInt(text.length).put(text));
+        return tensor;
+    }
+
     /** A view of the data, at its first element. */
     public ByteBuffer buffer() {
         return ByteBuffer.wrap(data).order(ByteOrder.LITTLE_ENDIAN);
@@ -31,6 +50,37 @@ public record Tensor(String name, DataType datatype, long[] shape, byte[] data) 
         var values = new float[data.length / Float.BYTES];
         buffer().asFloatBuffer().get(values);
         return values;
+    }
+
+    /** The elements of a BYTES tensor. Throws IllegalArgumentException if one is incomplete or not in UTF-8. */
+    public List<String> texts() {
+        var texts = new ArrayList<String>();
+        var decoder = StandardCharsets.UTF_8.newDecoder();
+        for (var rest = buffer(); rest.hasRemaining();) {
+            int length = rest.remaining() < Integer.BYTES ? -1 : rest.getInt();
+            if (length < 0 || length > rest.remaining()) {
+                throw new IllegalArgumentException("text " + texts.size()
+                        + " is incomplete; each text follows its length in 4 bytes, little-endian");
+            }
+            try {
+                texts.add(decoder.decode(rest.slice(rest.position(), length)).toString());
+            } catch (CharacterCodingException e) {
+                throw new IllegalArgumentException("text " + texts.size() + " has to be in UTF-8", e);
+            }
+            rest.position(rest.position() + length);
+        }
+        return texts;
+    }
+
+    /** The index of the first floating-point element that passes a test; -1 if there is none, as in tensors of other types. */
+    public int indexOf(DoublePredicate test) {
+        var rest = buffer();
+        for (int at = 0; datatype.floating() && rest.hasRemaining(); at++) {
+            if (test.test(datatype == DataType.FP32 ? rest.getFloat() : datatype.get(rest).doubleValue())) {
+                return at;
+            }
+        }
+        return -1;
     }
 
     public Tensor named(String other) {

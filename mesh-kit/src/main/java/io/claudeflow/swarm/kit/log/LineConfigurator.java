@@ -38,6 +38,8 @@ public final class LineConfigurator extends ContextAwareBase implements Configur
         context.getLogger("com.hazelcast.internal.cluster.impl.TcpIpJoiner").setLevel(Level.ERROR);
         // It warns that each of our own kinds has the version v1alpha1.
         context.getLogger("io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils").setLevel(Level.ERROR);
+        // It warns that it finds neither CUDA nor JNA, and logs a line for each model that it loads.
+        context.getLogger("ai.djl").setLevel(Level.ERROR);
         if (!"none".equals(System.getProperty(APPENDER))) {
             root.addAppender(standardOutput(context));
         }

@@ -12,7 +12,6 @@ import io.claudeflow.swarm.neural.model.ModelRegistry;
 import io.claudeflow.swarm.neural.model.ModelType;
 import io.claudeflow.swarm.neural.model.ServedModel;
 import io.claudeflow.swarm.neural.model.Signature;
-import io.claudeflow.swarm.neural.port.ModelStore;
 import io.claudeflow.swarm.neural.replication.ReplicaCommand;
 import io.claudeflow.swarm.neural.replication.ReplicaReply;
 import io.claudeflow.swarm.neural.replication.Replicas;
@@ -42,11 +41,11 @@ public final class CommandHandler {
     private final WorkerPool embedders;
     private final Replicas replicas;
 
-    public CommandHandler(ModelRegistry models, InferenceService inference, ModelStore store, LoadHistory history,
+    public CommandHandler(ModelRegistry models, InferenceService inference, LoadHistory history,
             WorkerPool workers, WorkerPool embedders, Replicas replicas) {
         this.models = models;
         this.inference = inference;
-        this.embedder = new Embedder(inference, store);
+        this.embedder = new Embedder(inference);
         this.history = history;
         this.workers = workers;
         this.embedders = embedders;

@@ -27,15 +27,16 @@ public final class InferenceProtocol {
         }
     }
 
-    /** Throws Invalid if an element is out of the type's range. */
+    /** Throws Invalid if an element is out of the type's range. NaN stands for a missing floating-point value. */
     public static Tensor tensor(String field, String name, DataType type, long[] shape,
             List<? extends Number> elements) {
         var tensor = new Tensor(name, type, shape, new byte[elements.size() * type.bytes()]);
         var data = tensor.buffer();
         for (int at = 0; at < elements.size(); at++) {
-            if (!type.put(data, elements.get(at))) {
+            var element = elements.get(at);
+            if (!type.put(data, element) && !(type.floating() && Double.isNaN(element.doubleValue()))) {
                 throw Limits.invalid(field + ".data[" + at + "]",
-                        "is " + elements.get(at) + ", which is no finite " + type);
+                        "is " + element + ", which is no finite " + type);
             }
         }
         return tensor;

@@ -5,16 +5,10 @@ import io.claudeflow.swarm.mesh.neural.Tensor;
 import io.claudeflow.swarm.neural.inference.InferenceService;
 import io.claudeflow.swarm.neural.model.Limits;
 import io.claudeflow.swarm.neural.model.ServedModel;
-import io.claudeflow.swarm.neural.model.WordPieceTokenizer;
-import io.claudeflow.swarm.neural.port.ModelStore;
 import io.claudeflow.swarm.neural.work.Deadline;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,13 +21,9 @@ public final class Embedder {
     private static final int AT_ONCE = 4;
 
     private final InferenceService inference;
-    private final ModelStore store;
-    /** By the digests of their vocabularies. */
-    private final Map<String, WordPieceTokenizer> tokenizers = new ConcurrentHashMap<>();
 
-    public Embedder(InferenceService inference, ModelStore store) {
+    public Embedder(InferenceService inference) {
         this.inference = inference;
-        this.store = store;
     }
 
     /** Throws Invalid. */
@@ -51,26 +41,21 @@ public final class Embedder {
 
     /** Blocks. */
     public NeuralReply.Embeddings embed(ServedModel model, List<String> texts, Deadline deadline) {
-        var tokens = texts.stream().map(tokenizer(model)::encode).toList();
+        var tokens = texts.stream().map(text -> inference.tokenize(model, text)).toList();
+        var pooling = model.version().embeddingOrDefault().pooling();
         return new NeuralReply.Embeddings(model.name(), model.version().digest(),
-                run(model, tokens.stream(), deadline).map(TokenVectors::pooled).toList(),
+                run(model, tokens.stream(), deadline).map(vectors -> vectors.pooled(pooling)).toList(),
                 tokens.stream().mapToInt(ids -> ids.length).sum());
     }
 
     /** Blocks. */
     public NeuralReply.Relevance rerank(ServedModel model, String query, List<String> texts, Deadline deadline) {
-        var all = run(model, Stream.concat(Stream.of(query), texts.stream()).map(tokenizer(model)::encode), deadline)
-                .iterator();
+        var tokens = Stream.concat(Stream.of(query), texts.stream()).map(text -> inference.tokenize(model, text));
+        var all = run(model, tokens, deadline).iterator();
         var asked = all.next();
         var scores = new ArrayList<Float>();
         all.forEachRemaining(text -> scores.add(asked.foundIn(text)));
         return new NeuralReply.Relevance(model.name(), model.version().number(), scores);
-    }
-
-    private WordPieceTokenizer tokenizer(ServedModel model) {
-        return tokenizers.computeIfAbsent(Objects.requireNonNull(model.version().vocabulary()),
-                digest -> new WordPieceTokenizer(
-                        new String(store.content(model.name(), digest), StandardCharsets.UTF_8)));
     }
 
     private Stream<TokenVectors> run(ServedModel model, Stream<long[]> texts, Deadline deadline) {

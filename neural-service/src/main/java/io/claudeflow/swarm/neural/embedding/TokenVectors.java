@@ -1,8 +1,9 @@
 package io.claudeflow.swarm.neural.embedding;
 
 import io.claudeflow.swarm.mesh.neural.Tensor;
+import io.claudeflow.swarm.neural.model.EmbeddingSettings.Pooling;
 
-/** What a BERT model makes of one text: a vector for each token. The first and the last belong to the marks of begin and end. */
+/** What an embedding model makes of one text: a vector for each token. The first and the last belong to the marks of begin and end. */
 final class TokenVectors {
     /** The similarity of a token that has no counterpart. With 0, one such token would decide alone. */
     private static final double UNMATCHED = 0.05;
@@ -23,12 +24,13 @@ final class TokenVectors {
         }
     }
 
-    /** The text's vector, as sentence-transformers makes it: the mean of all, scaled to length 1. */
-    float[] pooled() {
+    /** The text's vector, as sentence-transformers makes it: the mean of all or the first one, scaled to length 1. */
+    float[] pooled(Pooling pooling) {
         var sum = new float[width];
-        for (var vector : vectors) {
+        int tokens = pooling == Pooling.FIRST_TOKEN ? Math.min(1, vectors.length) : vectors.length;
+        for (int token = 0; token < tokens; token++) {
             for (int at = 0; at < width; at++) {
-                sum[at] += vector[at];
+                sum[at] += vectors[token][at];
             }
         }
         float length = (float) Math.sqrt(dot(sum, sum));

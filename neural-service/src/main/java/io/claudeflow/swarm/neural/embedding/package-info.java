@@ -1,4 +1,4 @@
-/** Turns texts into vectors with a BERT model. Called on worker threads. */
+/** Turns texts into vectors with an embedding model. Called on worker threads. */
 @NullMarked
 package io.claudeflow.swarm.neural.embedding;
 

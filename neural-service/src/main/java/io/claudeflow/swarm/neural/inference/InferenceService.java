@@ -3,6 +3,7 @@ package io.claudeflow.swarm.neural.inference;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.neural.Tensor;
+import io.claudeflow.swarm.neural.model.EmbeddingSettings;
 import io.claudeflow.swarm.neural.model.Engine;
 import io.claudeflow.swarm.neural.model.ServedModel;
 import io.claudeflow.swarm.neural.port.InferenceMetrics;
@@ -14,6 +15,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Runs versions of models. Each is loaded when it is first used, and unloaded when it is idle. */
 public final class InferenceService implements AutoCloseable {
@@ -24,8 +27,11 @@ public final class InferenceService implements AutoCloseable {
     private final WorkerPool threads;
     private final InferenceMetrics metrics;
     private final Map<Key, Batcher> batchers = new HashMap<>();
+    private final Map<TokenizerKey, LazyTokenizer> tokenizers = new ConcurrentHashMap<>();
 
     private record Key(String model, String digest) {}
+
+    private record TokenizerKey(String model, String digest, EmbeddingSettings settings) {}
 
     public InferenceService(Engine engine, ModelStore store, WorkerPool threads, InferenceMetrics metrics) {
         this.engine = engine;
@@ -59,6 +65,16 @@ public final class InferenceService implements AutoCloseable {
         return new Predictor(model.version().signature(), inputs -> infer(model, inputs, deadline).await());
     }
 
+    /** The ids of a text's tokens for an embedding model. Blocks. */
+    public long[] tokenize(ServedModel model, String text) {
+        var version = model.version();
+        return tokenizers.computeIfAbsent(
+                new TokenizerKey(model.name(), Objects.requireNonNull(version.vocabulary()),
+                        version.embeddingOrDefault()),
+                key -> new LazyTokenizer(() -> engine.tokenizer(store.file(key.model(), key.digest()), key.settings())))
+                .encode(text);
+    }
+
     /** Aborts overdue runs and unloads idle models. Does not block. */
     public synchronized void sweep() {
         for (var all = batchers.values().iterator(); all.hasNext();) {
@@ -69,10 +85,14 @@ public final class InferenceService implements AutoCloseable {
                 threads.execute(batcher::close);
             }
         }
+        tokenizers.values().stream().filter(one -> one.idleFor(IDLE)).forEach(one -> threads.execute(one::unload));
     }
 
     @Override
-    public synchronized void close() {
-        batchers.values().forEach(Batcher::close);
+    public void close() {
+        synchronized (this) {
+            batchers.values().forEach(Batcher::close);
+        }
+        tokenizers.values().forEach(LazyTokenizer::unload);
     }
 }

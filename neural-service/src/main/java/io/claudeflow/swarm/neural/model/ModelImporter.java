@@ -5,15 +5,19 @@ import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.neural.port.ModelSource;
 import io.claudeflow.swarm.neural.port.ModelStore;
 import java.io.ByteArrayInputStream;
+import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Copies a file to the volume and checks that it can serve. Blocks; failures say why. */
 public final class ModelImporter {
-    private static final long LARGEST_MODEL = 1L << 30;
-    private static final long LARGEST_VOCABULARY = 4L << 20;
+    /** In bytes, with the files of its weights. */
+    public static final long LARGEST_MODEL = 1L << 30;
+    private static final long LARGEST_VOCABULARY = 32L << 20;
 
     private final ModelSource source;
     private final ModelStore store;
@@ -28,40 +32,77 @@ public final class ModelImporter {
     }
 
     ModelVersion fetch(DeclaredModel model, int number) {
-        var digest = fetch(model.name(), model.path(), LARGEST_MODEL);
-        if (!model.sha256().isEmpty() && !model.sha256().equalsIgnoreCase(digest)) {
-            throw new SwarmException(NeuralCodes.INVALID_MODEL, "its sha256 is " + digest + ", not " + model.sha256());
-        }
-        var type = ModelType.of(model.type());
-        var signature = signature(model.name(), digest, type);
-        var vocabulary = type == ModelType.EMBEDDING ? vocabulary(model) : null;
-        return new ModelVersion(number, type, digest, vocabulary, signature, model.shownPath(), clock.instant(), null);
-    }
-
-    private String vocabulary(DeclaredModel model) {
-        var path = model.path().replaceFirst("(/onnx)?/[^/?]*(?=\\?|$)", "/vocab.txt");
-        var digest = fetch(model.name(), path, LARGEST_VOCABULARY);
-        var _ = new WordPieceTokenizer(new String(store.content(model.name(), digest), StandardCharsets.UTF_8));
-        return digest;
-    }
-
-    private String fetch(String model, String path, long most) {
-        try (var content = source.open(path)) {
-            return store.add(model, content, most);
+        var name = model.name();
+        var folder = new ModelFolder(source, model.path());
+        try {
+            var exported = fetch(name, model.path(), LARGEST_MODEL);
+            if (!model.sha256().isEmpty() && !model.sha256().equalsIgnoreCase(exported)) {
+                throw new SwarmException(NeuralCodes.INVALID_MODEL,
+                        "its sha256 is " + exported + ", not " + model.sha256());
+            }
+            var room = new AtomicLong(LARGEST_MODEL - store.size(name, exported));
+            var digest = converted(name, exported, location -> weights(name, folder, location, room));
+            var type = ModelType.of(model.type());
+            var version = new ModelVersion(number, type, digest, null, null, signature(name, digest, type),
+                    model.shownPath(), clock.instant(), null);
+            return type == ModelType.EMBEDDING ? withTokenizer(name, folder, version) : version;
         } catch (IOException e) {
             throw new SwarmException(NeuralCodes.MODEL_NOT_LOADED, String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** @param room the bytes that are left for this file and the next ones */
+    private Path weights(String model, ModelFolder folder, String location, AtomicLong room) {
+        try {
+            var digest = fetch(model, folder.weights(location), room.get());
+            room.addAndGet(-store.size(model, digest));
+            return store.file(model, digest);
+        } catch (IOException e) {
+            throw new SwarmException(NeuralCodes.MODEL_NOT_LOADED,
+                    "its weights are in " + location + ", which has to be beside it: " + e.getMessage(), e);
+        }
+    }
+
+    private ModelVersion withTokenizer(String model, ModelFolder folder, ModelVersion version) throws IOException {
+        for (var kind : EmbeddingSettings.Vocabulary.values()) {
+            var found = folder.find(kind.file(), path -> fetch(model, path, LARGEST_VOCABULARY));
+            if (found.isPresent()) {
+                var settings = folder.settings(kind);
+                try (var tokenizer = engine.tokenizer(store.file(model, found.get()), settings)) {
+                    var _ = tokenizer.encode("A text with a rare sign: \u2e3b");
+                }
+                return version.withTokenizer(found.get(), settings);
+            }
+        }
+        throw new FileNotFoundException("an embedding model needs its tokenizer.json or vocab.txt in the same folder, "
+                + "or one above if that folder is onnx; neither can be read there");
+    }
+
+    private String fetch(String model, String path, long most) throws IOException {
+        try (var content = source.open(path)) {
+            return store.add(model, content, most);
+        }
+    }
+
+    /** The digest of the file that serves. */
+    private String converted(String model, String exported, Function<String, Path> dataFiles) throws IOException {
+        var content = engine.convert(store.file(model, exported), dataFiles);
+        return content.isPresent() ? store.add(model, content.get()) : exported;
     }
 
     /** @param comparison null: it was pushed, not trained */
     ModelVersion accept(String model, ModelType type, byte[] file, int number, @Nullable Comparison comparison) {
         if (type == ModelType.EMBEDDING) {
             throw new SwarmException(NeuralCodes.INVALID_MODEL,
-                    "an embedding model needs its vocab.txt: give it a path in spec.neural.models");
+                    "an embedding model needs its tokenizer.json or vocab.txt: give it a path in spec.neural.models");
         }
         try {
-            var digest = store.add(model, new ByteArrayInputStream(file), LARGEST_MODEL);
-            return new ModelVersion(number, type, digest, null, signature(model, digest, type),
+            var digest = converted(model, store.add(model, new ByteArrayInputStream(file), LARGEST_MODEL), location -> {
+                throw new SwarmException(NeuralCodes.INVALID_MODEL, "its weights are in another file, " + location
+                        + ", and a push takes one file; give the model a path in spec.neural.models with that file "
+                        + "beside it, or save it as one file: onnx.save(onnx.load('model.onnx'), 'whole.onnx')");
+            });
+            return new ModelVersion(number, type, digest, null, null, signature(model, digest, type),
                     comparison == null ? "pushed" : "trained", clock.instant(), comparison);
         } catch (IOException e) {
             throw new SwarmException(NeuralCodes.VOLUME_FAILED, "the model cannot be stored: " + e.getMessage(), e);

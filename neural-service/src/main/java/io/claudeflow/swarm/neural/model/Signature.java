@@ -10,7 +10,7 @@ import java.util.List;
 public record Signature(List<TensorSpec> inputs, List<TensorSpec> outputs) {
     public static final long ANY = -1;
 
-    /** @param shape {@link #ANY} where the size is free */
+    /** @param shape {@link #ANY} where the size is free; empty for a single value, and where the rank is free */
     public record TensorSpec(String name, DataType datatype, List<Long> shape) {
         boolean hasRows() {
             return !shape.isEmpty() && shape.getFirst() == ANY;
@@ -32,21 +32,21 @@ public record Signature(List<TensorSpec> inputs, List<TensorSpec> outputs) {
         }
     }
 
-    /** Whether inputs can be joined, and outputs split, along their first dimension. */
+    /** Whether inputs can be joined, and outputs split, along their first dimension. Rows of texts differ in size, so they cannot. */
     public boolean batches() {
         return !inputs.isEmpty() && haveRows(inputs) && haveRows(outputs);
     }
 
     private static boolean haveRows(List<TensorSpec> specs) {
         for (var spec : specs) {
-            if (!spec.hasRows()) {
+            if (!spec.hasRows() || spec.datatype() == DataType.BYTES) {
                 return false;
             }
         }
         return true;
     }
 
-    /** The given inputs in the model's order. Throws Invalid unless they are complete, of the right type and shape, and finite. */
+    /** The given inputs in the model's order. Throws Invalid unless they are complete, of the right type and shape, and not infinite. */
     public List<Tensor> check(List<Tensor> given) {
         var ordered = new ArrayList<Tensor>(inputs.size());
         for (var spec : inputs) {
@@ -72,28 +72,42 @@ public record Signature(List<TensorSpec> inputs, List<TensorSpec> outputs) {
             throw Limits.invalid(field(index) + ".datatype", "is " + type + "; the model takes " + spec.datatype());
         }
         var shape = tensor.shape();
-        boolean fits = shape.length == spec.shape().size();
+        boolean anyRank = spec.shape().isEmpty();
+        boolean fits = anyRank || shape.length == spec.shape().size();
         double elements = 1;
         for (int axis = 0; fits && axis < shape.length; axis++) {
-            long wanted = spec.shape().get(axis);
-            fits = wanted == ANY ? shape[axis] > 0 : shape[axis] == wanted;
+            long wanted = anyRank ? ANY : spec.shape().get(axis);
+            fits = wanted == ANY ? shape[axis] >= 0 && shape[axis] <= Integer.MAX_VALUE : shape[axis] == wanted;
             elements *= shape[axis];
         }
         if (!fits) {
-            throw Limits.invalid(field(index) + ".shape",
-                    "is " + Arrays.toString(shape) + "; the model takes " + spec.shape()
-                            + ", where -1 is any size from 1");
+            throw Limits.invalid(field(index) + ".shape", "is " + Arrays.toString(shape) + "; the model takes "
+                    + (anyRank ? "sizes from 0" : spec.shape() + ", where -1 is any size from 0"));
         }
-        if (elements * type.bytes() != tensor.data().length) {
+        double given = type == DataType.BYTES ? texts(index, tensor) : (double) tensor.data().length / type.bytes();
+        if (elements != given) {
             throw Limits.invalid(field(index) + ".data",
-                    "has " + tensor.data().length / type.bytes() + " elements; its shape needs " + (long) elements);
+                    "has " + (long) given + " elements; its shape needs " + (long) elements);
         }
-        var data = tensor.buffer();
-        for (int at = 0; type.floating() && data.hasRemaining(); at++) {
-            double value = type == DataType.FP32 ? data.getFloat() : data.getDouble();
-            if (!Double.isFinite(value)) {
-                throw Limits.invalid(field(index) + ".data[" + at + "]", "is " + value + ", and has to be finite");
+        int infinite = tensor.indexOf(Double::isInfinite);
+        if (infinite >= 0) {
+            throw Limits.invalid(field(index) + ".data[" + infinite + "]", "is "
+                    + type.get(tensor.buffer().position(infinite * type.bytes())) + ", and has to be finite");
+        }
+    }
+
+    private static int texts(int index, Tensor tensor) {
+        try {
+            var texts = tensor.texts();
+            for (int at = 0; at < texts.size(); at++) {
+                if (texts.get(at).indexOf(0) >= 0) {
+                    throw Limits.invalid(field(index) + ".data[" + at + "]",
+                            "has the character U+0000, which a model cannot take; remove it");
+                }
             }
+            return texts.size();
+        } catch (IllegalArgumentException e) {
+            throw Limits.invalid(field(index) + ".data", String.valueOf(e.getMessage()));
         }
     }
 

@@ -58,7 +58,8 @@ public record VersionHistory(String source, Set<String> agents, List<ModelVersio
     VersionHistory with(ModelVersion version, int percent) {
         var all = new ArrayList<>(versions);
         if (all.isEmpty() || !all.getLast().digest().equals(version.digest()) || all.getLast().type() != version.type()
-                || !Objects.equals(all.getLast().vocabulary(), version.vocabulary())) {
+                || !Objects.equals(all.getLast().vocabulary(), version.vocabulary())
+                || !all.getLast().embeddingOrDefault().equals(version.embeddingOrDefault())) {
             all.add(version);
         }
         var next = new VersionHistory(source, agents, all, served, percent);

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.neural.port;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,9 @@ public interface ModelStore {
 
     /** Stores a file and returns its SHA-256 in hex. Fails with TooLarge above {@code most} bytes. */
     String add(String model, InputStream content, long most) throws IOException;
+
+    /** Stores what is written as a file, and returns its SHA-256 in hex. */
+    String add(String model, Content content) throws IOException;
 
     Path file(String model, String digest);
 
@@ -35,6 +39,11 @@ public interface ModelStore {
     void delete(String model, Document<?> document);
 
     void delete(String model);
+
+    /** Writes a file that may be too large for the heap. */
+    interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
 
     /** A kind of record of which each model may have one. */
     record Document<T>(String name, Class<T> type) {}

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.claudeflow.swarm.mesh.neural.Tensor;
+import io.claudeflow.swarm.neural.model.EmbeddingSettings.Pooling;
 import org.junit.jupiter.api.Test;
 
 class TokenVectorsTest {
@@ -17,8 +18,8 @@ class TokenVectorsTest {
 
     @Test
     void theVectorOfATextIncludesItsMarksAndHasLengthOne() {
-        assertArrayEquals(new float[]{0.6f, 0.8f}, text(1, 2).pooled(), 1e-6f);
-        assertArrayEquals(new float[2], text(-2, -2).pooled());
+        assertArrayEquals(new float[]{0.6f, 0.8f}, text(1, 2).pooled(Pooling.MEAN), 1e-6f);
+        assertArrayEquals(new float[2], text(-2, -2).pooled(Pooling.MEAN));
     }
 
     @Test

@@ -52,7 +52,7 @@ class VendorHomesTest {
                         "the shared memory means the same whatever keeps it"),
                 new Home(List.of("com.github.luben.."), List.of("..memory.adapter.encoding.."),
                         "the shared memory means the same however values are compressed"),
-                new Home(List.of("ai.onnxruntime.."),
+                new Home(List.of("ai.onnxruntime..", "ai.djl.."),
                         List.of("..neural.adapter.onnx..", "..benchmarks.."), "native memory is freed in one place"),
                 new Home(List.of("software.amazon.."), List.of("..neural.adapter.download"),
                         "a model is a file, wherever it came from"),

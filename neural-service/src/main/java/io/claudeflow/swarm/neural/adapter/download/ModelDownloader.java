@@ -1,6 +1,10 @@
 package io.claudeflow.swarm.neural.adapter.download;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.neural.port.ModelSource;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -8,6 +12,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +29,9 @@ public final class ModelDownloader implements ModelSource {
     private static final int ERROR_HEAD = 1_024;
     private static final Set<String> BUNDLED = Set.of("pattern-v1", "task-predictor-v2", "resource-opt-v1");
     private static final String BUNDLED_BUCKET = "models/";
+    private static final int LARGEST_JSON = 64 << 10;
+    /** S3 answers 403 for a missing object, unless the caller may list the bucket. */
+    private static final Set<Integer> MISSING = Set.of(401, 403, 404);
     private static final int CONNECT_MS = 10_000;
     private static final int SILENCE_MS = 60_000;
 
@@ -49,6 +57,18 @@ public final class ModelDownloader implements ModelSource {
             case "bundled" -> bundled(parts[1]);
             default -> throw new IOException("a path has to begin with s3://, https://, hf:// or /");
         };
+    }
+
+    @Override
+    public Map<String, Object> json(String path) throws IOException {
+        try (var content = open(path)) {
+            return Json.MAPPER.readerForMapOf(Object.class)
+                    .withValueToUpdate(new HashMap<String, Object>())
+                    .readValue(content.readNBytes(LARGEST_JSON));
+        } catch (JsonProcessingException e) {
+            throw new IOException(DeclaredModel.of("", "", path).shownPath() + " is no JSON object of up to "
+                    + (LARGEST_JSON >> 10) + " KiB; use the file of the model's export", e);
+        }
     }
 
     static URI hub(String path) throws IOException {
@@ -85,7 +105,7 @@ public final class ModelDownloader implements ModelSource {
 
     private static InputStream file(Path file, String advice) throws IOException {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-            throw new IOException("there is no readable file " + file + advice);
+            throw new FileNotFoundException("there is no readable file " + file + advice);
         }
         return Files.newInputStream(file);
     }
@@ -109,7 +129,8 @@ public final class ModelDownloader implements ModelSource {
             var answer = status + " " + Objects.requireNonNullElse(connection.getResponseMessage(), "");
             var code = s3ErrorCode(connection);
             connection.disconnect();
-            throw new IOException(uri.getHost() + " answers " + answer.strip() + " for " + uri.getPath() + code);
+            var message = uri.getHost() + " answers " + answer.strip() + " for " + uri.getPath() + code;
+            throw MISSING.contains(status) ? new FileNotFoundException(message) : new IOException(message);
         }
         return connection.getInputStream();
     }

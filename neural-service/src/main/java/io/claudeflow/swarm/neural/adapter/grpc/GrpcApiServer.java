@@ -181,13 +181,18 @@ public final class GrpcApiServer implements Handler<HttpServerRequest> {
             return new Tensor(input.getName(), type, shape, request.getRawInputContents(at).toByteArray());
         }
         var contents = input.getContents();
+        if (type == DataType.BYTES) {
+            return Tensor.ofBytes(input.getName(),
+                    contents.getTextsList().stream().map(ByteString::toByteArray).toList(), shape);
+        }
         return InferenceProtocol.tensor(field, input.getName(), type, shape, switch (type) {
             case BOOL -> contents.getBoolsList().stream().map(flag -> flag ? 1 : 0).toList();
             case UINT8 -> contents.getUintsList();
             case INT8, INT16, INT32 -> contents.getIntsList();
             case INT64 -> contents.getLongsList();
-            case FP32 -> contents.getFloatsList();
+            case FP16, FP32 -> contents.getFloatsList();
             case FP64 -> contents.getDoublesList();
+            case BYTES -> throw new IllegalStateException("texts are no numbers");
         });
     }
 }

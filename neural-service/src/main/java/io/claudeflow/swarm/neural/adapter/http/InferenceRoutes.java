@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.neural.adapter.http;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.JsonFields;
 import io.claudeflow.swarm.mesh.neural.DataType;
@@ -10,7 +9,6 @@ import io.claudeflow.swarm.mesh.neural.NeuralReply;
 import io.claudeflow.swarm.mesh.neural.Tensor;
 import io.claudeflow.swarm.neural.command.CommandHandler;
 import io.claudeflow.swarm.neural.command.InferenceProtocol;
-import io.claudeflow.swarm.neural.model.Limits;
 import io.claudeflow.swarm.neural.model.ModelRegistry;
 import io.claudeflow.swarm.neural.model.ServedModel;
 import io.claudeflow.swarm.neural.model.Signature;
@@ -19,15 +17,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The Open Inference Protocol, version 2, with tensors in JSON. */
 public final class InferenceRoutes {
     private static final int MOST_TENSORS = 256;
-    private static final int HIGHEST_RANK = 16;
 
     private final CommandHandler commands;
     private final ModelRegistry models;
@@ -81,7 +76,8 @@ public final class InferenceRoutes {
         var id = body.text("id", 0, Bodies.NAME);
         var inputs = new ArrayList<Tensor>();
         body.objects("inputs", MOST_TENSORS)
-                .forEach(input -> inputs.add(input("inputs[" + inputs.size() + "]", withoutParameters(input))));
+                .forEach(input -> inputs
+                        .add(JsonTensors.read("inputs[" + inputs.size() + "]", withoutParameters(input))));
         var outputs = body.objects("outputs", MOST_TENSORS)
                 .stream()
                 .map(output -> Bodies.required(withoutParameters(output), "name", "the name of an output"))
@@ -101,46 +97,7 @@ public final class InferenceRoutes {
         return fields;
     }
 
-    private static Tensor input(String field, JsonFields input) {
-        var shape = input.value("shape");
-        if (shape == null || !shape.isArray() || shape.size() > HIGHEST_RANK
-                || !shape.valueStream().allMatch(JsonNode::isInt)) {
-            throw Limits.invalid(field + ".shape", "has to be a list of at most " + HIGHEST_RANK + " whole numbers");
-        }
-        var type = InferenceProtocol.datatype(field, Bodies.required(input, "datatype", "the type of the elements"));
-        var elements = new ArrayList<Number>();
-        input.require("data", "the list of elements");
-        Optional.ofNullable(input.value("data")).ifPresent(data -> flatten(field, data, type, elements));
-        return InferenceProtocol.tensor(field, Bodies.required(input, "name", "the name of an input"), type,
-                shape.valueStream().mapToLong(JsonNode::longValue).toArray(), elements);
-    }
-
-    private static void flatten(String field, JsonNode data, DataType type, List<Number> into) {
-        if (data.isArray()) {
-            for (var inner : data) {
-                if (inner.size() != data.get(0).size()) {
-                    throw Limits.invalid(field + ".data", "has rows of different lengths");
-                }
-                flatten(field, inner, type, into);
-            }
-        } else if (data.isNumber()) {
-            into.add(data.numberValue());
-        } else if (data.isBoolean() && type == DataType.BOOL) {
-            into.add(data.asInt());
-        } else {
-            throw Limits.invalid(field + ".data[" + into.size() + "]",
-                    "is " + JsonFields.shown(data) + ", and has to be a finite number");
-        }
-    }
-
     private static Output output(Tensor tensor) {
-        var type = tensor.datatype();
-        var data = tensor.buffer();
-        return new Output(tensor.name(), type, tensor.shape(), type == DataType.FP32
-                ? tensor.floats()
-                : Stream.generate(() -> type.get(data))
-                        .limit(data.remaining() / type.bytes())
-                        .<Object>map(number -> type == DataType.BOOL ? number.intValue() != 0 : number)
-                        .iterator());
+        return new Output(tensor.name(), tensor.datatype(), tensor.shape(), JsonTensors.data(tensor));
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Writes an ONNX file with FP32 tensors. Values are referred to by the names that the methods return. */
 public final class GraphBuilder {
-    private static final int FLOAT = 1;
+    static final int FLOAT = 1;
     private static final int IR_VERSION = 8;
     private static final int OPERATOR_SET = 17;
 

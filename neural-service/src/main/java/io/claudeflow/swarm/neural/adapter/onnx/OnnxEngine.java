@@ -1,18 +1,29 @@
 package io.claudeflow.swarm.neural.adapter.onnx;
 
-import ai.onnxruntime.OrtEnvironment;
+import ai.djl.Device;
+import ai.djl.MalformedModelException;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtLoggingLevel;
 import ai.onnxruntime.OrtSession;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.neural.Tensor;
+import io.claudeflow.swarm.neural.model.EmbeddingSettings;
 import io.claudeflow.swarm.neural.model.Engine;
 import io.claudeflow.swarm.neural.model.NeuralCodes;
+import io.claudeflow.swarm.neural.port.ModelStore;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
-/** Runs each model on the thread that asks; requests run side by side instead. The native library is loaded with the first model. */
+/**
+ * Loads models with DJL's engine for ONNX Runtime. Each runs on the thread that asks; requests run side by side instead. The native library
+ * is loaded with the first model.
+ */
 public final class OnnxEngine implements Engine {
     private final boolean cuda;
 
@@ -49,51 +60,52 @@ public final class OnnxEngine implements Engine {
         }
     }
 
-    private interface Opening {
-        OrtSession open(OrtEnvironment environment, OrtSession.SessionOptions options) throws OrtException;
-    }
-
     @Override
     public Session open(Path file) {
-        return open((environment, options) -> environment.createSession(file.toString(), options));
-    }
-
-    @Override
-    public Session open(byte[] model) {
-        return open((environment, options) -> environment.createSession(model, options));
-    }
-
-    private Session open(Opening opening) {
-        var environment = environment();
+        var model = Djl.engine().newModel("model", Device.cpu());
         try (var options = new OrtSession.SessionOptions()) {
-            environment.setTelemetry(false);
             options.setIntraOpNumThreads(1);
             if (cuda) {
+                // Given a GPU as its device, DJL would do the same. Inputs and outputs stay in main memory either way.
                 options.addCUDA();
             }
             // Callers get every error; the library would also write it to standard error.
             options.setSessionLogLevel(OrtLoggingLevel.ORT_LOGGING_LEVEL_FATAL);
             // It would keep a plan for each shape that it has ever seen.
             options.setMemoryPatternOptimization(false);
-            var session = opening.open(environment, options);
-            try {
-                return new OnnxSession(environment, session);
-            } catch (OrtException | RuntimeException e) {
-                session.close();
-                throw e;
-            }
-        } catch (OrtException | IllegalArgumentException e) {
-            throw new SwarmException(NeuralCodes.INVALID_MODEL, "ONNX Runtime cannot load it: " + OnnxSession.reason(e),
-                    e);
+            model.load(file, null, Map.of("sessionOptions", options));
+            return new OnnxSession(model, Outline.of(file));
+        } catch (IOException | MalformedModelException | OrtException | RuntimeException e) {
+            model.close();
+            throw e instanceof SwarmException known
+                    ? known
+                    : new SwarmException(NeuralCodes.INVALID_MODEL,
+                            "ONNX Runtime cannot load it: " + OnnxSession.reason(e), e);
         }
     }
 
-    private static OrtEnvironment environment() {
+    /** For a model from a stream, DJL would leave a temporary folder behind until the process ends. */
+    @Override
+    public Session open(byte[] model) {
         try {
-            return OrtEnvironment.getEnvironment();
-        } catch (LinkageError e) {
-            throw new SwarmException(NeuralCodes.MODEL_NOT_LOADED, "ONNX Runtime does not run on this machine: " + e,
-                    e);
+            var file = Files.createTempFile("swarm-model", ".onnx");
+            try {
+                return open(Files.write(file, model));
+            } finally {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new SwarmException(NeuralCodes.VOLUME_FAILED, "a temporary file cannot be written: " + e, e);
         }
+    }
+
+    @Override
+    public Optional<ModelStore.Content> convert(Path file, Function<String, Path> dataFiles) {
+        return ExportedModel.convert(file, dataFiles);
+    }
+
+    @Override
+    public Tokenizer tokenizer(Path vocabulary, EmbeddingSettings settings) {
+        return new DjlTokenizer(vocabulary, settings);
     }
 }

@@ -1,64 +1,64 @@
 package io.claudeflow.swarm.neural.adapter.onnx;
 
-import ai.onnxruntime.NodeInfo;
-import ai.onnxruntime.OnnxJavaType;
-import ai.onnxruntime.OnnxTensor;
-import ai.onnxruntime.OrtEnvironment;
+import ai.djl.Model;
+import ai.djl.inference.Predictor;
+import ai.djl.onnxruntime.engine.OrtSymbolBlock;
+import ai.djl.translate.TranslateException;
 import ai.onnxruntime.OrtException;
-import ai.onnxruntime.OrtLoggingLevel;
 import ai.onnxruntime.OrtSession;
-import ai.onnxruntime.TensorInfo;
-import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.neural.DataType;
 import io.claudeflow.swarm.mesh.neural.Tensor;
 import io.claudeflow.swarm.neural.model.Engine;
 import io.claudeflow.swarm.neural.model.NeuralCodes;
 import io.claudeflow.swarm.neural.model.Signature;
-import io.claudeflow.swarm.neural.model.Signature.TensorSpec;
 import java.lang.foreign.Arena;
-import java.nio.ByteOrder;
-import java.util.Arrays;
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
-/** A model in ONNX Runtime. The native memory of a run is freed when it ends, not by the garbage collector. */
+/**
+ * A model that DJL has loaded, and its predictor. DJL cannot abort a run, so a request that may take long runs on the model's session
+ * itself: that of a model with a loop, and one that is larger than all that have been quick.
+ */
 final class OnnxSession implements Engine.Session {
-    private static final long LARGEST_OUTPUT = 16L << 20;
+    private static final Duration QUICK = Duration.ofSeconds(2);
     private static final int LONGEST_REASON = 400;
-    private static final int ALIGNMENT = 64;
+    /** A place in the library's source, and the C++ signature of its function. */
+    private static final Pattern LOCATION = Pattern.compile("\\S+\\.(?:cc|cpp|h):\\d+ "
+            + "(?:[^()]*::[^()]*+\\((?:[^()]++|\\([^()]*+\\))*+\\)(?:::<lambda\\S*)?(?: const)?(?: \\[with [^\\]]*+])? )?");
 
-    private final OrtEnvironment environment;
+    private final Model model;
+    private final Outline outline;
     private final OrtSession session;
     private final Signature signature;
+    private final Predictor<List<Tensor>, List<Tensor>> predictor;
+    private final boolean translates;
+    /** The size of the largest inputs whose run has been quick. */
+    private final AtomicLong quickBytes = new AtomicLong(-1);
 
-    OnnxSession(OrtEnvironment environment, OrtSession session) throws OrtException {
-        this.environment = environment;
-        this.session = session;
-        signature = new Signature(session.getInputInfo().values().stream().map(OnnxSession::spec).toList(),
-                session.getOutputInfo().values().stream().map(OnnxSession::spec).toList());
+    OnnxSession(Model model, Outline outline) throws OrtException {
+        this.model = model;
+        this.outline = outline;
+        session = session(model);
+        signature = new Signature(session.getInputInfo().values().stream().map(NativeTensors::spec).toList(),
+                session.getOutputInfo().values().stream().map(NativeTensors::spec).toList());
+        var translator = new TensorTranslator(signature);
+        translates = translator.translates();
+        // Threads can share it, because it has no metrics and its translator no state.
+        predictor = model.newPredictor(translator);
     }
 
-    private static TensorSpec spec(NodeInfo node) {
-        for (var type : DataType.values()) {
-            // The Java types alone would take UINT32 for INT32.
-            if (node.getInfo() instanceof TensorInfo info
-                    && info.onnxType == TensorInfo.OnnxTensorType.mapFromJavaType(of(type))) {
-                return new TensorSpec(node.getName(), type, Arrays.stream(info.getShape()).boxed().toList());
-            }
+    /** DJL has no accessor for it, and tells neither the types nor the shapes of a model's tensors. */
+    private static OrtSession session(Model model) {
+        try {
+            var field = OrtSymbolBlock.class.getDeclaredField("session");
+            field.setAccessible(true);
+            return (OrtSession) field.get(model.getBlock());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this version of DJL keeps its session elsewhere", e);
         }
-        throw new SwarmException(NeuralCodes.INVALID_MODEL, "'" + node.getName() + "' is " + node.getInfo()
-                + "; served are tensors of " + Arrays.toString(DataType.values()));
-    }
-
-    private static OnnxJavaType of(DataType type) {
-        return switch (type) {
-            case FP32 -> OnnxJavaType.FLOAT;
-            case FP64 -> OnnxJavaType.DOUBLE;
-            default -> OnnxJavaType.valueOf(type.name());
-        };
     }
 
     @Override
@@ -67,81 +67,65 @@ final class OnnxSession implements Engine.Session {
     }
 
     @Override
+    public List<Tensor> run(List<Tensor> inputs) {
+        if (!translates) {
+            return runAbortably(inputs, _ -> {});
+        }
+        try {
+            return predictor.predict(inputs);
+        } catch (TranslateException e) {
+            throw e.getCause() instanceof SwarmException known ? known : failed(e);
+        }
+    }
+
+    @Override
     public List<Tensor> run(List<Tensor> inputs, Consumer<Runnable> running) {
-        try (var arena = Arena.ofConfined(); var run = new Run()) {
-            for (var input : inputs) {
-                var data = arena.allocate(input.data().length, ALIGNMENT)
-                        .asByteBuffer()
-                        .order(ByteOrder.LITTLE_ENDIAN)
-                        .put(0, input.data());
-                run.inputs.put(input.name(),
-                        OnnxTensor.createTensor(environment, data, input.shape(), of(input.datatype())));
-            }
+        outline.check(inputs);
+        long bytes = 0;
+        for (var input : inputs) {
+            bytes += input.data().length;
+        }
+        if (bytes <= quickBytes.get()) {
+            return run(inputs);
+        }
+        long begin = System.nanoTime();
+        var outputs = runAbortably(inputs, running);
+        if (translates && !outline.loops() && System.nanoTime() - begin < QUICK.toNanos()) {
+            quickBytes.accumulateAndGet(bytes, Math::max);
+        }
+        return outputs;
+    }
+
+    private List<Tensor> runAbortably(List<Tensor> inputs, Consumer<Runnable> running) {
+        try (var arena = Arena.ofConfined(); var run = new AbortableRun()) {
             running.accept(run::abort);
-            try (var result = session.run(run.inputs, run.options)) {
-                return signature.outputs()
-                        .stream()
-                        .map(spec -> copy(spec, (OnnxTensor) result.get(spec.name()).orElseThrow()))
-                        .toList();
-            }
-        } catch (OrtException e) {
-            throw new SwarmException(NeuralCodes.INFERENCE_FAILED, "the model fails on this input: " + reason(e), e);
+            return run.run(session, signature, inputs, arena);
+        } catch (OrtException | IllegalArgumentException e) {
+            throw failed(e);
         }
     }
 
-    private static Tensor copy(TensorSpec spec, OnnxTensor output) {
-        long bytes = output.getInfo().getNumElements() * spec.datatype().bytes();
-        if (bytes > LARGEST_OUTPUT) {
-            throw new SwarmException(ErrorCode.TOO_LARGE, "output '" + spec.name() + "' has " + bytes
-                    + " bytes, allowed are " + LARGEST_OUTPUT + "; send fewer rows");
-        }
-        return new Tensor(spec.name(), spec.datatype(), output.getInfo().getShape(),
-                bytes == 0 ? new byte[0] : output.getByteBuffer().array());
+    private static SwarmException failed(Exception cause) {
+        return new SwarmException(NeuralCodes.INFERENCE_FAILED, "the model fails on this input: " + reason(cause),
+                cause);
     }
 
-    /** The library's message without its code and the name of our file. */
-    static String reason(Exception cause) {
-        var reason = String.valueOf(cause.getMessage())
-                .replaceFirst("^Error code - \\w+ - message: (Load model from .*? failed:)?", "")
+    /** The runtime's message without its code, the name of our file and places in its source. */
+    static String reason(Throwable failure) {
+        if (failure.getCause() != null) {
+            return reason(failure.getCause());
+        }
+        var message = String.valueOf(failure.getMessage());
+        var reason = LOCATION.matcher(message.substring(0, Math.min(message.length(), 10 * LONGEST_REASON))
+                .replaceFirst("^Error code - \\w+ - message: (Load model from .*? failed:)?", ""))
+                .replaceAll("")
                 .strip();
         return reason.substring(0, Math.min(reason.length(), LONGEST_REASON));
     }
 
     @Override
     public void close() {
-        try {
-            session.close();
-        } catch (OrtException e) {
-            throw new IllegalStateException("a session cannot be closed", e);
-        }
-    }
-
-    /** The native objects of a run. An abort must not meet options that are being freed. */
-    private static final class Run implements AutoCloseable {
-        final Map<String, OnnxTensor> inputs = new HashMap<>();
-        final OrtSession.RunOptions options;
-        private boolean closed;
-
-        Run() throws OrtException {
-            options = new OrtSession.RunOptions();
-            options.setLogLevel(OrtLoggingLevel.ORT_LOGGING_LEVEL_FATAL);
-        }
-
-        synchronized void abort() {
-            try {
-                if (!closed) {
-                    options.setTerminate(true);
-                }
-            } catch (OrtException e) {
-                throw new IllegalStateException("a run cannot be aborted", e);
-            }
-        }
-
-        @Override
-        public synchronized void close() {
-            closed = true;
-            options.close();
-            inputs.values().forEach(OnnxTensor::close);
-        }
+        predictor.close();
+        model.close();
     }
 }

@@ -1,4 +1,4 @@
-/** ONNX Runtime, and the graphs that it runs for training. Called on worker threads. */
+/** DJL with ONNX Runtime and the tokenizers, the ONNX file format, and the graphs for training. Called on worker threads. */
 @NullMarked
 package io.claudeflow.swarm.neural.adapter.onnx;
 

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.neural.model.Limits;
 import io.claudeflow.swarm.neural.model.NeuralCodes;
 import io.claudeflow.swarm.neural.model.VersionHistory;
 import io.claudeflow.swarm.neural.port.ModelStore;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -55,9 +56,7 @@ public final class VolumeStore implements ModelStore {
 
     @Override
     public String add(String model, InputStream content, long most) throws IOException {
-        var partial = Files.createDirectories(folder(model).resolve(FILES)).resolve(PARTIAL);
-        var sha256 = Sha256.digest();
-        try (var out = new DigestOutputStream(Files.newOutputStream(partial), sha256)) {
+        return add(model, out -> {
             var chunk = new byte[1 << 16];
             long size = 0;
             for (int read = content.read(chunk); read >= 0; read = content.read(chunk)) {
@@ -70,6 +69,15 @@ public final class VolumeStore implements ModelStore {
                 }
                 out.write(chunk, 0, read);
             }
+        });
+    }
+
+    @Override
+    public String add(String model, Content content) throws IOException {
+        var partial = Files.createDirectories(folder(model).resolve(FILES)).resolve(PARTIAL);
+        var sha256 = Sha256.digest();
+        try (var out = new BufferedOutputStream(new DigestOutputStream(Files.newOutputStream(partial), sha256))) {
+            content.writeTo(out);
         }
         var digest = HexFormat.of().formatHex(sha256.digest());
         publish(partial, file(model, digest));

@@ -5,6 +5,8 @@ info:
   description: >-
     The paths below /v2 are those of the Open Inference Protocol: /v2, /v2/health/live, /v2/health/ready, and
     /v2/models/{name}[/versions/{version}] with /ready and /infer. With acceleration wasm-simd, /browser is a page that runs models.
+    Tensors are of BOOL, UINT8, INT8, INT16, INT32, INT64, FP16, FP32, FP64 or BYTES, whose elements are strings. Their `data` is a flat
+    list, or nested lists that agree with `shape`. `null` is a missing floating-point value, for models with trees or an imputer.
     Each request may have a query parameter `timeout` of up to 5m; the default is 30s.
 security: [{token: []}]
 paths:
@@ -58,6 +60,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
       summary: Add an ONNX file of up to 16 MiB (people only)
+      description: The file has to contain its weights. The maps of a classifier's ZipMap are served as a tensor FP32[rows, classes].
       parameters:
         - {name: type, in: query, description: Of a new model., schema: {type: string}}
         - {name: percent, in: query, description: Its share of the requests., schema: {type: integer, minimum: 0, maximum: 100, default: 100}}
@@ -238,7 +241,7 @@ components:
       properties:
         number: {type: integer}
         percent: {type: integer}
-        sha256: {type: string}
+        sha256: {type: string, description: 'Of the stored file, which differs from the given one if that was converted, as for a ZipMap or weights in other files.'}
         origin: {type: string}
         created: {type: string, format: date-time}
         signature: {type: object}

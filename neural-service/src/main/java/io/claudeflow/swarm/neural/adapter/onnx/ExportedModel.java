@@ -1,0 +1,190 @@
+package io.claudeflow.swarm.neural.adapter.onnx;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.neural.adapter.onnx.v1.Onnx;
+import io.claudeflow.swarm.neural.model.ModelImporter;
+import io.claudeflow.swarm.neural.model.NeuralCodes;
+import io.claudeflow.swarm.neural.port.ModelStore;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.lang.foreign.Arena;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Rewrites an exported model as one file whose outputs are tensors. Weights in other files are copied into it. A ZipMap, with which
+ * classifiers turn each row of probabilities into a map, is left out. A StringNormalizer gets a locale that every Linux has.
+ */
+final class ExportedModel implements ModelStore.Content {
+    private static final int NODE_DOMAIN = 7;
+    private static final int ATTRIBUTE_NUMBERS = 8;
+    private static final int ATTRIBUTE_TEXTS = 9;
+    private static final int TYPE_SEQUENCE = 4;
+    private static final int TYPE_MAP = 5;
+    private static final int SEQUENCE_ELEMENT = 1;
+    private static final int TENSOR_DATA = 9;
+    private static final int TENSOR_EXTERNAL_DATA = 13;
+    private static final int TENSOR_LOCATION = 14;
+    private static final long EXTERNAL = 1;
+    private static final int ATTRIBUTE_NAME = 1;
+    private static final int ATTRIBUTE_TEXT = 4;
+    private static final int ATTRIBUTE_TYPE = 20;
+    private static final int TYPE_OF_TEXT = 3;
+    /** The operator's default is en_US.UTF-8, which containers seldom have and macOS always has. Both change the case of letters alike. */
+    private static final ByteString LOCALE = UnknownFieldSet.newBuilder()
+            .mergeLengthDelimitedField(ATTRIBUTE_NAME, ByteString.copyFromUtf8("locale"))
+            .mergeLengthDelimitedField(ATTRIBUTE_TEXT, ByteString.copyFromUtf8("C.UTF-8"))
+            .mergeVarintField(ATTRIBUTE_TYPE, TYPE_OF_TEXT)
+            .build()
+            .toByteString();
+
+    private final Path file;
+    /** By their locations in the model. */
+    private final Map<String, Path> dataFiles = new HashMap<>();
+    /** The number of classes of each ZipMap. */
+    private final Set<Integer> classes = new HashSet<>();
+    private boolean needsLocale;
+    private long size;
+
+    private ExportedModel(Path file) {
+        this.file = file;
+    }
+
+    /** Empty if the file needs no change. */
+    static Optional<ModelStore.Content> convert(Path file, Function<String, Path> fetch) {
+        var model = new ExportedModel(file);
+        var locations = new HashSet<String>();
+        try (var arena = Arena.ofConfined()) {
+            var _ = ModelPart.rewrite(new WireMessage(WireMessage.map(file, arena)), (part, message) -> {
+                if (isExternal(part, message)) {
+                    locations.add(reference(message).getOrDefault("location", ""));
+                } else if (isZipMap(part, message)) {
+                    model.classes.add(classes(message));
+                }
+                model.needsLocale |= lacksLocale(part, message);
+                return message;
+            });
+        } catch (UncheckedIOException e) {
+            // ONNX Runtime will say what is wrong with the file.
+            return Optional.empty();
+        }
+        locations.stream().sorted().forEach(location -> model.dataFiles.put(location, fetch.apply(location)));
+        return locations.isEmpty() && model.classes.isEmpty() && !model.needsLocale
+                ? Optional.empty()
+                : Optional.of(model);
+    }
+
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+        try (var arena = Arena.ofConfined()) {
+            var model = WireMessage.map(file, arena);
+            var data = new HashMap<String, ByteString>();
+            dataFiles.forEach((location, path) -> data.put(location, WireMessage.map(path, arena)));
+            size = model.size();
+            ModelPart.rewrite(new WireMessage(model), (part, message) -> converted(part, message, data))
+                    .bytes()
+                    .writeTo(out);
+        } catch (UncheckedIOException e) {
+            throw new SwarmException(NeuralCodes.INVALID_MODEL, "it cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private WireMessage converted(ModelPart part, WireMessage message, Map<String, ByteString> data) {
+        if (isExternal(part, message)) {
+            return message.without(TENSOR_EXTERNAL_DATA)
+                    .without(TENSOR_LOCATION)
+                    .with(TENSOR_DATA, weights(reference(message), data));
+        }
+        if (isZipMap(part, message)) {
+            return message.without(ModelPart.NODE_OPERATOR)
+                    .without(ModelPart.NODE_ATTRIBUTE)
+                    .without(NODE_DOMAIN)
+                    .with(ModelPart.NODE_OPERATOR, ByteString.copyFromUtf8("Identity"));
+        }
+        if (lacksLocale(part, message)) {
+            return message.with(ModelPart.NODE_ATTRIBUTE, LOCALE);
+        }
+        if (part == ModelPart.VALUE && !classes.isEmpty()
+                && message.message(ModelPart.VALUE_TYPE)
+                        .message(TYPE_SEQUENCE)
+                        .message(SEQUENCE_ELEMENT)
+                        .has(TYPE_MAP)) {
+            return message.without(ModelPart.VALUE_TYPE).with(ModelPart.VALUE_TYPE, probabilities().toByteString());
+        }
+        return message;
+    }
+
+    private static boolean isExternal(ModelPart part, WireMessage message) {
+        return part == ModelPart.TENSOR && message.numbers(TENSOR_LOCATION).contains(EXTERNAL);
+    }
+
+    private static boolean isZipMap(ModelPart part, WireMessage message) {
+        return part == ModelPart.NODE && message.text(ModelPart.NODE_OPERATOR).equals("ZipMap");
+    }
+
+    private static boolean lacksLocale(ModelPart part, WireMessage message) {
+        return part == ModelPart.NODE && message.text(ModelPart.NODE_OPERATOR).equals("StringNormalizer")
+                && System.getProperty("os.name").equals("Linux")
+                && message.messages(ModelPart.NODE_ATTRIBUTE)
+                        .stream()
+                        .noneMatch(attribute -> attribute.text(ATTRIBUTE_NAME).equals("locale"));
+    }
+
+    private static int classes(WireMessage zipMap) {
+        return zipMap.messages(ModelPart.NODE_ATTRIBUTE)
+                .stream()
+                .mapToInt(labels -> labels.numbers(ATTRIBUTE_NUMBERS).size() + labels.messages(ATTRIBUTE_TEXTS).size())
+                .sum();
+    }
+
+    /** FP32[rows, classes]. If several ZipMaps differ in their classes, the runtime infers the number. */
+    private Onnx.Value.Type probabilities() {
+        var type = Onnx.Value.Type.newBuilder();
+        var shape = type.getTensorTypeBuilder().setElemType(GraphBuilder.FLOAT).getShapeBuilder();
+        shape.addDimBuilder();
+        var width = shape.addDimBuilder();
+        if (classes.size() == 1) {
+            width.setDimValue(classes.iterator().next());
+        }
+        return type.build();
+    }
+
+    /** Has {@code location}, and may have {@code offset} and {@code length}. */
+    private static Map<String, String> reference(WireMessage tensor) {
+        var entries = new HashMap<String, String>();
+        tensor.messages(TENSOR_EXTERNAL_DATA).forEach(entry -> entries.put(entry.text(1), entry.text(2)));
+        return entries;
+    }
+
+    private ByteString weights(Map<String, String> reference, Map<String, ByteString> data) {
+        var location = reference.getOrDefault("location", "");
+        var all = data.getOrDefault(location, ByteString.EMPTY);
+        var offset = reference.getOrDefault("offset", "0");
+        var length = reference.get("length");
+        ByteString weights;
+        try {
+            var rest = all.substring(Integer.parseInt(offset));
+            weights = length == null ? rest : rest.substring(0, Integer.parseInt(length));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new SwarmException(NeuralCodes.INVALID_MODEL,
+                    "it needs " + (length == null ? "the" : length) + " bytes from offset " + offset + " of " + location
+                            + ", which has " + all.size() + "; use the files of one export",
+                    e);
+        }
+        size += weights.size();
+        if (size > ModelImporter.LARGEST_MODEL) {
+            throw new SwarmException(ErrorCode.TOO_LARGE,
+                    "with its weights it has more than " + (ModelImporter.LARGEST_MODEL >> 20) + " MiB");
+        }
+        return weights;
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.claudeflow.swarm.neural.model;
-
-import org.jspecify.annotations.NullMarked;
