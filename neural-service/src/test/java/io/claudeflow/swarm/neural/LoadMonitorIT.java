@@ -46,6 +46,8 @@ class LoadMonitorIT {
                     new ModelImporter(new ModelDownloader(folder, null), store, engine, clock), null, runners, clock,
                     () -> {});
             models.declare(List.of());
+            // The only attempt to train would wait for a slow import no longer than a few seconds.
+            models.serve(models.find(DeclaredModel.SWARM_LOAD, null), null).await();
             var trainings = new TrainingService(true, models, inference,
                     new Trainer(new ResidualNetwork(engine), engine), store, workers);
             var history = new LoadHistory();
