@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
+import com.sun.management.ThreadMXBean;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.neural.DataType;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
@@ -16,6 +17,8 @@ import io.claudeflow.swarm.mesh.neural.Tensor;
 import io.claudeflow.swarm.neural.adapter.grpc.v2.Oip;
 import io.claudeflow.swarm.neural.adapter.onnx.OnnxEngine;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -221,6 +224,18 @@ class ExportedModelsIT {
                 "model parent .* not in the model's folder.*", "model rooted .* not in the model's folder.*"),
                 problems.lines());
         assertEquals("[1,2] [11.0,22.0]", outputs("good", "[1, 2]", "[1, 2]"));
+    }
+
+    @Test
+    void weightsDoNotPassThroughTheHeap() throws IOException {
+        var large = Files.write(folder.resolve("large"), new byte[32 << 20]);
+        var model = Files.write(folder.resolve("model.onnx"), TestModel.plusWeights("large", 0));
+        var thread = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long before = thread.getCurrentThreadAllocatedBytes();
+
+        new OnnxEngine().convert(model, _ -> large).orElseThrow().writeTo(OutputStream.nullOutputStream());
+
+        assertTrue(thread.getCurrentThreadAllocatedBytes() - before < Files.size(large) / 2);
     }
 
     @Test

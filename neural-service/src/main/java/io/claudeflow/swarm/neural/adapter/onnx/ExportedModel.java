@@ -12,6 +12,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rewrites an exported model as one file whose outputs are tensors. Weights in other files are copied into it. A ZipMap, with which
@@ -64,14 +68,13 @@ final class ExportedModel implements ModelStore.Content {
         var model = new ExportedModel(file);
         var locations = new HashSet<String>();
         try (var arena = Arena.ofConfined()) {
-            var _ = ModelPart.rewrite(new WireMessage(WireMessage.map(file, arena)), (part, message) -> {
+            ModelPart.visit(WireMessage.of(file, arena), (part, message) -> {
                 if (isExternal(part, message)) {
                     locations.add(reference(message).getOrDefault("location", ""));
                 } else if (isZipMap(part, message)) {
                     model.classes.add(classes(message));
                 }
                 model.needsLocale |= lacksLocale(part, message);
-                return message;
             });
         } catch (UncheckedIOException e) {
             // ONNX Runtime will say what is wrong with the file.
@@ -86,41 +89,36 @@ final class ExportedModel implements ModelStore.Content {
     @Override
     public void writeTo(OutputStream out) throws IOException {
         try (var arena = Arena.ofConfined()) {
-            var model = WireMessage.map(file, arena);
-            var data = new HashMap<String, ByteString>();
+            var data = new HashMap<String, ByteBuffer>();
             dataFiles.forEach((location, path) -> data.put(location, WireMessage.map(path, arena)));
-            size = model.size();
-            ModelPart.rewrite(new WireMessage(model), (part, message) -> converted(part, message, data))
-                    .bytes()
+            size = Files.size(file);
+            ModelPart.rewrite(WireMessage.of(file, arena), (part, message) -> converted(part, message, data))
                     .writeTo(out);
         } catch (UncheckedIOException e) {
             throw new SwarmException(NeuralCodes.INVALID_MODEL, "it cannot be read: " + e.getMessage(), e);
         }
     }
 
-    private WireMessage converted(ModelPart part, WireMessage message, Map<String, ByteString> data) {
+    private @Nullable WireDraft converted(ModelPart part, WireMessage message, Map<String, ByteBuffer> data) {
         if (isExternal(part, message)) {
-            return message.without(TENSOR_EXTERNAL_DATA)
-                    .without(TENSOR_LOCATION)
+            return message.without(TENSOR_EXTERNAL_DATA, TENSOR_LOCATION)
                     .with(TENSOR_DATA, weights(reference(message), data));
         }
         if (isZipMap(part, message)) {
-            return message.without(ModelPart.NODE_OPERATOR)
-                    .without(ModelPart.NODE_ATTRIBUTE)
-                    .without(NODE_DOMAIN)
-                    .with(ModelPart.NODE_OPERATOR, ByteString.copyFromUtf8("Identity"));
+            return message.without(ModelPart.NODE_OPERATOR, ModelPart.NODE_ATTRIBUTE, NODE_DOMAIN)
+                    .with(ModelPart.NODE_OPERATOR, StandardCharsets.UTF_8.encode("Identity"));
         }
         if (lacksLocale(part, message)) {
-            return message.with(ModelPart.NODE_ATTRIBUTE, LOCALE);
+            return message.without().with(ModelPart.NODE_ATTRIBUTE, LOCALE.asReadOnlyByteBuffer());
         }
         if (part == ModelPart.VALUE && !classes.isEmpty()
                 && message.message(ModelPart.VALUE_TYPE)
                         .message(TYPE_SEQUENCE)
                         .message(SEQUENCE_ELEMENT)
                         .has(TYPE_MAP)) {
-            return message.without(ModelPart.VALUE_TYPE).with(ModelPart.VALUE_TYPE, probabilities().toByteString());
+            return message.without(ModelPart.VALUE_TYPE).with(ModelPart.VALUE_TYPE, ByteBuffer.wrap(probabilities().toByteArray()));
         }
-        return message;
+        return null;
     }
 
     private static boolean isExternal(ModelPart part, WireMessage message) {
@@ -165,22 +163,22 @@ final class ExportedModel implements ModelStore.Content {
         return entries;
     }
 
-    private ByteString weights(Map<String, String> reference, Map<String, ByteString> data) {
+    private ByteBuffer weights(Map<String, String> reference, Map<String, ByteBuffer> data) {
         var location = reference.getOrDefault("location", "");
-        var all = data.getOrDefault(location, ByteString.EMPTY);
+        var all = data.getOrDefault(location, ByteBuffer.allocate(0));
         var offset = reference.getOrDefault("offset", "0");
         var length = reference.get("length");
-        ByteString weights;
+        ByteBuffer weights;
         try {
-            var rest = all.substring(Integer.parseInt(offset));
-            weights = length == null ? rest : rest.substring(0, Integer.parseInt(length));
+            int begin = Integer.parseInt(offset);
+            weights = all.slice(begin, length == null ? all.limit() - begin : Integer.parseInt(length));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new SwarmException(NeuralCodes.INVALID_MODEL,
                     "it needs " + (length == null ? "the" : length) + " bytes from offset " + offset + " of " + location
-                            + ", which has " + all.size() + "; use the files of one export",
+                            + ", which has " + all.limit() + "; use the files of one export",
                     e);
         }
-        size += weights.size();
+        size += weights.limit();
         if (size > ModelImporter.LARGEST_MODEL) {
             throw new SwarmException(ErrorCode.TOO_LARGE,
                     "with its weights it has more than " + (ModelImporter.LARGEST_MODEL >> 20) + " MiB");

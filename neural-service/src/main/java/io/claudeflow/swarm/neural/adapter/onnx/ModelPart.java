@@ -2,6 +2,7 @@ package io.claudeflow.swarm.neural.adapter.onnx;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -18,24 +19,34 @@ enum ModelPart {
     /** Protobuf's own limit, beyond which ONNX Runtime does not read a file either. */
     private static final int DEEPEST = 100;
 
-    /**
-     * Applies a change to all parts of a model, also to those of subgraphs and functions, the inner ones first.
-     *
-     * @param change returns the object that it gets to keep a part
-     */
-    static WireMessage rewrite(WireMessage model, BiFunction<ModelPart, WireMessage, WireMessage> change) {
-        return MODEL.rewrite(model, change, 0);
+    /** Visits all parts of a model, also those of subgraphs and functions. */
+    static void visit(WireMessage model, BiConsumer<ModelPart, WireMessage> visitor) {
+        var _ = rewrite(model, (part, message) -> {
+            visitor.accept(part, message);
+            return null;
+        });
     }
 
-    private WireMessage rewrite(WireMessage message, BiFunction<ModelPart, WireMessage, WireMessage> change,
-            int depth) {
+    /**
+     * A copy of the model with some parts replaced.
+     *
+     * @param change returns null to keep a part; only then it gets the parts inside that one
+     */
+    static WireDraft rewrite(WireMessage model, BiFunction<ModelPart, WireMessage, @Nullable WireDraft> change) {
+        var changed = MODEL.rewrite(model, change, 0);
+        return changed == null ? model.without() : changed;
+    }
+
+    private @Nullable WireDraft rewrite(WireMessage message,
+            BiFunction<ModelPart, WireMessage, @Nullable WireDraft> change, int depth) {
         if (depth > DEEPEST) {
             throw new UncheckedIOException(new IOException("its graphs are nested too deeply"));
         }
-        return change.apply(this, message.replacing(field -> inner(field) != null, (field, child) -> {
+        var changed = change.apply(this, message);
+        return changed != null ? changed : message.replacing(field -> inner(field) != null, (field, child) -> {
             var part = inner(field);
-            return part == null ? child : part.rewrite(child, change, depth + 1);
-        }));
+            return part == null ? null : part.rewrite(child, change, depth + 1);
+        });
     }
 
     private @Nullable ModelPart inner(int field) {

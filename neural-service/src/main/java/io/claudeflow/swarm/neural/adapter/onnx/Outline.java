@@ -33,18 +33,17 @@ record Outline(Set<String> scalars, Set<String> caches, boolean loops, boolean m
     /** Of a file that ONNX Runtime has loaded. */
     static Outline of(Path file) {
         try (var arena = Arena.ofConfined()) {
-            var model = new WireMessage(WireMessage.map(file, arena));
+            var model = WireMessage.of(file, arena);
             var operators = new HashSet<String>();
             var caches = new HashSet<String>();
-            var _ = ModelPart.rewrite(model, (part, message) -> {
+            ModelPart.visit(model, (part, message) -> {
                 if (part == ModelPart.NODE) {
                     var operator = message.text(ModelPart.NODE_OPERATOR);
                     operators.add(operator);
                     if (JOINS.contains(operator)) {
-                        message.messages(NODE_INPUT).forEach(name -> caches.add(name.bytes().toStringUtf8()));
+                        message.messages(NODE_INPUT).forEach(name -> caches.add(name.text()));
                     }
                 }
-                return message;
             });
             var scalars = model.message(ModelPart.MODEL_GRAPH)
                     .messages(ModelPart.GRAPH_INPUT)

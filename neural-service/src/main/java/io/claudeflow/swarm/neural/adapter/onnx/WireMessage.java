@@ -1,39 +1,43 @@
 package io.claudeflow.swarm.neural.adapter.onnx;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A protobuf message that is read and changed without a copy of its bytes. Generated classes would hold a model of 1 GiB on the heap.
- * Methods throw UncheckedIOException if the bytes are no message.
+ * A protobuf message that is read where it lies. The protobuf library would copy a model of 1 GiB to the heap. Methods throw
+ * UncheckedIOException if the bytes are no message.
  */
-record WireMessage(ByteString bytes) {
-    static final WireMessage EMPTY = new WireMessage(ByteString.EMPTY);
+final class WireMessage {
+    private static final int VARINT_BITS = 7;
+
+    private final ByteBuffer bytes;
 
     /** The field lies from {@code begin} to {@code end}, and its value begins at {@code value}. */
-    private record Field(int tag, int begin, int value, int end) {
-        boolean delimited() {
-            return WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED;
-        }
+    private record Field(int number, boolean delimited, int begin, int value, int end) {}
+
+    private WireMessage(ByteBuffer bytes) {
+        this.bytes = bytes;
     }
 
-    /** The content of a file, for as long as the arena is open. */
-    static ByteString map(Path file, Arena arena) {
+    /** A file, for as long as the arena is open. */
+    static WireMessage of(Path file, Arena arena) {
+        return new WireMessage(map(file, arena));
+    }
+
+    static ByteBuffer map(Path file, Arena arena) {
         try (var channel = FileChannel.open(file)) {
-            return UnsafeByteOperations
-                    .unsafeWrap(channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena).asByteBuffer());
+            return channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena).asByteBuffer();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -46,11 +50,17 @@ record WireMessage(ByteString bytes) {
     /** Empty if the field is missing. */
     WireMessage message(int number) {
         var all = messages(number);
-        return all.isEmpty() ? EMPTY : all.getLast();
+        return all.isEmpty() ? new WireMessage(ByteBuffer.allocate(0)) : all.getLast();
     }
 
     String text(int number) {
-        return message(number).bytes.toStringUtf8();
+        return message(number).text();
+    }
+
+    String text() {
+        var utf8 = new byte[bytes.limit()];
+        bytes.get(0, utf8);
+        return new String(utf8, StandardCharsets.UTF_8);
     }
 
     boolean has(int number) {
@@ -60,92 +70,103 @@ record WireMessage(ByteString bytes) {
     /** The values of a field of whole numbers, packed or not. */
     List<Long> numbers(int number) {
         var numbers = new ArrayList<Long>();
-        try {
-            for (var field : fields(its -> its == number)) {
-                for (var in = value(field).bytes.newCodedInput(); !in.isAtEnd();) {
-                    numbers.add(in.readInt64());
-                }
+        for (var field : fields(its -> its == number)) {
+            for (var in = value(field).bytes; in.hasRemaining();) {
+                numbers.add(varint(in));
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return numbers;
     }
 
-    /** With one more field, which is a message, a text or bytes. */
-    WireMessage with(int number, ByteString value) {
-        var head = ByteString.newOutput();
-        try {
-            var out = CodedOutputStream.newInstance(head, 2 * Long.BYTES);
-            out.writeTag(number, WireFormat.WIRETYPE_LENGTH_DELIMITED);
-            out.writeUInt32NoTag(value.size());
-            out.flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** A copy without the fields of those numbers. */
+    WireDraft without(Integer... numbers) {
+        var draft = new WireDraft();
+        int copied = 0;
+        for (var field : fields(List.of(numbers)::contains)) {
+            draft.append(slice(copied, field.begin()));
+            copied = field.end();
         }
-        return new WireMessage(bytes.concat(head.toByteString()).concat(value));
-    }
-
-    WireMessage without(int number) {
-        var rest = bytes;
-        for (var field : fields(its -> its == number).reversed()) {
-            rest = rest.substring(0, field.begin()).concat(rest.substring(field.end()));
-        }
-        return new WireMessage(rest);
+        return draft.append(slice(copied, bytes.limit()));
     }
 
     /**
      * Replaces the messages in some fields.
      *
-     * @param change gets the field's number and its message, and returns that same object to keep it
-     * @return this object if all are kept
+     * @param change gets the field's number and its message, and returns null to keep it
+     * @return null if all are kept
      */
-    @SuppressWarnings("ReferenceEquality")
-    WireMessage replacing(IntPredicate numbers, BiFunction<Integer, WireMessage, WireMessage> change) {
-        var parts = new ArrayList<ByteString>();
+    @Nullable
+    WireDraft replacing(IntPredicate numbers, BiFunction<Integer, WireMessage, @Nullable WireDraft> change) {
+        var draft = new WireDraft();
         int copied = 0;
         for (var field : fields(numbers)) {
-            int number = WireFormat.getTagFieldNumber(field.tag());
-            var before = value(field);
-            var after = field.delimited() ? change.apply(number, before) : before;
-            if (after != before) {
-                parts.add(new WireMessage(bytes.substring(copied, field.begin())).with(number, after.bytes).bytes);
+            var changed = field.delimited() ? change.apply(field.number(), value(field)) : null;
+            if (changed != null) {
+                draft.append(slice(copied, field.begin())).with(field.number(), changed);
                 copied = field.end();
             }
         }
-        return parts.isEmpty() ? this : new WireMessage(ByteString.copyFrom(parts).concat(bytes.substring(copied)));
+        return copied == 0 ? null : draft.append(slice(copied, bytes.limit()));
     }
 
     private WireMessage value(Field field) {
-        return new WireMessage(bytes.substring(field.value(), field.end()));
+        return new WireMessage(slice(field.value(), field.end()));
+    }
+
+    private ByteBuffer slice(int begin, int end) {
+        return bytes.slice(begin, end - begin);
     }
 
     private List<Field> fields(IntPredicate numbers) {
         var fields = new ArrayList<Field>();
-        try {
-            for (var in = bytes.newCodedInput(); !in.isAtEnd();) {
-                var field = next(in);
-                if (numbers.test(WireFormat.getTagFieldNumber(field.tag()))) {
-                    fields.add(field);
-                }
+        for (var in = bytes.duplicate(); in.hasRemaining();) {
+            var field = next(in);
+            if (numbers.test(field.number())) {
+                fields.add(field);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return fields;
     }
 
-    private static Field next(CodedInputStream in) throws IOException {
-        int begin = in.getTotalBytesRead();
-        int tag = in.readTag();
-        int value = in.getTotalBytesRead();
-        if (WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
-            int length = in.readRawVarint32();
-            value = in.getTotalBytesRead();
-            in.skipRawBytes(length);
-        } else {
-            in.skipField(tag);
+    private static Field next(ByteBuffer in) {
+        int begin = in.position();
+        int tag = (int) varint(in);
+        int type = WireFormat.getTagWireType(tag);
+        long length = switch (type) {
+            case WireFormat.WIRETYPE_VARINT -> {
+                int first = in.position();
+                var _ = varint(in);
+                int end = in.position();
+                in.position(first);
+                yield end - first;
+            }
+            case WireFormat.WIRETYPE_FIXED32 -> Integer.BYTES;
+            case WireFormat.WIRETYPE_FIXED64 -> Long.BYTES;
+            case WireFormat.WIRETYPE_LENGTH_DELIMITED -> varint(in);
+            default -> throw malformed();
+        };
+        if (length < 0 || length > in.remaining()) {
+            throw malformed();
         }
-        return new Field(tag, begin, value, in.getTotalBytesRead());
+        int value = in.position();
+        in.position(value + (int) length);
+        return new Field(WireFormat.getTagFieldNumber(tag), type == WireFormat.WIRETYPE_LENGTH_DELIMITED, begin, value,
+                in.position());
+    }
+
+    private static long varint(ByteBuffer in) {
+        long value = 0;
+        for (int shift = 0; shift < Long.SIZE && in.hasRemaining(); shift += VARINT_BITS) {
+            byte next = in.get();
+            value |= (long) (next & Byte.MAX_VALUE) << shift;
+            if (next >= 0) {
+                return value;
+            }
+        }
+        throw malformed();
+    }
+
+    private static UncheckedIOException malformed() {
+        return new UncheckedIOException(new IOException("it is no protobuf message"));
     }
 }
