@@ -24,7 +24,7 @@ STANDBY_PRICE = 1 / 8
 rows = []
 with subprocess.Popen(sys.argv[3:], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as java:
     for seed in range(1, int(sys.argv[2]) + 1):
-        for name in lab.TR:
+        for name in lab.TR[:1] if os.environ.get("SHORT") else lab.TR:
             print(name, seed, file=sys.stderr)
             work = traces.make(name, seed)
             file = Path(scratch.name, "trace.csv")

@@ -58,7 +58,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InferenceRun {
     private static final String HOST = "127.50.0.1";
-    private static final Duration MEASURED = Duration.ofSeconds(4);
+    /** No warm-up and one turn, to see that the benchmark works. */
+    private static final boolean SHORT = Boolean.getBoolean("short");
+    private static final Duration MEASURED = SHORT ? Duration.ZERO : Duration.ofSeconds(4);
     private static final Duration TURN = Duration.ofMillis(100);
     private static final int CALLS_PER_TURN = 10;
     private static final long QUIET_MILLIS = 60;
@@ -148,7 +150,9 @@ public final class InferenceRun {
         var tensors = tensors(inputs);
         try (var session = session(name)) {
             ways.put("raw", (callers, time) -> raw(callers, time, session, tensors));
-            ways.values().forEach(InferenceRun::warmUp);
+            if (!SHORT) {
+                ways.values().forEach(InferenceRun::warmUp);
+            }
             IntStream.of(1, 8, 64).forEach(callers -> measure(name, ways, callers));
         }
     }
