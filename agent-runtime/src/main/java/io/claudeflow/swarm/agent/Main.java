@@ -18,6 +18,6 @@ public final class Main {
             System.exit(ServiceRunner.MISCONFIGURED);
             return;
         }
-        System.exit(ServiceRunner.run("agent", environment, AgentApplication::create));
+        System.exit(ServiceRunner.run(new AgentVerticle(environment)));
     }
 }

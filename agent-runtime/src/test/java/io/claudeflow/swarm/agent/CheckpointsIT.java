@@ -158,9 +158,9 @@ class CheckpointsIT {
                 + " one; while :; do sleep 0.02; done"));
         await().until(() -> agent.gateway.last().checkpoints().size() == 1);
 
-        var stopped = agent.begin(() -> agent.application.stop(DRAIN));
+        var stopped = agent.verticle.shutdown(DRAIN);
 
-        TestAgent.get(stopped);
+        stopped.await();
         var said = agent.gateway.last().heard.stream()
                 .filter(frame -> frame.hasCheckpoint() || frame.hasHandBack())
                 .toList();

@@ -43,11 +43,11 @@ class OneStepIT {
         assertEquals(Outcome.FAILED, agent.result().getOutcome());
         agent.gateway.assign(shell(step("b", 1), "true"));
         await().until(() -> agent.gateway.last().heard.stream().anyMatch(AgentFrame::hasReject));
-        assertFalse(agent.application.ended().isComplete());
+        assertFalse(agent.verticle.ended().isComplete());
 
         agent.gateway.acknowledge(step("a", 1), Verdict.DUPLICATE);
 
-        await().until(() -> agent.application.ended().succeeded());
+        await().until(() -> agent.verticle.ended().succeeded());
     }
 
     @Test
@@ -58,7 +58,7 @@ class OneStepIT {
 
         agent.gateway.acknowledge(step("a", 1), Verdict.FENCED);
 
-        await().until(() -> agent.application.ended().succeeded());
+        await().until(() -> agent.verticle.ended().succeeded());
         assertFalse(ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).isPresent());
     }
 
@@ -69,18 +69,18 @@ class OneStepIT {
 
         agent.gateway.send(GatewayFrame.newBuilder().setDrain(Drain.newBuilder().setDeadlineMillis(200)).build());
 
-        await().until(() -> agent.application.ended().succeeded());
+        await().until(() -> agent.verticle.ended().succeeded());
     }
 
     @Test
     void itWaitsForItsStepAcrossConnectionsAndFailsWhenItIsRefused() throws Exception {
         agent.gateway.drop();
-        await().until(() -> agent.gateway.sessions.size() == 2 && agent.application.health().ready());
-        assertFalse(agent.application.ended().isComplete());
+        await().until(() -> agent.gateway.sessions.size() == 2 && agent.verticle.health().ready());
+        assertFalse(agent.verticle.ended().isComplete());
         agent.gateway.answer = _ -> TestGateway.refused("Forbidden");
 
         agent.gateway.drop();
 
-        await().until(() -> agent.application.ended().failed());
+        await().until(() -> agent.verticle.ended().failed());
     }
 }

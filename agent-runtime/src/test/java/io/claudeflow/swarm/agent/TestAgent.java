@@ -3,20 +3,14 @@ package io.claudeflow.swarm.agent;
 import static org.awaitility.Awaitility.await;
 
 import io.claudeflow.swarm.agent.session.TestGateway;
-import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.mesh.agent.v1.StepResult;
-import io.vertx.core.Context;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
 /** A complete agent with a fake gateway. */
@@ -26,9 +20,8 @@ final class TestAgent implements AutoCloseable {
     }
 
     final Vertx vertx = Vertx.vertx();
-    final Application application;
+    final AgentVerticle verticle;
     final TestGateway gateway;
-    private final Context context = vertx.getOrCreateContext();
 
     /** Starts the agent with additional variables, and waits until it is connected. */
     TestAgent(Path root, Map<String, String> more) throws Exception {
@@ -40,9 +33,9 @@ final class TestAgent implements AutoCloseable {
                 "/var/token", "AGENT_WORKSPACE", "/workspace", "AGENT_TYPE", "coder", "POD_IP", "127.0.0.1",
                 "SWARM_MONITORING_PORT", "0", "PATH", "/usr/local/bin:/usr/bin:/bin"));
         variables.putAll(more);
-        application = AgentApplication.create(new Environment(variables, root), vertx);
-        get(begin(application::start));
-        await().until(() -> application.health().ready());
+        verticle = new AgentVerticle(new Environment(variables, root));
+        vertx.deployVerticle(verticle).await();
+        await().until(() -> verticle.health().ready());
     }
 
     /** Waits for the next result that the gateway receives. */
@@ -51,21 +44,10 @@ final class TestAgent implements AutoCloseable {
         return gateway.last().results().getLast();
     }
 
-    /** Runs an action on the agent's context. */
-    Future<Void> begin(Supplier<Future<Void>> action) {
-        Promise<Void> done = Promise.promise();
-        context.runOnContext(_ -> action.get().onComplete(done));
-        return done.future();
-    }
-
-    static void get(Future<Void> future) throws Exception {
-        future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
-    }
-
     @Override
     public void close() throws Exception {
-        get(begin(() -> application.stop(Duration.ZERO)));
+        verticle.shutdown(Duration.ZERO).await();
         gateway.close();
-        get(vertx.close());
+        vertx.close().await();
     }
 }

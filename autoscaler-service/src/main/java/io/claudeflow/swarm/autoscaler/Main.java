@@ -8,6 +8,6 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        System.exit(ServiceRunner.run("autoscaler", Environment.of(System.getenv()), AutoscalerApplication::create));
+        System.exit(ServiceRunner.run(new AutoscalerVerticle(Environment.of(System.getenv()))));
     }
 }

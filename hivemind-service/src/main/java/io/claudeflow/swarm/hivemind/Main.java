@@ -8,6 +8,6 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        System.exit(ServiceRunner.run("hivemind", Environment.of(System.getenv()), HivemindApplication::create));
+        System.exit(ServiceRunner.run(new HivemindVerticle(Environment.of(System.getenv()))));
     }
 }

@@ -45,13 +45,13 @@ class LargeLedgerIT {
             long begin = System.nanoTime();
             converge(swarm);
             var known = assertInstanceOf(HivemindReply.TaskPage.class,
-                    TestSwarm.get(swarm.request(new HivemindCommand.TailTasks(0, 256, Duration.ofSeconds(10)))));
+                    swarm.request(new HivemindCommand.TailTasks(0, 256, Duration.ofSeconds(10))).await());
             System.out.println(AGENTS + " agents and " + TASKS + " tasks were told again within "
                     + (System.nanoTime() - begin) / 1_000_000 + " ms");
 
             assertEquals(TASKS, known.tasks().size());
             assertInstanceOf(HivemindReply.Committed.class,
-                    TestSwarm.get(swarm.request(new HivemindCommand.CancelTask(uid(0), "the SwarmTask was deleted"))));
+                    swarm.request(new HivemindCommand.CancelTask(uid(0), "the SwarmTask was deleted")).await());
             assertEquals(term, Objects.requireNonNull(swarm.state()).term(), "another leader");
         }
     }
@@ -62,10 +62,10 @@ class LargeLedgerIT {
                 .atMost(Duration.ofMinutes(1))
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptions()
-                .until(() -> TestSwarm.get(Future.all(IntStream.range(from, from + TOGETHER)
+                .until(() -> Future.all(IntStream.range(from, from + TOGETHER)
                         .mapToObj(n -> swarm.request(new HivemindCommand.SubmitTask(uid(n), TaskOrigin.KUBERNETES, "ns",
                                 "task-" + n, "", 1, Samples.SPEC, "")))
-                        .toList())).list().stream().noneMatch(HivemindReply.NotLeader.class::isInstance));
+                        .toList()).await().list().stream().noneMatch(HivemindReply.NotLeader.class::isInstance));
     }
 
     /** The first commands of a mesh operator. */
@@ -78,7 +78,8 @@ class LargeLedgerIT {
                         2, true, 1, null))
                 .toList();
         var answers = new HivemindCommand.DeclareAgents(agents, Long.MAX_VALUE).parts().stream().map(swarm::request);
-        assertTrue(TestSwarm.get(Future.all(answers.toList()))
+        assertTrue(Future.all(answers.toList())
+                .await()
                 .list()
                 .stream()
                 .allMatch(HivemindReply.Committed.class::isInstance));

@@ -62,7 +62,7 @@ class MetricsIT {
             swarm.stop(old);
             load(swarm, 1);
             assertNotEquals(old, swarm.leader());
-            TestSwarm.get(swarm.begin(old));
+            swarm.begin(old).await();
             load(swarm, 2);
             ended(swarm, 300);
             agree(swarm, agents.size());

@@ -27,8 +27,8 @@ final class RawClient implements AutoCloseable {
     RawClient(Vertx vertx, String address) throws Exception {
         client = GrpcClient.client(vertx, new GrpcClientOptions(),
                 new HttpClientOptions().setHttp2ClearTextUpgrade(false));
-        call = TestSwarm.get(client.request(SocketAddress.inetSocketAddress(MeshPorts.GATEWAY, address),
-                TasksGrpcClient.Work));
+        call = client.request(SocketAddress.inetSocketAddress(MeshPorts.GATEWAY, address),
+                TasksGrpcClient.Work).await();
         call.response().onSuccess(response -> {
             response.handler(frames -> told.addAll(frames.getFramesList()));
             response.endHandler(_ -> ended = true);
@@ -48,6 +48,6 @@ final class RawClient implements AutoCloseable {
 
     @Override
     public void close() throws Exception {
-        TestSwarm.get(client.close());
+        client.close().await();
     }
 }

@@ -29,7 +29,7 @@ class StoredVolumeIT {
             assertEquals(new HivemindReply.Register("v", 1), swarm.ask(new HivemindCommand.WriteRegister("r", 0, "v")));
             swarm.forgetState();
             swarm.stop(0);
-            TestSwarm.get(swarm.begin(0));
+            swarm.begin(0).await();
             assertEquals(61, swarm.tasks().size());
             assertEquals(new HivemindReply.Register("v", 1), swarm.ask(new HivemindCommand.ReadRegister("r")));
         }

@@ -3,7 +3,6 @@ package io.claudeflow.swarm.hivemind;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -66,14 +64,14 @@ class TasksClientIT {
             var submissions = new ArrayList<Submission>();
             for (int i = 0; i < 1_000; i++) {
                 if (i == 500) {
-                    TestSwarm.get(submissions.get(100).finished());
+                    submissions.get(100).finished().await();
                     swarm.forgetState();
                     swarm.stop(old);
                 }
                 submissions.add(client.submit("t" + i, WORK));
             }
             for (var submission : submissions) {
-                var finished = TestSwarm.get(submission.finished());
+                var finished = submission.finished().await();
                 assertEquals(submission.request(), finished.getRequest());
                 assertEquals(TaskEnd.COMPLETED, finished.getEnd());
                 assertEquals("did " + finished.getTaskUid(), finished.getResult());
@@ -98,6 +96,7 @@ class TasksClientIT {
                 assertEquals(leader, welcome.getLeader());
                 assertEquals("demo-hivemind-" + leader + ".demo-mesh.ns.svc:7443", welcome.getLeaderAddress());
                 await().until(() -> door.ended);
+                await().until(() -> swarm.sum("vertx_http_server_requests_total", "/swarm.task.v1.Tasks/Work") > 0);
             }
             try (var door = new RawClient(swarm.vertx, swarm.address(leader))) {
                 door.say(hello(new Tokens().ofUser(), SESSION));
@@ -142,12 +141,12 @@ class TasksClientIT {
             found(swarm, 1);
             var client = swarm.client(swarm.tokens().ofUser());
             var large = client.submit("t", WORK.toBuilder().setScript("x".repeat(300 * 1024)).build());
-            var failed = assertThrows(ExecutionException.class, () -> TestSwarm.get(large.finished()));
-            assertEquals(ErrorCode.INVALID, assertInstanceOf(SwarmException.class, failed.getCause()).code());
+            var failed = assertThrows(SwarmException.class, () -> large.finished().await());
+            assertEquals(ErrorCode.INVALID, failed.code());
             var running = client.submit("t", WORK);
-            assertTrue(TestSwarm.get(running.accepted()).endsWith(".2"));
+            assertTrue(running.accepted().await().endsWith(".2"));
             client.cancel(running.request(), "not needed");
-            var end = TestSwarm.get(running.finished());
+            var end = running.finished().await();
             assertEquals(TaskEnd.CANCELLED, end.getEnd());
             assertEquals("not needed", end.getMessage());
             await().until(() -> swarm.gauge(0, "swarm_hivemind_tasks") == 0);

@@ -2,8 +2,8 @@ package io.claudeflow.swarm.hivemind;
 
 import static org.awaitility.Awaitility.await;
 
-import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.kit.cluster.MeshVertx;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.kit.names.DnsCaching;
@@ -27,7 +27,6 @@ import io.claudeflow.swarm.mesh.task.TasksClient;
 import io.claudeflow.swarm.mesh.task.TasksClientConfig;
 import io.claudeflow.swarm.mesh.token.Tokens;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
@@ -41,9 +40,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -55,13 +54,13 @@ import org.jspecify.annotations.Nullable;
 final class TestSwarm implements AutoCloseable {
     static final String UID = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
 
-    final Vertx vertx = Vertx.vertx();
+    final Vertx vertx = MeshVertx.alone();
     private final Bus bus = new Bus(vertx);
     private final Tokens tokens = new Tokens();
     private final Path folder;
     private final String network;
     private final int replicas;
-    private final Map<Integer, String> deployed = new ConcurrentHashMap<>();
+    private final Map<Integer, HivemindVerticle> deployed = new ConcurrentHashMap<>();
     private final List<ScriptedAgent> agents = new ArrayList<>();
     private final List<TasksClient> clients = new ArrayList<>();
     private volatile @Nullable SwarmState state;
@@ -112,14 +111,14 @@ final class TestSwarm implements AutoCloseable {
     }
 
     void start() throws Exception {
-        get(bus.subscribe(HivemindChannels.STATE, told -> state = told));
+        bus.subscribe(HivemindChannels.STATE, told -> state = told).await();
         var starts = IntStream.range(0, replicas).mapToObj(this::begin).toList();
-        get(Future.all(starts).<Void>mapEmpty());
+        Future.all(starts).<Void>mapEmpty().await();
     }
 
     Future<String> begin(int ordinal) {
-        var app = HivemindApplication.create(environment(ordinal), vertx);
-        return vertx.deployVerticle(new Pod(app)).onSuccess(id -> deployed.put(ordinal, id));
+        var replica = new HivemindVerticle(environment(ordinal));
+        return vertx.deployVerticle(replica).onSuccess(_ -> deployed.put(ordinal, replica));
     }
 
     /** From now on a replica with an empty volume does not found a group. */
@@ -128,25 +127,7 @@ final class TestSwarm implements AutoCloseable {
     }
 
     void stop(int ordinal) throws Exception {
-        get(vertx.undeploy(deployed.remove(ordinal)));
-    }
-
-    private static final class Pod extends VerticleBase {
-        private final Application app;
-
-        Pod(Application app) {
-            this.app = app;
-        }
-
-        @Override
-        public Future<?> start() {
-            return app.start();
-        }
-
-        @Override
-        public Future<?> stop() {
-            return app.stop(Duration.ofSeconds(5));
-        }
+        Objects.requireNonNull(deployed.remove(ordinal)).shutdown(Duration.ofSeconds(20)).await();
     }
 
     private Environment environment(int ordinal) {
@@ -184,7 +165,7 @@ final class TestSwarm implements AutoCloseable {
     }
 
     private HivemindReply once(HivemindCommand command) throws Exception {
-        return get(request(command, Duration.ofSeconds(3)));
+        return request(command, Duration.ofSeconds(3)).await();
     }
 
     /** Asks the leader once. */
@@ -280,20 +261,16 @@ final class TestSwarm implements AutoCloseable {
         }
     }
 
-    static <T> T get(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
-    }
-
     @Override
     public void close() throws Exception {
         for (var client : clients) {
-            get(client.close());
+            client.close().await();
         }
         agents.forEach(ScriptedAgent::stop);
         for (var ordinal : List.copyOf(deployed.keySet())) {
             stop(ordinal);
         }
-        get(vertx.close());
+        vertx.close().await();
         System.clearProperty(HostsFileResolverProvider.PROPERTY);
     }
 }

@@ -8,6 +8,6 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        System.exit(ServiceRunner.run("memory-gateway", Environment.of(System.getenv()), MemoryApplication::create));
+        System.exit(ServiceRunner.run(MemoryGatewayVerticle.orSupervisor(Environment.of(System.getenv()))));
     }
 }

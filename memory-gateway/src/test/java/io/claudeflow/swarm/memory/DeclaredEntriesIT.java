@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -59,8 +58,7 @@ class DeclaredEntriesIT {
     }
 
     private static String refusal(String uid, String name, DeclaredEntry entry) {
-        var failure = assertThrows(CompletionException.class, () -> keep(uid, name, entry));
-        return assertInstanceOf(SwarmException.class, failure.getCause()).code().name();
+        return assertThrows(SwarmException.class, () -> keep(uid, name, entry)).code().name();
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.claudeflow.swarm.mesh.memory.MemoryCommand.KeepEntry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -35,20 +36,23 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Encrypted entries, also after somebody has changed them in the backend directly. */
+@ExtendWith(VertxExtension.class)
 class EncryptionIT {
     private static final String SECRET = "the treasure lies under the third palm; ".repeat(20);
 
-    private static final Vertx VERTX = Vertx.vertx();
+    private static Vertx vertx;
     private static TestGateway gateway;
     private static EntryStore backend;
     private static String coder;
     private static String spy;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws IOException {
+    static void start(Vertx shared, @TempDir Path folder) throws IOException {
+        vertx = shared;
         gateway = new TestGateway(folder);
         coder = gateway.agent("demo-coder-0");
         spy = gateway.agent("demo-spy-0");
@@ -56,7 +60,7 @@ class EncryptionIT {
         Awaitility.await().until(() -> send("GET", "nothing", spy, "").statusCode() == 404);
         var config = new StoreConfig(MemoryBackend.REDIS, gateway.redis.address(), ServerProcess.PASSWORD,
                 Duration.ofSeconds(3));
-        backend = new RedisStore(VERTX, VERTX.getOrCreateContext(), config, new FakeLeadershipLedger(),
+        backend = new RedisStore(vertx, vertx.getOrCreateContext(), config, new FakeLeadershipLedger(),
                 InstantSource.system());
         await(backend::start);
         Awaitility.await().until(backend::connected);
@@ -65,14 +69,13 @@ class EncryptionIT {
     @AfterAll
     static void stop() {
         await(backend::stop);
-        VERTX.close().toCompletionStage().toCompletableFuture().join();
         gateway.close();
     }
 
     private static <T> T await(Supplier<Future<T>> what) {
         Promise<T> done = Promise.promise();
-        VERTX.getOrCreateContext().runOnContext(_ -> what.get().onComplete(done));
-        return done.future().toCompletionStage().toCompletableFuture().join();
+        vertx.getOrCreateContext().runOnContext(_ -> what.get().onComplete(done));
+        return done.future().await();
     }
 
     private static HttpResponse<String> send(String method, String key, String token, String body,

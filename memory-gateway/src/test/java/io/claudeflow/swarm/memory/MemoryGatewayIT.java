@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.memory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -276,6 +278,23 @@ class MemoryGatewayIT {
             "swarm_memory_request_seconds_count{backend=\"redis\",operation=\"get\"} "}) {
             assertTrue(metrics.contains("\n" + name), metrics);
         }
+    }
+
+    @Test
+    void vertxMetricsHaveNoLabelThatAClientChooses() {
+        assertEquals(404, get("chosen", coder).statusCode());
+        assertEquals(405, gateway.send("CHOSEN", "/v1/memory/chosen/chosen", coder, "").statusCode());
+        assertEquals(404, gateway.send("GET", "/chosen", coder, "").statusCode());
+
+        var metrics = gateway.metrics();
+
+        for (var series : new String[]{
+            "vertx_http_server_requests_total{code=\"404\",route=\"GET /v1/memory/{namespace}/{key}\"} ",
+            "vertx_eventbus_sent_total{address=\"hivemind.0\",side=\"local\"} ",
+            "vertx_pool_in_use{pool_name=\"vert.x-worker-thread\",pool_type=\"worker\"} "}) {
+            assertTrue(metrics.contains("\n" + series), metrics);
+        }
+        assertFalse(Pattern.compile("(?i)chosen|127\\.0|\\p{XDigit}{8}-").matcher(metrics).find(), metrics);
     }
 
     @Test

@@ -9,12 +9,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -186,6 +191,36 @@ class NamespaceIT {
             lost.events(3);
             assertEquals("event: resync", lost.lines.getFirst());
             assertTrue(String.join("", lost.lines).matches(".*\"a4\".*\"b\".*"), lost.lines::toString);
+        }
+    }
+
+    /** Each client has its own connection, and the gateway gives connections to its event loops in turn. */
+    @Test
+    void clientsOnAllEventLoopsShareOneMemory() throws Exception {
+        int clients = 2 * Runtime.getRuntime().availableProcessors();
+        var increment = TestGateway.request("/v1/memory/loops/n?op=increment")
+                .header("Authorization", "Bearer " + coder)
+                .POST(BodyPublishers.ofString("1"))
+                .build();
+        Callable<Void> twenty = () -> {
+            try (var client = HttpClient.newHttpClient()) {
+                for (int i = 0; i < 20; i++) {
+                    assertEquals(2, client.send(increment, BodyHandlers.discarding()).statusCode() / 100);
+                }
+            }
+            return null;
+        };
+        var watchers = Stream.generate(() -> new Watcher("loops?watch", tester, "long-ago")).limit(clients).toList();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Awaitility.await().until(() -> watchers.stream().allMatch(watcher -> watcher.lines.size() > 3));
+            for (var done : threads.invokeAll(Collections.nCopies(clients, twenty))) {
+                done.get();
+            }
+
+            assertEquals(String.valueOf(20 * clients), send("GET", "loops/n", coder, "").body());
+            watchers.forEach(watcher -> watcher.events(20 * clients));
+        } finally {
+            watchers.forEach(Watcher::close);
         }
     }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.json.schema.Draft;
@@ -47,18 +46,14 @@ final class OpenApi {
         var vertx = Vertx.vertx();
         try {
             var document = new JsonObject(new ObjectMapper(new YAMLFactory()).readTree(text()).toString());
-            var schemas = await(OpenAPIVersion.V3_1.getRepository(vertx, BASE));
-            assertValid(await(OpenAPIVersion.V3_1.validateContract(vertx, schemas, document)));
-            return await(OpenAPIVersion.V3_1.resolve(vertx, schemas, document));
+            var schemas = OpenAPIVersion.V3_1.getRepository(vertx, BASE).await();
+            assertValid(OpenAPIVersion.V3_1.validateContract(vertx, schemas, document).await());
+            return OpenAPIVersion.V3_1.resolve(vertx, schemas, document).await();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
-            await(vertx.close());
+            vertx.close().await();
         }
-    }
-
-    private static <T> T await(Future<T> future) {
-        return future.toCompletionStage().toCompletableFuture().join();
     }
 
     private static void assertValid(OutputUnit output) {

@@ -2,8 +2,8 @@ package io.claudeflow.swarm.memory;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.kit.cluster.MeshVertx;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -46,34 +46,30 @@ final class TestGateway implements AutoCloseable {
 
     final RedisProcess redis;
     final Tokens tokens = new Tokens();
-    private final Vertx vertx = Vertx.vertx();
+    private final Vertx vertx = MeshVertx.alone();
     final Bus bus = new Bus(vertx);
     private final Map<String, String> pods = new ConcurrentHashMap<>();
     private final HttpClient client = HttpClient.newHttpClient();
-    private final Application gateway;
+    private final MemoryGatewayVerticle gateway;
     private long changes;
 
     TestGateway(Path folder) throws IOException {
         redis = RedisProcess.start(folder);
         Files.writeString(folder.resolve(MemoryVariables.PASSWORD), RedisProcess.PASSWORD);
         Files.writeString(Files.createDirectory(folder.resolve("keys")).resolve("key"), "0123456789".repeat(4));
-        gateway = MemoryApplication.create(new Environment(Map.of(MeshVariables.CLUSTER, "demo",
+        gateway = new MemoryGatewayVerticle(new Environment(Map.of(MeshVariables.CLUSTER, "demo",
                 MeshVariables.CLUSTER_UID, UID, MeshVariables.POD_IP, HOST, MemoryBackend.REDIS.variable(),
                 redis.address(),
                 MemoryVariables.CREDENTIALS, "/", MemoryVariables.KEYS, "/keys/key",
-                MemoryVariables.AGENT_QUOTA, String.valueOf(QUOTA)), folder), vertx);
-        await(bus.serve(HivemindChannels.replica(0), (request, _) -> Future.succeededFuture(answer(request))));
-        await(gateway.start());
+                MemoryVariables.AGENT_QUOTA, String.valueOf(QUOTA)), folder));
+        bus.serve(HivemindChannels.replica(0), (request, _) -> Future.succeededFuture(answer(request))).await();
+        vertx.deployVerticle(gateway).await();
     }
 
     private HivemindReply answer(HivemindCommand.Request request) {
         return request.command() instanceof HivemindCommand.ReadCredentials
                 ? new HivemindReply.Credentials(tokens.trust(), pods)
                 : new HivemindReply.NotLeader(-1);
-    }
-
-    private static <T> T await(Future<T> future) {
-        return future.toCompletionStage().toCompletableFuture().join();
     }
 
     /** Publishes that the credentials have changed. */
@@ -89,7 +85,8 @@ final class TestGateway implements AutoCloseable {
 
     /** Sends a command of the mesh operator. */
     MemoryReply ask(MemoryCommand command) {
-        return await(bus.request(MemoryChannels.GATEWAY, new MemoryCommand.Request(UID, command), TraceContext.root()));
+        return bus.request(MemoryChannels.GATEWAY, new MemoryCommand.Request(UID, command), TraceContext.root())
+                .await();
     }
 
     /** Declares an agent; returns its token. */
@@ -140,8 +137,8 @@ final class TestGateway implements AutoCloseable {
 
     @Override
     public void close() {
-        await(gateway.stop(Duration.ofSeconds(5)));
-        await(vertx.close());
+        gateway.shutdown(Duration.ofSeconds(5)).await();
+        vertx.close().await();
         redis.close();
     }
 }

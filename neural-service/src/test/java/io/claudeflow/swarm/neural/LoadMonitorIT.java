@@ -22,6 +22,7 @@ import io.claudeflow.swarm.neural.training.Trainer;
 import io.claudeflow.swarm.neural.training.TrainingService;
 import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -29,12 +30,13 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(VertxExtension.class)
 class LoadMonitorIT {
     @Test
-    void aSurgeIsPublishedAndTheForecasterIsTrainedOnTheHistory(@TempDir Path folder) {
-        var vertx = Vertx.vertx();
+    void aSurgeIsPublishedAndTheForecasterIsTrainedOnTheHistory(Vertx vertx, @TempDir Path folder) {
         var bus = new Bus(vertx);
         var clock = InstantSource.fixed(Instant.EPOCH);
         var engine = new OnnxEngine();
@@ -73,7 +75,6 @@ class LoadMonitorIT {
             assertEquals(List.of(1, "queued", 90.0, Instant.EPOCH.minusSeconds(60)),
                     List.of(events.size(), event.metric(), event.anomaly().value(), event.at()));
         } finally {
-            vertx.close().await();
         }
     }
 }

@@ -62,6 +62,7 @@ class ProtocolIT {
         assertArrayEquals(new float[]{2, 6}, grpc(TestService.PERSON, 1, 3).outputs().getFirst().floats());
         assertEquals("INVALID_ARGUMENT", grpc(TestService.PERSON, 1, Float.NaN).status());
         assertEquals("UNAUTHENTICATED", grpc("forged", 1, 3).status());
+        assertTrue(service.get("/metrics").text().contains("route=\"/inference.GRPCInferenceService/ModelInfer\""));
     }
 
     private static GrpcInference grpc(String token, float... row) {

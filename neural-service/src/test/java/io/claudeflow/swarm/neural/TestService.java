@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.cluster.MeshVertx;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -52,7 +52,7 @@ final class TestService implements AutoCloseable {
     private final int ordinal;
     private HivemindReply.Register register = new HivemindReply.Register("", 0);
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Application service;
+    private final NeuralVerticle service;
 
     record Answer(int status, String text) {
         JsonNode json() {
@@ -75,7 +75,7 @@ final class TestService implements AutoCloseable {
     }
 
     TestService(Path folder, DeclaredModel... models) {
-        this(Vertx.vertx(), 0, folder, models);
+        this(MeshVertx.alone(), 0, folder, models);
     }
 
     /** One of the replicas on that bus; closing the first one closes the bus. */
@@ -83,16 +83,16 @@ final class TestService implements AutoCloseable {
         this.vertx = vertx;
         this.ordinal = ordinal;
         bus = new Bus(vertx);
-        service = NeuralApplication.create(new Environment(Map.of(MeshVariables.CLUSTER, "demo",
+        service = new NeuralVerticle(new Environment(Map.of(MeshVariables.CLUSTER, "demo",
                 MeshVariables.CLUSTER_UID, UID, MeshVariables.POD_IP, host,
                 MeshVariables.POD_NAME, "demo-neural-" + ordinal, NeuralVariables.SYNC_INTERVAL, "500ms",
                 NeuralVariables.DATA, "/", NeuralVariables.TRAINING, "true", NeuralVariables.ACCELERATION, "wasm-simd"),
-                folder), vertx);
+                folder));
         if (ordinal == 0) {
             bus.serve(HivemindChannels.replica(0), (request, _) -> Future.succeededFuture(hivemind(request.command())))
                     .await();
         }
-        var started = service.start();
+        var started = vertx.deployVerticle(service);
         if (ordinal > 0) {
             Awaitility.await().until(() -> declare(models).isEmpty() && started.isComplete());
         }
@@ -115,7 +115,7 @@ final class TestService implements AutoCloseable {
     }
 
     void stop() {
-        service.stop(Duration.ofSeconds(10)).await();
+        service.shutdown(Duration.ofSeconds(10)).await();
     }
 
     static SwarmState state(int queued) {

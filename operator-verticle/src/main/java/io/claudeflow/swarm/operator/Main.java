@@ -8,6 +8,6 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        System.exit(ServiceRunner.run("operator", Environment.of(System.getenv()), OperatorApplication::create));
+        System.exit(ServiceRunner.run(new OperatorVerticle(Environment.of(System.getenv()))));
     }
 }

@@ -34,13 +34,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,38 +48,37 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cluster operator with the permissions of its own manifests, on a real API server without controllers. */
 @EnabledIfEnvironmentVariable(named = KubeFixture.VARIABLE, matches = ".+", disabledReason = KubeFixture.SKIPPED)
 @Tag("kube")
+@ExtendWith(VertxExtension.class)
 class ClusterOperatorIT {
     private static final String SWARM = "research-swarm";
 
     @TempDir
     private static Path mountRoot;
-    private static Vertx vertx;
-    private static OperatorApplication operator;
+    private static OperatorVerticle operator;
     private static KubeFixture kube;
     private static KubernetesClient admin;
     private String namespace;
 
     @BeforeAll
-    static void startOperator() throws Exception {
+    static void startOperator(Vertx vertx) throws Exception {
         kube = KubeFixture.get();
         admin = kube.admin;
-        vertx = Vertx.vertx();
         var environment = kube.pod(mountRoot, "swarm-operator-1", "swarm-system", "swarm-operator",
                 KubeFixture.CLUSTER_OPERATOR);
-        operator = (OperatorApplication) OperatorApplication.create(environment, vertx);
-        operator.start().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+        operator = new OperatorVerticle(environment);
+        vertx.deployVerticle(operator).await();
     }
 
     @AfterAll
     static void stopOperator() throws Exception {
         if (operator != null) {
-            operator.stop(Duration.ofSeconds(10)).toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
-            vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
+            KubeFixture.stop(operator);
         }
     }
 

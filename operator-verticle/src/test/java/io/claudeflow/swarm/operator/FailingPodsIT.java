@@ -16,12 +16,12 @@ import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,11 +29,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How the operators report and handle failing pods; the test acts as the kubelet. */
 @EnabledIfEnvironmentVariable(named = KubeFixture.VARIABLE, matches = ".+", disabledReason = KubeFixture.SKIPPED)
 @Tag("kube")
+@ExtendWith(VertxExtension.class)
 class FailingPodsIT {
     private static final String SWARM = SwarmFixture.NAME;
     private static final String NO_IMAGE = "ErrImagePull";
@@ -42,23 +44,20 @@ class FailingPodsIT {
     private static Path folder;
     private static KubeFixture kube;
     private static KubernetesClient admin;
-    private static Vertx clusterVertx;
-    private static OperatorApplication clusterOperator;
+    private static OperatorVerticle clusterOperator;
     private SwarmFixture swarm;
 
     @BeforeAll
-    static void startClusterOperator() throws Exception {
+    static void startClusterOperator(Vertx vertx) throws Exception {
         kube = KubeFixture.get();
         admin = kube.admin;
-        clusterVertx = Vertx.vertx();
-        clusterOperator = kube.start(folder, clusterVertx, "swarm-operator-4", "swarm-system", "swarm-operator",
+        clusterOperator = kube.start(folder, vertx, "swarm-operator-4", "swarm-system", "swarm-operator",
                 KubeFixture.CLUSTER_OPERATOR);
     }
 
     @AfterAll
     static void stopClusterOperator() throws Exception {
         KubeFixture.stop(clusterOperator);
-        clusterVertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @BeforeEach

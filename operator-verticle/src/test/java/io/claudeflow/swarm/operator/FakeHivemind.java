@@ -74,10 +74,7 @@ final class FakeHivemind {
     void open() throws Exception {
         for (int i = 0; i < replicas; i++) {
             int ordinal = i;
-            allowed.add(bus.serve(HivemindChannels.replica(i), (request, _) -> answer(ordinal, request))
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .get(60, TimeUnit.SECONDS));
+            allowed.add(bus.serve(HivemindChannels.replica(i), (request, _) -> answer(ordinal, request)).await());
         }
         timer = vertx.setPeriodic(1_000, _ -> publish());
     }

@@ -8,7 +8,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
 /** In-memory memory gateway on the bus. */
 final class FakeMemory {
@@ -19,9 +18,7 @@ final class FakeMemory {
         var memory = new FakeMemory();
         var _ = new Bus(vertx)
                 .serve(MemoryChannels.GATEWAY, (request, _) -> Future.succeededFuture(memory.answer(request)))
-                .toCompletionStage()
-                .toCompletableFuture()
-                .get(60, TimeUnit.SECONDS);
+                .await();
         return memory;
     }
 

@@ -30,7 +30,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -172,12 +171,12 @@ final class KubeFixture {
     }
 
     /** Starts an operator as a pod with that ServiceAccount. */
-    OperatorApplication start(Path folder, Vertx vertx, String pod, String namespace, String account,
+    OperatorVerticle start(Path folder, Vertx vertx, String pod, String namespace, String account,
             Map<String, String> variables) throws Exception {
         var environment = pod(Files.createTempDirectory(folder, pod), pod, namespace, account, variables);
-        var application = (OperatorApplication) OperatorApplication.create(environment, vertx);
-        application.start().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
-        return application;
+        var operator = new OperatorVerticle(environment);
+        vertx.deployVerticle(operator).await();
+        return operator;
     }
 
     /** Starts a cluster operator for that namespace only, with one more setting. Closing stops it. */
@@ -189,12 +188,12 @@ final class KubeFixture {
         var operator = start(folder, vertx, "swarm-operator-1", "swarm-system", "swarm-operator", variables);
         return () -> {
             stop(operator);
-            vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
+            vertx.close().await();
         };
     }
 
-    static void stop(OperatorApplication application) throws Exception {
-        application.stop(Duration.ofSeconds(10)).toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    static void stop(OperatorVerticle operator) {
+        operator.shutdown(Duration.ofSeconds(10)).await();
     }
 
     private String token(String namespace, String account) {

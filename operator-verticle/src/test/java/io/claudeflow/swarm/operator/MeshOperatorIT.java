@@ -26,13 +26,13 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledIfEnvironmentVariable(named = KubeFixture.VARIABLE, matches = ".+", disabledReason = KubeFixture.SKIPPED)
 @Tag("kube")
+@ExtendWith(VertxExtension.class)
 class MeshOperatorIT {
     private static final String SWARM = SwarmFixture.NAME;
 
@@ -58,25 +60,22 @@ class MeshOperatorIT {
     private static Path folder;
     private static KubeFixture kube;
     private static KubernetesClient admin;
-    private static Vertx clusterVertx;
-    private static OperatorApplication clusterOperator;
+    private static OperatorVerticle clusterOperator;
     private SwarmFixture swarm;
     private String namespace;
     private FakeHivemind hivemind;
 
     @BeforeAll
-    static void startClusterOperator() throws Exception {
+    static void startClusterOperator(Vertx vertx) throws Exception {
         kube = KubeFixture.get();
         admin = kube.admin;
-        clusterVertx = Vertx.vertx();
-        clusterOperator = kube.start(folder, clusterVertx, "swarm-operator-2", "swarm-system", "swarm-operator",
+        clusterOperator = kube.start(folder, vertx, "swarm-operator-2", "swarm-system", "swarm-operator",
                 KubeFixture.CLUSTER_OPERATOR);
     }
 
     @AfterAll
     static void stopClusterOperator() throws Exception {
         KubeFixture.stop(clusterOperator);
-        clusterVertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @BeforeEach

@@ -13,15 +13,17 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The operator replaces the pods of a group; the test acts as the StatefulSet's controller and as the kubelet. */
 @EnabledIfEnvironmentVariable(named = KubeFixture.VARIABLE, matches = ".+", disabledReason = KubeFixture.SKIPPED)
+@ExtendWith(VertxExtension.class)
 class RolloutIT {
     private final KubeFixture kube = KubeFixture.get();
     private final KubernetesClient admin = kube.admin;
@@ -34,8 +36,7 @@ class RolloutIT {
     private int agents = 1;
 
     @Test
-    void aResizedMemoryKeepsItsReadyCopyUntilTheOtherOneIsReady(@TempDir Path folder) throws Exception {
-        var vertx = Vertx.vertx();
+    void aResizedMemoryKeepsItsReadyCopyUntilTheOtherOneIsReady(Vertx vertx, @TempDir Path folder) throws Exception {
         var operator = kube.start(folder, vertx, "swarm-operator-5", "swarm-system", "swarm-operator",
                 KubeFixture.CLUSTER_OPERATOR);
         try {
@@ -70,7 +71,6 @@ class RolloutIT {
             await().until(this::pods, List.of("notes-memory-1")::equals);
         } finally {
             KubeFixture.stop(operator);
-            vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
         }
     }
 

@@ -19,7 +19,6 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A swarm in its own namespace, with a real mesh operator with its real permissions and an in-memory hive-mind. Needs a running cluster
@@ -31,7 +30,7 @@ final class SwarmFixture implements AutoCloseable {
     final String namespace;
     final FakeHivemind hivemind;
     /** The operator that was started last. */
-    OperatorApplication operator;
+    OperatorVerticle operator;
     private final KubeFixture kube;
     private final KubernetesClient admin;
     private final Path folder;
@@ -64,7 +63,7 @@ final class SwarmFixture implements AutoCloseable {
     public void close() throws Exception {
         KubeFixture.stop(operator);
         hivemind.close();
-        vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
+        vertx.close().await();
     }
 
     /** Brings the swarm to Ready: a leader, all agents connected, Deployments with ready pods. */

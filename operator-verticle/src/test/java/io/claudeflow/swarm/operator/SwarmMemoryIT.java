@@ -13,32 +13,35 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both operators on a real API server, with an in-memory memory gateway. */
 @EnabledIfEnvironmentVariable(named = KubeFixture.VARIABLE, matches = ".+", disabledReason = KubeFixture.SKIPPED)
 @Tag("kube")
+@ExtendWith(VertxExtension.class)
 class SwarmMemoryIT {
     private static final String SWARM = "notes";
 
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     @TempDir
     private Path folder;
     private KubeFixture kube;
     private String namespace;
-    private OperatorApplication clusterOperator;
-    private OperatorApplication operator;
+    private OperatorVerticle clusterOperator;
+    private OperatorVerticle operator;
 
     @BeforeEach
-    void start() throws Exception {
+    void start(Vertx vertx) throws Exception {
+        this.vertx = vertx;
         kube = KubeFixture.get();
         namespace = kube.namespace();
         clusterOperator = kube.start(folder, vertx, "swarm-operator-3", "swarm-system", "swarm-operator",
@@ -49,7 +52,7 @@ class SwarmMemoryIT {
         operator = startMeshOperator("mesh-1");
     }
 
-    private OperatorApplication startMeshOperator(String pod) throws Exception {
+    private OperatorVerticle startMeshOperator(String pod) throws Exception {
         var cluster = kube.admin.resources(SwarmCluster.class).inNamespace(namespace).withName(SWARM).get();
         return kube.start(folder, vertx, pod, namespace, SWARM + "-mesh-operator", Map.of(OperatorVariables.ROLE,
                 "mesh", MeshVariables.CLUSTER, SWARM, MeshVariables.CLUSTER_UID, cluster.getMetadata().getUid()));
@@ -59,7 +62,6 @@ class SwarmMemoryIT {
     void stop() throws Exception {
         KubeFixture.stop(operator);
         KubeFixture.stop(clusterOperator);
-        vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @Test

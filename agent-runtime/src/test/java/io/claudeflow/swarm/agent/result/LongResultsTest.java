@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -81,10 +80,7 @@ class LongResultsTest {
     }
 
     private InlineResult whole(String shown, @Nullable Keeping store) throws Exception {
-        return new LongResults(Future::succeededFuture, store(store)).whole(shown, () -> true, said::add)
-                .toCompletionStage()
-                .toCompletableFuture()
-                .get(60, TimeUnit.SECONDS);
+        return new LongResults(Future::succeededFuture, store(store)).whole(shown, () -> true, said::add).await();
     }
 
     /** The behaviour of the shared memory when results are stored. */
@@ -116,9 +112,6 @@ class LongResultsTest {
     }
 
     private InlineResult show(String result, @Nullable Keeping store, boolean patient) throws Exception {
-        return new LongResults(Future::succeededFuture, store(store)).show(result, () -> patient, said::add)
-                .toCompletionStage()
-                .toCompletableFuture()
-                .get(60, TimeUnit.SECONDS);
+        return new LongResults(Future::succeededFuture, store(store)).show(result, () -> patient, said::add).await();
     }
 }

@@ -27,6 +27,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.HostAndPort;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,11 +40,12 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(VertxExtension.class)
 class AgentSessionIT {
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
+    private Context context;
 
     @TempDir
     Path folder;
@@ -53,7 +55,8 @@ class AgentSessionIT {
     private Path token;
 
     @BeforeEach
-    void start() throws Exception {
+    void start(Vertx vertx) throws Exception {
+        context = vertx.getOrCreateContext();
         gateway = new TestGateway(vertx);
         token = Files.writeString(folder.resolve("token"), "first-token\n");
         var workspace = folder.resolve("steps");
@@ -71,7 +74,6 @@ class AgentSessionIT {
     void close() throws Exception {
         onContext(() -> session.stop(Duration.ZERO));
         gateway.close();
-        TestGateway.await(vertx.close());
     }
 
     @Test
@@ -216,7 +218,7 @@ class AgentSessionIT {
         gateway.assign(shell(step("new", 1), "true"));
 
         await().until(() -> gateway.last().heard.stream().anyMatch(AgentFrame::hasReject));
-        TestGateway.await(stopped);
+        stopped.await();
         assertTrue(gateway.last().heard.stream()
                 .anyMatch(frame -> frame.hasHandBack() && frame.getHandBack().getStep().equals(step("long", 1))));
         assertEquals(List.of(), gateway.last().results());
@@ -235,7 +237,7 @@ class AgentSessionIT {
         assertFalse(stopped.isComplete());
         gateway.acknowledge(step("short", 1), Verdict.STORED);
 
-        TestGateway.await(stopped);
+        stopped.await();
         assertEquals("42", gateway.last().results().getFirst().getValue());
     }
 
@@ -300,7 +302,7 @@ class AgentSessionIT {
     }
 
     private void onContext(Supplier<Future<Void>> action) throws Exception {
-        TestGateway.await(begin(action));
+        begin(action).await();
     }
 
     private Future<Void> begin(Supplier<Future<Void>> action) {

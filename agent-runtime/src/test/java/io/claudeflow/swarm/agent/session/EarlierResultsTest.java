@@ -12,25 +12,19 @@ import io.claudeflow.swarm.mesh.agent.v1.Said;
 import io.claudeflow.swarm.mesh.agent.v1.Step;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class EarlierResultsTest {
-    private final Vertx vertx = Vertx.vertx();
     private final List<AgentFrame> asked = new ArrayList<>();
     private final List<String> told = new ArrayList<>();
-    private final ResultPages pages = new ResultPages(vertx.getOrCreateContext(), Step.getDefaultInstance(),
-            asked::add);
-    private final EarlierResults results = new EarlierResults(pages, new KeptResults(),
-            new LongResults(Future::succeededFuture, null),
-            () -> true, told::add);
-
-    @AfterEach
-    void close() throws Exception {
-        TestGateway.await(vertx.close());
-    }
+    private ResultPages pages;
+    private EarlierResults results;
 
     private static Input.Builder input(String name) {
         return Input.newBuilder().setVariable("SWARM_RESULT_" + name.toUpperCase(java.util.Locale.ROOT)).setFile(name);
@@ -48,6 +42,15 @@ class EarlierResultsTest {
             page.addSaid(said(text));
         }
         pages.answered(page.build());
+    }
+
+    @BeforeEach
+    void start(Vertx vertx) {
+        pages = new ResultPages(vertx.getOrCreateContext(), Step.getDefaultInstance(),
+                asked::add);
+        results = new EarlierResults(pages, new KeptResults(),
+                new LongResults(Future::succeededFuture, null),
+                () -> true, told::add);
     }
 
     @Test

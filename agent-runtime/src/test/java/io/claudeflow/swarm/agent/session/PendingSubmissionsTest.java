@@ -11,6 +11,7 @@ import io.claudeflow.swarm.mesh.agent.v1.TaskSubmitted;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,19 +20,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class PendingSubmissionsTest {
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
+    private Context context;
     private final List<AgentFrame> said = new CopyOnWriteArrayList<>();
     private final SessionCounts counts = new SessionCounts();
-    private PendingSubmissions submissions = submissions(Duration.ofMinutes(1));
+    private PendingSubmissions submissions;
 
-    @AfterEach
-    void close() throws Exception {
-        TestGateway.await(vertx.close());
+    @BeforeEach
+    void start(Vertx vertx) {
+        context = vertx.getOrCreateContext();
+        submissions = submissions(Duration.ofMinutes(1));
     }
 
     @Test

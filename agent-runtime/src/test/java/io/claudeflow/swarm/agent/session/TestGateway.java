@@ -20,7 +20,6 @@ import io.claudeflow.swarm.mesh.agent.v1.StepResult;
 import io.claudeflow.swarm.mesh.agent.v1.SubmitTask;
 import io.claudeflow.swarm.mesh.agent.v1.TaskSubmitted;
 import io.claudeflow.swarm.mesh.agent.v1.Welcome;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -29,7 +28,6 @@ import io.vertx.grpc.server.GrpcServerRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** A fake gateway that a test controls; it records all frames from the agent, by session. */
@@ -78,9 +76,10 @@ public final class TestGateway implements AutoCloseable {
     public TestGateway(Vertx vertx) throws Exception {
         this.vertx = vertx;
         var service = GrpcServer.server(vertx).callHandler(AgentGatewayGrpcService.Session, this::accept);
-        server = await(vertx.createHttpServer(new HttpServerOptions().setHost("127.0.0.1").setPort(0))
+        server = vertx.createHttpServer(new HttpServerOptions().setHost("127.0.0.1").setPort(0))
                 .requestHandler(service)
-                .listen());
+                .listen()
+                .await();
     }
 
     public int port() {
@@ -215,14 +214,10 @@ public final class TestGateway implements AutoCloseable {
 
     @Override
     public void close() throws Exception {
-        await(server.close());
+        server.close().await();
     }
 
     Vertx vertx() {
         return vertx;
-    }
-
-    static <T> T await(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
     }
 }

@@ -6,12 +6,13 @@ import io.claudeflow.swarm.autoscaler.simulation.TraceRecorder;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.kit.http.BearerToken;
 import io.claudeflow.swarm.kit.http.BodyReader;
 import io.claudeflow.swarm.kit.http.HttpReply;
+import io.claudeflow.swarm.kit.http.ProblemHandler;
 import io.claudeflow.swarm.kit.http.ProblemMapper;
 import io.claudeflow.swarm.kit.http.QueryParameters;
-import io.claudeflow.swarm.kit.http.Router;
+import io.claudeflow.swarm.kit.http.Routes;
+import io.claudeflow.swarm.kit.http.TokenHandler;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -22,12 +23,13 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -40,23 +42,26 @@ public final class HttpApiServer {
     private static final Pattern NUMBER = Pattern.compile("([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][-+]?[0-9]{1,2})?");
 
     private final Vertx vertx;
-    private final CallerAuthenticator callers;
-    private final BodyReader bodies;
-    private final Router<Function<Call, HttpReply>> router;
+    private final Router router;
     private @Nullable HttpServer server;
 
-    private record Call(List<String> path, MultiMap query, String body) {}
+    private record Call(Map<String, String> path, MultiMap query, String body) {}
 
     public HttpApiServer(Vertx vertx, CallerAuthenticator callers, Autoscaler autoscaler, DecisionLog log,
             TraceRecorder trace) {
         this.vertx = vertx;
-        this.callers = callers;
-        bodies = new BodyReader(vertx, 1 << 16, Duration.ofSeconds(10));
-        router = new Router<>(Map.of( //
+        var token = TokenHandler.of(callers::of);
+        var bodies = new BodyReader(vertx, 1 << 16, Duration.ofSeconds(10));
+        router = Router.router(vertx);
+        Map.<String, Function<Call, HttpReply>>of( //
                 "PUT /v1/metrics/{name}", call -> push(autoscaler, call), //
                 "GET /v1/decision", call -> explain(log, call), //
-                "GET /v1/trace", _ -> HttpReply.of(200, "text/csv", Buffer.buffer(trace.csv()))),
-                "there are /v1/metrics/{name}, /v1/decision and /v1/trace");
+                "GET /v1/trace", _ -> HttpReply.of(200, "text/csv", Buffer.buffer(trace.csv())))
+                .forEach((name, endpoint) -> Routes.add(router, name)
+                        .handler(token)
+                        .handler(bodies.handler(LONGEST_BODY, (routing, body) -> answer(routing, body, endpoint))));
+        Routes.refuseOthers(router, "there are /v1/metrics/{name}, /v1/decision and /v1/trace");
+        ProblemHandler.install(router, (_, cause) -> HttpReply.problem(PROBLEMS.of(cause)));
     }
 
     public Future<Void> start(String pod, Certificates certificates) {
@@ -64,24 +69,16 @@ public final class HttpApiServer {
                 .setPort(MeshPorts.AUTOSCALER)
                 .setIdleTimeout(60);
         server = vertx.createHttpServer(certificates.shownOn(options));
-        return server.requestHandler(request -> Future.succeededFuture(request)
-                .compose(this::answer)
-                .otherwise(cause -> HttpReply.problem(PROBLEMS.of(cause)))
-                .onComplete(reply -> reply.result().send(request))).listen().mapEmpty();
+        return server.requestHandler(router).listen().mapEmpty();
     }
 
     public Future<Void> stop() {
         return server == null ? Future.succeededFuture() : server.close();
     }
 
-    private Future<HttpReply> answer(HttpServerRequest request) {
-        var match = router.match(request);
-        callers.of(BearerToken.require(request));
-        var query = QueryParameters.of(request);
-        return bodies.read(request, LONGEST_BODY)
-                .compose(body -> vertx.executeBlocking(
-                        () -> match.endpoint().apply(new Call(match.parameters(), query, body.toString().strip())))
-                        .andThen(_ -> bodies.release(body)));
+    private Future<?> answer(RoutingContext routing, Buffer body, Function<Call, HttpReply> endpoint) {
+        var call = new Call(routing.pathParams(), QueryParameters.of(routing), body.toString().strip());
+        return vertx.executeBlocking(() -> endpoint.apply(call)).onSuccess(reply -> reply.send(routing.request()));
     }
 
     private static HttpReply push(Autoscaler autoscaler, Call call) {
@@ -89,7 +86,7 @@ public final class HttpApiServer {
             throw new SwarmException(ErrorCode.INVALID,
                     "the value is '" + call.body() + "', and has to be a number from 0, for example 12.5");
         }
-        autoscaler.push(call.path().getFirst(), Double.parseDouble(call.body()));
+        autoscaler.push(Objects.requireNonNull(call.path().get("name")), Double.parseDouble(call.body()));
         return new HttpReply(204, Map.of(), Buffer.buffer());
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.claudeflow.swarm.autoscaler.metric.Reading;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,15 +15,17 @@ import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With a real Prometheus, where one is installed. */
 @Tag("thorough")
+@ExtendWith(VertxExtension.class)
 class PrometheusQueriesIT {
     private static final String ADDRESS = "127.50.0.1:19090";
 
     @Test
-    void oneNumberIsAValueAndAnythingElseSaysWhyItIsMissing(@TempDir Path folder) throws Exception {
+    void oneNumberIsAValueAndAnythingElseSaysWhyItIsMissing(Vertx vertx, @TempDir Path folder) throws Exception {
         assumeTrue(new ProcessBuilder("sh", "-c", "command -v prometheus").start().waitFor() == 0,
                 "no prometheus on the PATH");
         Files.writeString(folder.resolve("empty.yml"), "");
@@ -31,7 +34,6 @@ class PrometheusQueriesIT {
                 .directory(folder.toFile())
                 .redirectError(folder.resolve("log").toFile())
                 .start();
-        var vertx = Vertx.vertx();
         var queries = new PrometheusQueries(vertx, (_, _) -> {});
         Function<String, Reading> read = query -> queries.read("http://" + ADDRESS, query).await();
         try {
@@ -45,7 +47,6 @@ class PrometheusQueriesIT {
             assertInstanceOf(Reading.Missing.class, read.apply("1"));
         } finally {
             server.destroyForcibly().waitFor();
-            vertx.close().await();
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.benchmarks.ledger;
 
-import io.claudeflow.swarm.hivemind.HivemindApplication;
+import io.claudeflow.swarm.hivemind.HivemindVerticle;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.cluster.MeshVertx;
 import io.claudeflow.swarm.kit.names.HostsFileResolverProvider;
@@ -10,7 +10,6 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindChannels;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,20 +45,9 @@ final class Replica {
         System.setProperty(HostsFileResolverProvider.PROPERTY, layout.hosts().toString());
         System.setProperty("vertx.disableDnsResolver", "true");
         var vertx = MeshVertx.alone();
-        var app = HivemindApplication.create(layout.replica(ordinal), vertx);
         var jwks = Files.readString(layout.jwks());
         int agents = layout.agents();
-        vertx.deployVerticle(new VerticleBase() {
-            @Override
-            public Future<?> start() {
-                return app.start();
-            }
-
-            @Override
-            public Future<?> stop() {
-                return app.stop(Duration.ofSeconds(5));
-            }
-        })
+        vertx.deployVerticle(new HivemindVerticle(layout.replica(ordinal)))
                 .onSuccess(_ -> new Replica(vertx, ordinal, layout, agents).found(jwks))
                 .onFailure(Throwable::printStackTrace);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));

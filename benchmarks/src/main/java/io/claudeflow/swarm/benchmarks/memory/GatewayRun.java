@@ -3,11 +3,10 @@ package io.claudeflow.swarm.benchmarks.memory;
 import com.nimbusds.jose.JOSEException;
 import io.claudeflow.swarm.benchmarks.ledger.FakeHivemind;
 import io.claudeflow.swarm.benchmarks.ledger.Layout;
+import io.claudeflow.swarm.kit.cluster.MeshVertx;
 import io.claudeflow.swarm.kit.config.Environment;
-import io.claudeflow.swarm.memory.MemoryApplication;
+import io.claudeflow.swarm.memory.MemoryGatewayVerticle;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
-import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,15 +22,14 @@ public final class GatewayRun {
 
     public static void main(String[] arguments) throws IOException, JOSEException {
         var folder = Path.of(arguments[0]);
-        var vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true));
+        var vertx = MeshVertx.alone();
         var variables = new HashMap<>(Map.of(MeshVariables.CLUSTER, "bench", MeshVariables.CLUSTER_UID, Layout.UID,
                 MeshVariables.POD_IP, arguments[1], "MEMORY_CREDENTIALS", "/"));
         for (int at = 2; at < arguments.length; at++) {
             int equals = arguments[at].indexOf('=');
             variables.put(arguments[at].substring(0, equals), arguments[at].substring(equals + 1));
         }
-        var gateway = MemoryApplication.create(new Environment(variables, folder), vertx);
-        gateway.start()
+        vertx.deployVerticle(new MemoryGatewayVerticle(new Environment(variables, folder)))
                 .onFailure(cause -> {
                     cause.printStackTrace();
                     vertx.close().onFailure(Throwable::printStackTrace);

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.benchmarks.ledger.FakeHivemind;
 import io.claudeflow.swarm.benchmarks.ledger.Layout;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.cluster.MeshVertx;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -20,7 +21,7 @@ import io.claudeflow.swarm.mesh.neural.NeuralCommand;
 import io.claudeflow.swarm.mesh.neural.NeuralReply;
 import io.claudeflow.swarm.mesh.neural.NeuralVariables;
 import io.claudeflow.swarm.mesh.neural.Tensor;
-import io.claudeflow.swarm.neural.NeuralApplication;
+import io.claudeflow.swarm.neural.NeuralVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -66,7 +67,7 @@ public final class InferenceRun {
     private static final long QUIET_MILLIS = 60;
     private static final String UNBATCHED = "unbatched";
 
-    private final Vertx vertx = Vertx.vertx();
+    private final Vertx vertx = MeshVertx.alone();
     private final Bus bus = new Bus(vertx);
     private final HttpClient http = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(64));
     private final Path folder;
@@ -92,16 +93,9 @@ public final class InferenceRun {
     }
 
     private void all() throws IOException, OrtException {
-        // Made on a thread of its own, so that it does not share the callers' event loop.
-        CompletableFuture
-                .runAsync(() -> NeuralApplication
-                        .create(new Environment(
-                                Map.of(MeshVariables.CLUSTER, "bench", MeshVariables.CLUSTER_UID, Layout.UID,
-                                        MeshVariables.POD_IP, HOST, NeuralVariables.DATA, "/"),
-                                folder), vertx)
-                        .start()
-                        .await())
-                .join();
+        vertx.deployVerticle(new NeuralVerticle(new Environment(Map.of(MeshVariables.CLUSTER, "bench",
+                MeshVariables.CLUSTER_UID, Layout.UID, MeshVariables.POD_IP, HOST, NeuralVariables.DATA, "/"), folder)))
+                .await();
         // As JSON, like the mesh operator's: a pod has loaded Jackson before its first model.
         var declaration = Json.MAPPER.writerFor(NeuralCommand.class)
                 .writeValueAsBytes(new NeuralCommand.DeclareModels(List.of()));

@@ -1,8 +1,10 @@
 package io.claudeflow.swarm.local.kubelet;
 
-import io.claudeflow.swarm.kit.app.ApplicationFactory;
+import io.claudeflow.swarm.kit.app.ServiceVerticle;
+import io.claudeflow.swarm.kit.config.Environment;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** How to start an image without a container engine. */
@@ -10,11 +12,12 @@ public sealed interface Image {
     /**
      * One of the swarm's own services.
      *
-     * @param factory      its application, for {@link Isolation#THREAD}
+     * @param verticle     creates its verticle, for {@link Isolation#THREAD}
      * @param mainClass    its main class, for {@link Isolation#PROCESS}
      * @param jvmArguments JVM arguments other than the heap size, for {@link Isolation#PROCESS}
      */
-    record Service(ApplicationFactory factory, String mainClass, List<String> jvmArguments) implements Image {
+    record Service(Function<Environment, ServiceVerticle> verticle, String mainClass,
+            List<String> jvmArguments) implements Image {
         public Service {
             jvmArguments = List.copyOf(jvmArguments);
         }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.local.kubelet;
 
 import io.claudeflow.swarm.kit.cluster.ClusterConfig;
+import io.claudeflow.swarm.kit.metrics.ProcessMeters;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -38,10 +39,11 @@ final class LocalVertx {
 
     private static Vertx create() {
         int loops = Math.max(LEAST_EVENT_LOOPS, Runtime.getRuntime().availableProcessors());
-        var vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(loops)
+        var vertx = ProcessMeters.measured(new VertxOptions().setEventLoopPoolSize(loops)
                 .setWorkerPoolSize(WORKERS)
                 .setFileSystemOptions(
-                        new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false)));
+                        new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false)))
+                .build();
         // A thread inherits the class loader of the thread that starts it. If a pod's thread was the first to use an event loop, everything
         // that Netty logs on that loop would go to this pod's log.
         for (int i = 0; i < loops; i++) {

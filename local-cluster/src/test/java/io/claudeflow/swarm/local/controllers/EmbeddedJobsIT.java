@@ -8,24 +8,25 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Jobs with the embedded API server; {@link ControllersIT} tests them with a real one. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(VertxExtension.class)
 class EmbeddedJobsIT implements JobsContract {
     @TempDir
     static Path folder;
 
-    private final Vertx vertx = Vertx.vertx();
     private @Nullable ApiServer server;
     private @Nullable Controllers controllers;
     private @Nullable KubernetesClient client;
@@ -33,10 +34,9 @@ class EmbeddedJobsIT implements JobsContract {
     private int count;
 
     @BeforeAll
-    void start() throws Exception {
+    void start(Vertx vertx) throws Exception {
         var credentials = Credentials.loadOrCreate(folder.resolve("pki"), List.of());
-        var api = ApiServer.start(vertx, ApiServerConfig.local(0, folder.resolve("journal"), credentials))
-                .await(60, TimeUnit.SECONDS);
+        var api = ApiServer.start(vertx, ApiServerConfig.local(0, folder.resolve("journal"), credentials)).await();
         server = api;
         api.kubeconfig("test").write(folder.resolve("kubeconfig"));
         var access = Config.fromKubeconfig(folder.resolve("kubeconfig").toFile());
@@ -53,9 +53,8 @@ class EmbeddedJobsIT implements JobsContract {
             controllers.close();
         }
         if (server != null) {
-            server.close().await(60, TimeUnit.SECONDS);
+            server.close().await();
         }
-        vertx.close().await(60, TimeUnit.SECONDS);
     }
 
     @BeforeEach

@@ -4,16 +4,14 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.claudeflow.swarm.kit.app.Application;
-import io.claudeflow.swarm.kit.app.Health;
+import io.claudeflow.swarm.kit.app.ServiceVerticle;
+import io.claudeflow.swarm.kit.app.StartupSteps;
 import io.claudeflow.swarm.kit.cluster.ClusterConfig;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.local.kubelet.KubeletConfig.JavaCommand;
 import io.claudeflow.swarm.local.process.SearchPath;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,14 +85,12 @@ class PodLogAppenderTest {
     }
 
     /** Logs from all kinds of threads that an application may have. */
-    private static final class Chatty implements Application {
+    private static final class Chatty extends ServiceVerticle {
         private final String name;
-        private final Vertx vertx;
-        private final Promise<Void> ended = Promise.promise();
 
-        Chatty(Environment environment, Vertx vertx) {
+        Chatty(Environment environment) {
+            super("chatty", environment);
             this.name = environment.variables().getOrDefault("NAME", "?");
-            this.vertx = vertx;
         }
 
         private void say(String what) {
@@ -102,7 +98,11 @@ class PodLogAppenderTest {
         }
 
         @Override
-        public Future<Void> start() {
+        protected void wire(Environment environment, StartupSteps steps) {
+            steps.step("talk", this::talk, _ -> Future.succeededFuture());
+        }
+
+        private Future<Void> talk() {
             say("context");
             vertx.eventBus().<String>consumer("talk", message -> say("bus from " + message.body()));
             var pool = Executors.newSingleThreadExecutor();
@@ -122,22 +122,6 @@ class PodLogAppenderTest {
                 say("worker");
                 return name;
             }).compose(_ -> vertx.deployVerticle(child)).mapEmpty();
-        }
-
-        @Override
-        public Future<Void> stop(Duration deadline) {
-            ended.tryComplete();
-            return Future.succeededFuture();
-        }
-
-        @Override
-        public Future<Void> ended() {
-            return ended.future();
-        }
-
-        @Override
-        public Health health() {
-            return new Health(true, true, Map.of());
         }
     }
 }

@@ -51,7 +51,7 @@ final class TestCluster implements AutoCloseable {
         var java = new JavaCommand(Path.of(System.getProperty("java.home"), "bin", "java"),
                 System.getProperty("java.class.path"),
                 RealApiServer.path());
-        var image = new Image.Service(EchoApplication::new, EchoMain.class.getName(),
+        var image = new Image.Service(EchoVerticle::new, EchoMain.class.getName(),
                 ManagementFactory.getRuntimeMXBean().getInputArguments());
         var programs = api == ApiServerKind.EMBEDDED ? List.<Path>of() : List.of(RealApiServer.programs());
         return new LocalClusterConfig("swarm-test", folder.resolve("data"), api, new SearchPath(programs), isolation,
@@ -100,7 +100,7 @@ final class TestCluster implements AutoCloseable {
                 .withNewReadinessProbe()
                 .withNewHttpGet()
                 .withPath("/ready")
-                .withNewPort(EchoApplication.PORT)
+                .withNewPort(EchoVerticle.PORT)
                 .endHttpGet()
                 .endReadinessProbe()
                 .endContainer()
@@ -125,7 +125,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     String ask(String address, String path, String argument) {
-        var uri = URI.create("http://" + address + ":" + EchoApplication.PORT + path + "?q="
+        var uri = URI.create("http://" + address + ":" + EchoVerticle.PORT + path + "?q="
                 + URLEncoder.encode(argument, StandardCharsets.UTF_8));
         try {
             return http

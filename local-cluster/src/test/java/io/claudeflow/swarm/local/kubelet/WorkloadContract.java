@@ -190,7 +190,7 @@ interface WorkloadContract {
                 .withPublishNotReadyAddresses(headless)
                 .addNewPort()
                 .withName("http")
-                .withPort(EchoApplication.PORT)
+                .withPort(EchoVerticle.PORT)
                 .endPort()
                 .endSpec()
                 .build()).create();

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Limits the requests per second of each agent, so that no agent blocks the memory for others. Unused requests of one second can be made
- * later. Used on one Vert.x context.
+ * later. Any thread.
  */
 public final class RequestRates {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -33,9 +33,12 @@ public final class RequestRates {
 
     /** Counts a request. Throws TooManyRequests when the agent has exceeded its rate. */
     public void take(Caller caller) {
-        if (perSecond == 0 || !(caller instanceof Caller.Agent agent)) {
-            return;
+        if (perSecond > 0 && caller instanceof Caller.Agent agent) {
+            count(agent);
         }
+    }
+
+    private synchronized void count(Caller.Agent agent) {
         long now = nanos.getAsLong();
         long until = Math.max(0, used.getOrDefault(agent.name(), now) - now);
         if (until > SECOND) {

@@ -21,6 +21,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,9 +33,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -44,16 +42,18 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract of all backends; each backend runs these tests with its real server, limited to 8 MiB. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(VertxExtension.class)
 public abstract class EntryStoreContract {
     private static final Instant NOW = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     private static final int KIB = 1_024;
 
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
+    private Vertx vertx;
+    private Context context;
     private Path folder;
     private ServerProcess server;
     private EntryStore store;
@@ -90,7 +90,9 @@ public abstract class EntryStoreContract {
     protected abstract EntryStore store(Vertx vertx, Context context, String address, Duration deadline);
 
     @BeforeAll
-    void start(@TempDir Path folder) {
+    void start(Vertx vertx, @TempDir Path folder) {
+        this.vertx = vertx;
+        context = vertx.getOrCreateContext();
         this.folder = folder;
         server = server(folder);
         store = store(vertx, context, server.address(), Duration.ofSeconds(3));
@@ -115,21 +117,11 @@ public abstract class EntryStoreContract {
     @AfterAll
     void stop() {
         await(store::stop);
-        vertx.close().toCompletionStage().toCompletableFuture().join();
         server.close();
     }
 
     private <T> T await(Supplier<Future<T>> what) {
-        try {
-            return call(what).toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof SwarmException known) {
-                throw known;
-            }
-            throw new AssertionError(e.getCause());
-        } catch (InterruptedException | TimeoutException e) {
-            throw new AssertionError(e);
-        }
+        return call(what).await();
     }
 
     /** Calls the store on its context. */

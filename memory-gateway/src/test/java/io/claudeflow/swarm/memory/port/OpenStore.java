@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -44,11 +43,7 @@ public final class OpenStore<S extends EntryStore> implements AutoCloseable {
     public <T> T ask(Function<S, Future<T>> question) {
         Promise<T> answer = Promise.promise();
         context.runOnContext(_ -> Future.succeededFuture().compose(_ -> question.apply(store)).onComplete(answer));
-        try {
-            return answer.future().toCompletionStage().toCompletableFuture().join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof SwarmException known ? known : e;
-        }
+        return answer.future().await();
     }
 
     /** Repeats a call until it succeeds. */
@@ -84,6 +79,6 @@ public final class OpenStore<S extends EntryStore> implements AutoCloseable {
     @Override
     public void close() {
         ask(EntryStore::stop);
-        vertx.close().toCompletionStage().toCompletableFuture().join();
+        vertx.close().await();
     }
 }

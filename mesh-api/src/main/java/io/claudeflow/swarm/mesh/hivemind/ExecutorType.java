@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * The executors of this release. Another one is a constant here and its implementation in the agent's composition root
- * ({@code AgentApplication}): operator, ledger and HTTP API accept these constants.
+ * ({@code AgentVerticle}): operator, ledger and HTTP API accept these constants.
  */
 public enum ExecutorType {
     SHELL;

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates callers by their tokens. Rejects everybody until the hive-mind has sent the trusted token issuers and the agents' pods, and
- * again when it has sent nothing for {@link #MEMORY}, because a pod may have been deleted since. Used on one Vert.x context; {@link #known}
- * on any thread.
+ * again when it has sent nothing for {@link #MEMORY}, because a pod may have been deleted since. Credentials are set on one Vert.x context,
+ * and read on any thread.
  */
 public final class CallerAuthenticator {
     /** The lifetime of an agent's token. A token that was revoked meanwhile without notice has expired by then. */

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.kit.app;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -11,6 +13,13 @@ import java.util.Map;
  */
 public record Health(boolean live, boolean ready, Map<String, String> parts) {
     public Health {
-        parts = java.util.Collections.unmodifiableMap(new java.util.LinkedHashMap<>(parts));
+        parts = Collections.unmodifiableMap(new LinkedHashMap<>(parts));
+    }
+
+    /** The same parts, of a service that has failed. */
+    Health failed(Throwable cause) {
+        var more = new LinkedHashMap<>(parts);
+        more.put("failure", String.valueOf(cause.getMessage()));
+        return new Health(false, false, more);
     }
 }

@@ -8,9 +8,7 @@ import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.log.Logging;
 import io.claudeflow.swarm.kit.names.DnsCaching;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Map;
@@ -25,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs a service as a process, from its start to the exit code. A {@code Main} is
- * {@code System.exit(ServiceRunner.run("hivemind", Environment.of(System.getenv()), HivemindApplication::create))}.
+ * {@code System.exit(ServiceRunner.run(new HivemindVerticle(Environment.of(System.getenv()))))}.
  */
 public final class ServiceRunner {
     /** The work is done, or the service was asked to stop. */
@@ -41,39 +39,33 @@ public final class ServiceRunner {
     public static final String STOP_DEADLINE = "SWARM_STOP_DEADLINE";
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceRunner.class);
-    private static final Duration STOP = Duration.ofSeconds(20);
     private static final Duration ANSWER = Duration.ofSeconds(1);
     private static final Duration CLOSE = Duration.ofSeconds(5);
     /**
      * The longest time from a signal to the end of the process, unless {@value #STOP_DEADLINE} is set. A pod needs a longer grace period.
      */
-    public static final Duration LONGEST_END = STOP.plus(ANSWER).plus(CLOSE);
+    public static final Duration LONGEST_END = ServiceVerticle.STOP.plus(ANSWER).plus(CLOSE);
 
     private final String service;
-    private final Environment environment;
-    private final ApplicationFactory factory;
+    private final ServiceVerticle verticle;
     private final CompletableFuture<Ending> ending = new CompletableFuture<>();
     private volatile @Nullable Vertx vertx;
-    private volatile @Nullable Context context;
-    private volatile @Nullable Application application;
 
-    private ServiceRunner(String service, Environment environment, ApplicationFactory factory) {
-        this.service = service;
-        this.environment = environment;
-        this.factory = factory;
+    private ServiceRunner(ServiceVerticle verticle) {
+        this.service = verticle.name();
+        this.verticle = verticle;
     }
 
     /**
-     * Starts the service on a new Vert.x instance, and blocks until it has ended and has been stopped. The instance joins the mesh that
+     * Deploys the service on a new Vert.x instance, and blocks until it has ended and has been stopped. The instance joins the mesh that
      * {@value ClusterConfig#MESH} names, if there is one. SIGTERM and SIGINT stop the service within {@value #STOP_DEADLINE} (default 20s).
      * Messages for users go to standard error.
      *
-     * @param service the name at the beginning of those messages
      * @return the exit code of the process: {@link #OK}, {@link #NOT_STARTED}, {@link #MISCONFIGURED} or {@link #FAILED}
      */
-    public static int run(String service, Environment environment, ApplicationFactory factory) {
+    public static int run(ServiceVerticle verticle) {
         prepareJvm();
-        return new ServiceRunner(service, environment, factory).run();
+        return new ServiceRunner(verticle).run();
     }
 
     /** Must run before the first DNS lookup. Makes Vert.x use the resolver of the JVM. */
@@ -84,7 +76,7 @@ public final class ServiceRunner {
 
     private int run() {
         try (var _ = Signals.on(signal -> ending.complete(new Ending.Asked(signal)))) {
-            var config = Config.of(environment);
+            var config = Config.of(verticle.environment());
             Logging.start(config.levels());
             long begin = System.nanoTime();
             start(config).onSuccess(_ -> LOG.atInfo()
@@ -100,37 +92,17 @@ public final class ServiceRunner {
         }
     }
 
-    private Future<Void> start(Config config) {
+    private Future<String> start(Config config) {
         var opened = config.cluster().map(cluster -> MeshVertx.clustered(cluster).map(mesh -> {
             mesh.lost().onFailure(cause -> ending.complete(new Ending.Lost(cause)));
             return mesh.vertx();
         })).orElseGet(() -> Future.succeededFuture(MeshVertx.alone()));
+        verticle.ended()
+                .onComplete(_ -> ending.complete(new Ending.Done()), cause -> ending.complete(new Ending.Lost(cause)));
         return opened.compose(made -> {
             vertx = made;
-            var home = made.getOrCreateContext();
-            context = home;
-            Promise<Void> started = Promise.promise();
-            home.runOnContext(_ -> startOn(made).onComplete(started));
-            return started.future();
+            return made.deployVerticle(verticle);
         });
-    }
-
-    private Future<Void> startOn(Vertx made) {
-        if (ending.isDone()) {
-            return Future.succeededFuture();
-        }
-        try {
-            var created = factory.create(environment, made);
-            application = created;
-            created.ended().onFailure(cause -> ending.complete(new Ending.Lost(cause)));
-            return created.start().onSuccess(_ -> created.ended().onComplete(end -> {
-                if (end.succeeded()) {
-                    ending.complete(new Ending.Done());
-                }
-            }));
-        } catch (RuntimeException e) {
-            return Future.failedFuture(e);
-        }
     }
 
     private int report(Ending end) {
@@ -178,13 +150,7 @@ public final class ServiceRunner {
         if (running == null) {
             return;
         }
-        var started = application;
-        var home = context;
-        if (started != null && home != null) {
-            Promise<Void> stopped = Promise.promise();
-            home.runOnContext(_ -> started.stop(deadline).onComplete(stopped));
-            await(stopped.future(), deadline.plus(ANSWER), "service did not stop in time");
-        }
+        await(verticle.shutdown(deadline), deadline.plus(ANSWER), "service did not stop in time");
         await(running.close(), CLOSE, "Vert.x did not close in time");
     }
 
@@ -204,7 +170,7 @@ public final class ServiceRunner {
     private record Config(Optional<ClusterConfig> cluster, Duration stopDeadline, Map<String, String> levels) {
         static Config of(Environment environment) {
             var settings = Settings.of(environment.variables());
-            var deadline = settings.duration(STOP_DEADLINE, STOP);
+            var deadline = settings.duration(STOP_DEADLINE, ServiceVerticle.STOP);
             var levels = settings.optional(Logging.LEVELS, Map.<String, String>of(), Logging::parse);
             Optional<ClusterConfig> cluster = Optional.empty();
             try {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,22 +19,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An {@link Application} that consists of named steps. They start in order and stop in reverse order, with one deadline for all; the state
- * of the steps is the health of the service.
+ * The named steps of a {@link ServiceVerticle}. They start in order and stop in reverse order, with one deadline for all; the state of the
+ * steps is the health of the service.
  *
  * <p>A step that fails to start must clean up after itself. The steps before it are then stopped, and the start fails with the step's name.
  * A step that fails to stop is logged, and the others are stopped all the same. If the service is stopped during its start, the current
  * step gets half of the deadline to finish its start, and is then stopped in any case.
  */
-public final class StartupSteps implements Application {
+public final class StartupSteps {
     private static final Logger LOG = LoggerFactory.getLogger(StartupSteps.class);
     /** The time for the steps before a failed one to stop. */
     private static final Duration ROLLBACK = Duration.ofSeconds(5);
 
     private final Vertx vertx;
     private final String service;
-    private final List<Step> steps;
-    private final Promise<Void> ended = Promise.promise();
+    private final List<Step> steps = new CopyOnWriteArrayList<>();
     /** Guarded by this: the steps to stop, in start order; the last one may still be starting. */
     private final List<Step> begun = new ArrayList<>();
     private volatile State state = State.NEW;
@@ -42,18 +42,33 @@ public final class StartupSteps implements Application {
     private Future<Void> inFlight = Future.succeededFuture();
     private @Nullable Promise<Void> stopping;
 
-    private StartupSteps(Vertx vertx, String service, List<Step> steps) {
+    StartupSteps(Vertx vertx, String service) {
         this.vertx = vertx;
         this.service = service;
-        this.steps = List.copyOf(steps);
     }
 
-    public static Builder of(Vertx vertx, String service) {
-        return new Builder(vertx, service);
+    /** Adds a step that is ready as soon as it has started. {@code stop} gets the rest of the deadline. */
+    public StartupSteps step(String name, Supplier<Future<Void>> start, Function<Duration, Future<Void>> stop) {
+        return step(name, start, stop, () -> true);
     }
 
-    @Override
-    public Future<Void> start() {
+    /** Adds a step that also reports whether it is ready; {@code ready} is called on any thread. */
+    public StartupSteps step(String name, Supplier<Future<Void>> start, Function<Duration, Future<Void>> stop,
+            BooleanSupplier ready) {
+        steps.add(new Step(name, start, stop, ready));
+        return this;
+    }
+
+    /** Adds a step that repeats an action; never if the interval is zero. */
+    public StartupSteps every(String name, Duration interval, Runnable action) {
+        var timer = new AtomicLong();
+        return interval.isZero() ? this : step(name, () -> {
+            timer.set(AlignedTimers.every(vertx, interval.toMillis(), action));
+            return Future.succeededFuture();
+        }, _ -> Future.succeededFuture(vertx.cancelTimer(timer.get())).mapEmpty());
+    }
+
+    Future<Void> start() {
         synchronized (this) {
             if (state != State.NEW) {
                 return Future.failedFuture(new IllegalStateException(service + " was started or stopped before"));
@@ -112,8 +127,7 @@ public final class StartupSteps implements Application {
         begun.remove(step);
     }
 
-    @Override
-    public Future<Void> stop(Duration deadline) {
+    Future<Void> stop(Duration deadline) {
         Promise<Void> done = Promise.promise();
         Future<Void> starting;
         synchronized (this) {
@@ -128,7 +142,6 @@ public final class StartupSteps implements Application {
         settled(starting, deadline.dividedBy(2)).compose(_ -> stopBegun(end, deadline.isZero())).onComplete(_ -> {
             reached = 0;
             state = State.STOPPED;
-            ended.tryComplete();
             done.complete();
         });
         return done.future();
@@ -182,24 +195,7 @@ public final class StartupSteps implements Application {
         }
     }
 
-    @Override
-    public Future<Void> ended() {
-        return ended.future();
-    }
-
-    /** Reports that the service cannot continue: {@link #ended} fails with that cause. Any thread. */
-    public void fail(Throwable cause) {
-        failure = cause;
-        ended.tryFail(cause);
-    }
-
-    /** Reports that the service's work is done: {@link #ended} completes. Any thread. */
-    public void complete() {
-        ended.tryComplete();
-    }
-
-    @Override
-    public Health health() {
+    Health health() {
         var parts = new LinkedHashMap<String, String>();
         var now = state;
         int serving = reached;
@@ -212,16 +208,9 @@ public final class StartupSteps implements Application {
             ready &= serves;
             index++;
         }
+        var health = new Health(true, ready, parts);
         var cause = failure;
-        if (cause != null) {
-            parts.put("failure", String.valueOf(cause.getMessage()));
-        }
-        return new Health(cause == null, ready && cause == null, parts);
-    }
-
-    /** The Vert.x instance that the steps run on. */
-    public Vertx vertx() {
-        return vertx;
+        return cause == null ? health : health.failed(cause);
     }
 
     private enum State {
@@ -232,48 +221,11 @@ public final class StartupSteps implements Application {
             BooleanSupplier ready) {}
 
     /** A start-up step that failed; the message names it. */
-    public static final class StepFailed extends RuntimeException {
+    static final class StepFailed extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         StepFailed(String message, Throwable cause) {
             super(message, cause);
-        }
-    }
-
-    /** Collects steps in start order. */
-    public static final class Builder {
-        private final Vertx vertx;
-        private final String service;
-        private final List<Step> steps = new ArrayList<>();
-
-        private Builder(Vertx vertx, String service) {
-            this.vertx = vertx;
-            this.service = service;
-        }
-
-        /** A step that is ready as soon as it has started. {@code stop} gets the rest of the deadline. */
-        public Builder step(String name, Supplier<Future<Void>> start, Function<Duration, Future<Void>> stop) {
-            return step(name, start, stop, () -> true);
-        }
-
-        /** A step that also reports whether it is ready; {@code ready} is called on any thread. */
-        public Builder step(String name, Supplier<Future<Void>> start, Function<Duration, Future<Void>> stop,
-                BooleanSupplier ready) {
-            steps.add(new Step(name, start, stop, ready));
-            return this;
-        }
-
-        /** A step that repeats an action; never if the interval is zero. */
-        public Builder every(String name, Duration interval, Runnable action) {
-            var timer = new AtomicLong();
-            return interval.isZero() ? this : step(name, () -> {
-                timer.set(AlignedTimers.every(vertx, interval.toMillis(), action));
-                return Future.succeededFuture();
-            }, _ -> Future.succeededFuture(vertx.cancelTimer(timer.get())).mapEmpty());
-        }
-
-        public StartupSteps build() {
-            return new StartupSteps(vertx, service, steps);
         }
     }
 }

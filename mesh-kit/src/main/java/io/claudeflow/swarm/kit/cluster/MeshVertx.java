@@ -5,6 +5,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.metrics.ProcessMeters;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -59,8 +60,7 @@ public final class MeshVertx {
     /** Vert.x registers a listener with every member, one after the other, and fails if one of them is too busy to answer in time. */
     private static Future<MeshVertx> on(HazelcastInstance member, ClusterConfig config) {
         var manager = new CachingCluster(member);
-        return Vertx.builder()
-                .with(options().setEventBusOptions(bus(config)))
+        return ProcessMeters.measured(options().setEventBusOptions(bus(config)))
                 .withClusterManager(manager)
                 .buildClustered()
                 .compose(vertx -> BusKeys.follow(vertx, config.certificates()).map(vertx))
@@ -72,7 +72,7 @@ public final class MeshVertx {
 
     /** A Vert.x instance without a mesh. */
     public static Vertx alone() {
-        return Vertx.vertx(options());
+        return ProcessMeters.measured(options()).build();
     }
 
     public Vertx vertx() {

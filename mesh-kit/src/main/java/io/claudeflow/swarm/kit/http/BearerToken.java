@@ -3,7 +3,6 @@ package io.claudeflow.swarm.kit.http;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.vertx.core.MultiMap;
-import io.vertx.core.http.HttpServerRequest;
 import org.jspecify.annotations.Nullable;
 
 /** The token of a request, from the header {@code Authorization: Bearer TOKEN}. */
@@ -13,23 +12,14 @@ public final class BearerToken {
     private BearerToken() {}
 
     /** Null: the header is missing or has another scheme. The token is not verified, and may be empty. */
-    public static @Nullable String of(HttpServerRequest request) {
-        return of(request.headers());
-    }
-
-    private static @Nullable String of(MultiMap headers) {
+    public static @Nullable String of(MultiMap headers) {
         var header = headers.get("Authorization");
         return header != null && header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
                 ? header.substring(SCHEME.length()).strip()
                 : null;
     }
 
-    /** Like {@link #of}, but throws Unauthenticated instead of returning null. */
-    public static String require(HttpServerRequest request) {
-        return require(request.headers());
-    }
-
-    /** The same for the metadata of a gRPC call. */
+    /** The token in the headers of a request or the metadata of a gRPC call. Throws Unauthenticated if there is none. */
     public static String require(MultiMap headers) {
         var token = of(headers);
         if (token == null) {

@@ -3,18 +3,23 @@ package io.claudeflow.swarm.kit.http;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads request bodies. Limits the size of each body, the time it may take, and the memory of all bodies together. Used on one Vert.x
- * context.
+ * Reads request bodies. Limits the size of each body, the time it may take, and the memory of all bodies together. vertx-web's BodyHandler
+ * has only the first limit, and parses as a form what curl sends by default. Any event loop.
  */
 public final class BodyReader {
     private static final Logger LOG = LoggerFactory.getLogger(BodyReader.class);
@@ -28,7 +33,7 @@ public final class BodyReader {
     private final Vertx vertx;
     private final long all;
     private final Duration time;
-    private long held;
+    private final AtomicLong held = new AtomicLong();
 
     /** The messages for refused bodies, in the words of an API. */
     @FunctionalInterface
@@ -54,7 +59,7 @@ public final class BodyReader {
     }
 
     /**
-     * @param all  limit for the bodies that are being read or have not been released yet, all together, in bytes
+     * @param all  limit for the bodies that are being read or worked on, all together, in bytes
      * @param time limit for receiving one body
      */
     public BodyReader(Vertx vertx, long all, Duration time) {
@@ -64,17 +69,29 @@ public final class BodyReader {
     }
 
     /**
-     * Reads a body; {@link #release} it after use. A body that is too long is read to its end before the future fails with TooLarge,
-     * because a client that still writes might not see the answer. Also fails with RequestTimeout and Exhausted.
+     * A handler that reads the body and passes it to {@code work}, which sends the response. A failure of either fails the request.
+     *
+     * @see #read
+     */
+    public Handler<RoutingContext> handler(int most, BiFunction<RoutingContext, Buffer, Future<?>> work) {
+        return handler(most, PLAIN, work);
+    }
+
+    /** The same with an API's own messages. */
+    public Handler<RoutingContext> handler(int most, Refusal refusal,
+            BiFunction<RoutingContext, Buffer, Future<?>> work) {
+        return routing -> read(routing.request(), most, refusal, body -> work.apply(routing, body).mapEmpty())
+                .onFailure(routing::fail);
+    }
+
+    /**
+     * Reads a body and passes it to {@code work}. It counts towards the limit for all bodies until that work has ended. A body that is too
+     * long is read to its end before the future fails with TooLarge, because a client that still writes might not see the answer. Also
+     * fails with RequestTimeout and Exhausted.
      *
      * @param most limit for this body, in bytes
      */
-    public Future<Buffer> read(HttpServerRequest request, int most) {
-        return read(request, most, PLAIN);
-    }
-
-    /** Like {@link #read(HttpServerRequest, int)}, with an API's own messages. */
-    public Future<Buffer> read(HttpServerRequest request, int most, Refusal refusal) {
+    public <T> Future<T> read(HttpServerRequest request, int most, Refusal refusal, Function<Buffer, Future<T>> work) {
         var body = new Body(request, most, refusal);
         request.handler(body::add);
         request.exceptionHandler(cause -> body.fail(new UnreadableRequestException("body",
@@ -84,12 +101,10 @@ public final class BodyReader {
         if (refusal.atOnce() && announced != null && Long.parseLong(announced) > most) {
             body.fail(body.tooLarge());
         }
-        return body.whole.future();
-    }
-
-    /** Call when a body is no longer needed: it no longer counts towards the limit for all bodies. */
-    public void release(Buffer body) {
-        held -= body.length();
+        return body.whole.future().compose(whole -> {
+            int length = whole.length();
+            return Future.succeededFuture(whole).compose(work).andThen(_ -> held.addAndGet(-length));
+        });
     }
 
     private final class Body {
@@ -123,9 +138,8 @@ public final class BodyReader {
                 fail(tooLarge());
                 abandon();
             } else if (length <= most && !full) {
-                held += chunk.length();
                 gathered.appendBuffer(chunk);
-                full = held > all;
+                full = held.addAndGet(chunk.length()) > all;
             }
         }
 
@@ -142,7 +156,7 @@ public final class BodyReader {
         void fail(Throwable cause) {
             if (whole.tryFail(cause)) {
                 vertx.cancelTimer(timer);
-                release(gathered);
+                held.addAndGet(-gathered.length());
             }
         }
 

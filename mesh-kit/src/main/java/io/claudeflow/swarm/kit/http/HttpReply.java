@@ -2,8 +2,10 @@ package io.claudeflow.swarm.kit.http;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -43,6 +45,11 @@ public record HttpReply(int status, Map<String, String> headers, Buffer body) {
         var more = new HashMap<>(headers);
         more.put(header, value);
         return new HttpReply(status, more, body);
+    }
+
+    /** Sends the reply when it is there, or passes its failure to the router's {@link ProblemHandler}. */
+    public static void send(RoutingContext routing, Future<HttpReply> reply) {
+        reply.onComplete(ready -> ready.send(routing.request()), routing::fail);
     }
 
     /** Sends the response, unless one was already sent or the connection is closed. */

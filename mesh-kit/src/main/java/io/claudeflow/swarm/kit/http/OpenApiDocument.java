@@ -1,22 +1,31 @@
 package io.claudeflow.swarm.kit.http;
 
+import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 
-/** The OpenAPI 3.1 description of an API. */
-public final class OpenApiDocument {
+/** Serves the OpenAPI 3.1 description of an API. */
+public final class OpenApiDocument implements Handler<RoutingContext> {
+    public static final String PATH = "/v1/openapi.yaml";
+
     private static final String FILE = "openapi.yaml";
 
-    private OpenApiDocument() {}
+    private final HttpReply document;
 
     /** Reads the description from the package of that class. */
-    public static HttpReply beside(Class<?> server) {
+    public OpenApiDocument(Class<?> server) {
         try (var in = Objects.requireNonNull(server.getResourceAsStream(FILE), FILE)) {
-            return HttpReply.of(200, "application/yaml", Buffer.buffer(in.readAllBytes()));
+            document = HttpReply.of(200, "application/yaml", Buffer.buffer(in.readAllBytes()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public void handle(RoutingContext routing) {
+        document.send(routing.request());
     }
 }

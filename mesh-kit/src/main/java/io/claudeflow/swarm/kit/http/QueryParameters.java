@@ -4,11 +4,13 @@ import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.http.ProblemDetails.FieldError;
 import io.claudeflow.swarm.kit.text.EnumNames;
 import io.vertx.core.MultiMap;
-import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.HttpException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -33,12 +35,13 @@ public final class QueryParameters {
         }
     }
 
-    /** A request's parameters; throws UnreadableRequestException when they cannot be decoded. */
-    public static MultiMap of(HttpServerRequest request) {
+    /** The parameters of a request's query, without those of its path; throws UnreadableRequestException when they cannot be decoded. */
+    public static MultiMap of(RoutingContext routing) {
         try {
-            return request.params();
-        } catch (IllegalArgumentException e) {
-            throw new UnreadableRequestException("query", "is not percent-encoded: " + e.getMessage());
+            return routing.queryParams();
+        } catch (HttpException e) {
+            throw new UnreadableRequestException("query",
+                    "is not percent-encoded: " + Objects.requireNonNullElse(e.getCause(), e).getMessage());
         }
     }
 

@@ -1,6 +1,6 @@
 /**
- * Shared parts of all HTTP APIs: they limit request bodies, and map errors to problem+json and its statuses. For adapters; runs on the
- * event loop of the server.
+ * What all HTTP APIs share: vertx-web handlers for tokens, limits of bodies, problem+json, tracing and the OpenAPI document, and readers of
+ * queries and JSON fields. For adapters; runs on the event loop of the server.
  */
 @NullMarked
 package io.claudeflow.swarm.kit.http;

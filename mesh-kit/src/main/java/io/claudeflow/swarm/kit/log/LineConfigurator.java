@@ -40,6 +40,8 @@ public final class LineConfigurator extends ContextAwareBase implements Configur
         context.getLogger("io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils").setLevel(Level.ERROR);
         // It warns that it finds neither CUDA nor JNA, and logs a line for each model that it loads.
         context.getLogger("ai.djl").setLevel(Level.ERROR);
+        // Vert.x registers a gauge again for each user of it, and Micrometer warns about that, although they share its value.
+        context.getLogger("io.micrometer.core.instrument.MeterRegistry").setLevel(Level.ERROR);
         if (!"none".equals(System.getProperty(APPENDER))) {
             root.addAppender(standardOutput(context));
         }

@@ -1,53 +1,45 @@
 package io.claudeflow.swarm.kit.metrics;
 
-import io.micrometer.core.instrument.MeterRegistry;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The metrics of one application: the families that it declares, with exactly their names, and those of the JVM and of libraries, from a
- * Micrometer registry.
+ * The metrics of one service: the families that it declares, with exactly their names, and the {@link ProcessMeters}.
  *
  * <p>A label has at most {@value #MAX_LABEL_VALUES} values per family; later ones are counted as {@value #OTHER}, so that names that users
  * choose cannot fill the memory. An undeclared family or a wrong number of label values is an internal error, and throws
  * IllegalArgumentException. Any thread.
  */
-public final class Metrics implements AutoCloseable {
+public final class Metrics {
     public static final int MAX_LABEL_VALUES = 1_000;
     public static final String OTHER = "other";
+    public static final Family EVENT_LOOP_LAG = Family.gauge("swarm_event_loop_lag_seconds", "seconds",
+            "The longest time that a timer on the event loop came late, of the last 10 to 20 s.");
 
     /** By name, because hashing a family would be slow: its hash includes all its texts. */
     private final Map<String, Series> families = new LinkedHashMap<>();
-    private final LibraryMeters libraries = new LibraryMeters();
 
-    /** Metrics of those families, and of {@link EventLoopLag}. */
+    /** Metrics of those families, and of {@link #EVENT_LOOP_LAG}. */
     public Metrics(List<Family> families) {
-        Stream.concat(families.stream(), Stream.of(EventLoopLag.FAMILY)).forEach(family -> {
+        Stream.concat(families.stream(), Stream.of(EVENT_LOOP_LAG)).forEach(family -> {
             if (this.families.put(family.name(), new Series(family)) != null) {
                 throw new IllegalArgumentException(family.name() + ": is declared twice");
             }
         });
     }
 
-    /** Adds to a counter, or to a gauge. */
+    /** Adds to a counter. */
     public void add(Family family, double amount, String... labels) {
-        series(family).point(labels).add(amount);
-    }
-
-    /** Sets a gauge. */
-    public void set(Family family, double value, String... labels) {
-        if (family.kind() != Family.Kind.GAUGE) {
-            throw new IllegalArgumentException(family.name() + ": only a gauge can be set");
-        }
-        series(family).point(labels).set(value);
+        series(family).add(amount, labels);
     }
 
     /** Adds an observation to a histogram, in the family's unit. */
     public void observe(Family family, double value, String... labels) {
-        series(family).histogram(labels).observe(value);
+        series(family).observe(value, labels);
     }
 
     /**
@@ -64,21 +56,9 @@ public final class Metrics implements AutoCloseable {
         series(family).read(source);
     }
 
-    /** The registry for libraries that use Micrometer. */
-    public MeterRegistry registry() {
-        return libraries.registry();
-    }
-
     /** All metrics in Prometheus' text format, version 0.0.4. Takes some milliseconds, the first time more: do not call on event loops. */
     public String scrape() {
-        var text = new StringBuilder(8_192);
-        families.values().forEach(series -> series.write(text));
-        return text.append(libraries.scrape()).toString();
-    }
-
-    @Override
-    public void close() {
-        libraries.close();
+        return families.values().stream().map(Series::text).collect(Collectors.joining()) + ProcessMeters.scrape();
     }
 
     private Series series(Family family) {

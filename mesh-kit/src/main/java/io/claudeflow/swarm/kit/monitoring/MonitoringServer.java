@@ -5,7 +5,6 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.ProblemMapper;
-import io.claudeflow.swarm.kit.metrics.EventLoopLag;
 import io.claudeflow.swarm.kit.metrics.Metrics;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.vertx.core.Future;
@@ -70,12 +69,10 @@ public final class MonitoringServer {
                         cause)));
     }
 
-    /** Stops listening and closes the metrics. */
     public Future<Void> stop() {
         if (lag != null) {
             lag.close();
         }
-        metrics.close();
         return server == null ? Future.succeededFuture() : server.close();
     }
 

@@ -9,15 +9,17 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class BusTest {
     private record Ask(String word) {}
 
@@ -26,32 +28,33 @@ class BusTest {
     private static final Channel<Ask, Told> ECHO = new Channel<>("echo", Ask.class, Told.class, Duration.ofSeconds(2));
     private static final Topic<Told> NEWS = new Topic<>("news", Told.class);
 
-    private final Vertx vertx = Vertx.vertx();
-    private final Bus bus = new Bus(vertx);
+    private Vertx vertx;
+    private Bus bus;
 
-    @AfterEach
-    void close() throws Exception {
-        await(vertx.close());
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
+        bus = new Bus(vertx);
     }
 
     @Test
     void aRecordGoesByReferenceInsideAJvmAndTheTraceGoesAlong() throws Exception {
         var seen = new AtomicReference<Ask>();
         var trace = TraceContext.root();
-        await(bus.serve(ECHO, (ask, context) -> {
+        bus.serve(ECHO, (ask, context) -> {
             seen.set(ask);
             return Future.succeededFuture(new Told(context.header()));
-        }));
+        }).await();
         var ask = new Ask("hello");
 
-        assertEquals(trace.header(), await(bus.request(ECHO, ask, trace)).word());
+        assertEquals(trace.header(), bus.request(ECHO, ask, trace).await().word());
         assertSame(ask, seen.get());
     }
 
     @Test
     void aFailureArrivesWithItsCodeAndSentence() throws Exception {
         var busy = new ErrorCode("QueueFull", ErrorCode.Blame.RESOURCE);
-        await(bus.serve(ECHO, (_, _) -> Future.failedFuture(new SwarmException(busy, "the queue: is full"))));
+        bus.serve(ECHO, (_, _) -> Future.failedFuture(new SwarmException(busy, "the queue: is full"))).await();
 
         var refused = refused();
 
@@ -61,19 +64,19 @@ class BusTest {
 
     @Test
     void aDefectOfTheHandlerIsInternal() throws Exception {
-        await(bus.serve(ECHO, (_, _) -> {
+        bus.serve(ECHO, (_, _) -> {
             throw new IllegalStateException("a defect");
-        }));
+        }).await();
 
         assertEquals(ErrorCode.INTERNAL, refused().code());
     }
 
     @Test
     void aHandlerThatIsSilentIsIndeterminateAfterTheDeadline() throws Exception {
-        await(bus.serve(ECHO, (_, _) -> Future.future(_ -> {})));
+        bus.serve(ECHO, (_, _) -> Future.future(_ -> {})).await();
 
         var late = assertThrows(SwarmException.class,
-                () -> await(bus.request(ECHO, new Ask(""), TraceContext.root(), Duration.ofMillis(50))));
+                () -> bus.request(ECHO, new Ask(""), TraceContext.root(), Duration.ofMillis(50)).await());
 
         assertEquals(ErrorCode.INDETERMINATE, late.code());
         assertEquals("no answer from echo within 50 ms", late.getMessage());
@@ -81,7 +84,7 @@ class BusTest {
 
     @Test
     void nobodyServesAnAddressThatWasGivenUp() throws Exception {
-        await(await(bus.serve(ECHO, (_, _) -> Future.succeededFuture(new Told("")))).end());
+        bus.serve(ECHO, (_, _) -> Future.succeededFuture(new Told(""))).await().end().await();
 
         var refused = refused();
 
@@ -93,12 +96,12 @@ class BusTest {
     void everySubscriberHearsUntilItEnds() throws Exception {
         Queue<String> first = new ConcurrentLinkedQueue<>();
         Queue<String> second = new ConcurrentLinkedQueue<>();
-        var registration = await(bus.subscribe(NEWS, told -> first.add(told.word())));
-        await(new Bus(vertx).subscribe(NEWS, told -> second.add(told.word())));
+        var registration = bus.subscribe(NEWS, told -> first.add(told.word())).await();
+        new Bus(vertx).subscribe(NEWS, told -> second.add(told.word())).await();
 
         bus.publish(NEWS, new Told("one"));
         Awaitility.await().until(() -> first.size() == 1 && second.size() == 1);
-        await(registration.end());
+        registration.end().await();
         bus.publish(NEWS, new Told("two"));
 
         Awaitility.await().until(() -> second.size() == 2);
@@ -106,10 +109,6 @@ class BusTest {
     }
 
     private SwarmException refused() {
-        return assertThrows(SwarmException.class, () -> await(bus.request(ECHO, new Ask(""), TraceContext.root())));
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.await(60, TimeUnit.SECONDS);
+        return assertThrows(SwarmException.class, () -> bus.request(ECHO, new Ask(""), TraceContext.root()).await());
     }
 }

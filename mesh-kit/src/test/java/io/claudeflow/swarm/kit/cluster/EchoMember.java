@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.kit.cluster;
 
 import io.claudeflow.swarm.kit.app.ServiceRunner;
+import io.claudeflow.swarm.kit.app.ServiceVerticle;
 import io.claudeflow.swarm.kit.app.StartupSteps;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.bus.Channel;
@@ -30,8 +31,11 @@ final class EchoMember {
     public static void main(String[] args) {
         var environment = Environment.of(System.getenv());
         var name = environment.variables().getOrDefault(NAME, "nobody");
-        System.exit(ServiceRunner.run("echo", environment, (_, vertx) -> StartupSteps.of(vertx, "echo")
-                .step("echo", () -> serve(vertx, name).mapEmpty(), _ -> Future.succeededFuture())
-                .build()));
+        System.exit(ServiceRunner.run(new ServiceVerticle("echo", environment) {
+            @Override
+            protected void wire(Environment ignored, StartupSteps steps) {
+                steps.step("echo", () -> serve(vertx, name).mapEmpty(), _ -> Future.succeededFuture());
+            }
+        }));
     }
 }

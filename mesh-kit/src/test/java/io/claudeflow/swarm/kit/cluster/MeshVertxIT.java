@@ -91,7 +91,7 @@ class MeshVertxIT {
 
         join(new ClusterConfig.Seeds.Service("research-mesh.demo.svc"), null, 3);
 
-        everyoneHearsEveryone(3);
+        eventually(() -> everyoneHearsEveryone(3));
     }
 
     @Test

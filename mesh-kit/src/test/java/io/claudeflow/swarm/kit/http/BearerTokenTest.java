@@ -5,29 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class BearerTokenTest {
-    private final Vertx vertx = Vertx.vertx();
-    private final HttpServer server = vertx.createHttpServer()
-            .requestHandler(
-                    request -> HttpReply.of(200, "text/plain", Buffer.buffer("<" + BearerToken.of(request) + ">"))
-                            .send(request));
+    private HttpServer server;
 
     @BeforeEach
-    void start() throws Exception {
-        server.listen(0, "127.0.0.1").await(60, TimeUnit.SECONDS);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        vertx.close().await(60, TimeUnit.SECONDS);
+    void start(Vertx vertx) throws Exception {
+        server = vertx.createHttpServer()
+                .requestHandler(
+                        request -> HttpReply
+                                .of(200, "text/plain", Buffer.buffer("<" + BearerToken.of(request.headers()) + ">"))
+                                .send(request));
+        server.listen(0, "127.0.0.1").await();
     }
 
     @Test

@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.http.BodyReader.Refusal;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
+import io.vertx.junit5.VertxExtension;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.Socket;
@@ -17,15 +18,13 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class BodyReaderTest {
     private static final Refusal PLAIN = (length, most) -> "the body has " + length + " bytes or more, allowed are "
             + most;
@@ -41,30 +40,27 @@ class BodyReaderTest {
         }
     };
 
-    private final Vertx vertx = Vertx.vertx();
     @AutoClose
     private final HttpClient client = HttpClient.newHttpClient();
     private final ProblemMapper problems = new ProblemMapper("the test", Map.of());
-    private final BodyReader bodies = new BodyReader(vertx, 10, Duration.ofSeconds(10));
-    private final List<Buffer> held = new ArrayList<>();
-    private final HttpServer server = vertx.createHttpServer().requestHandler(request -> {
-        if ("/release".equals(request.path())) {
-            held.forEach(bodies::release);
-        }
-        bodies.read(request, 8, "/early".equals(request.path()) ? EARLY : PLAIN)
-                .onSuccess(held::add)
-                .onSuccess(body -> HttpReply.of(200, "text/plain", body).send(request))
-                .onFailure(cause -> HttpReply.problem(problems.of(cause)).send(request));
-    });
+    private BodyReader bodies;
+    /** The work on each body goes on until the test ends it. */
+    private final Promise<Void> work = Promise.promise();
+    private HttpServer server;
 
     @BeforeEach
-    void start() throws Exception {
-        server.listen(0, "127.0.0.1").await(60, TimeUnit.SECONDS);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        vertx.close().await(60, TimeUnit.SECONDS);
+    void start(Vertx vertx) throws Exception {
+        bodies = new BodyReader(vertx, 10, Duration.ofSeconds(10));
+        server = vertx.createHttpServer().requestHandler(request -> {
+            if ("/release".equals(request.path())) {
+                work.complete();
+            }
+            bodies.read(request, 8, "/early".equals(request.path()) ? EARLY : PLAIN, body -> {
+                HttpReply.of(200, "text/plain", body).send(request);
+                return work.future();
+            }).onFailure(cause -> HttpReply.problem(problems.of(cause)).send(request));
+        });
+        server.listen(0, "127.0.0.1").await();
     }
 
     @Test

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class MetricsTest {
@@ -19,13 +18,12 @@ class MetricsTest {
     private static final Family SYNC = Family.histogram("swarm_hivemind_sync_duration", "seconds", "Time of a sync.",
             List.of(0.1, 1.0));
 
-    @AutoClose
     private final Metrics metrics = new Metrics(List.of(AGENTS, DONE, FAILURES, SYNC));
 
     @Test
     void familiesAreWrittenUnderTheirNamesToTheLetter() {
-        metrics.set(AGENTS, 3, "coder", "Ready");
-        metrics.set(AGENTS, 1, "coder", "say \"hi\"\n");
+        metrics.read(AGENTS, () -> Map.of(List.of("coder", "Ready"), 3.0, List.of("coder", "say \"hi\"\n"), 1.0));
+        metrics.add(FAILURES, 1, "swarm_task_failures_total");
         metrics.add(DONE, 2);
         metrics.observe(SYNC, 0.1);
         metrics.observe(SYNC, 7);
@@ -35,20 +33,21 @@ class MetricsTest {
         assertTrue(text.startsWith("""
                 # HELP swarm_agents_total Agents by type and status.
                 # TYPE swarm_agents_total gauge
-                swarm_agents_total{type="coder",status="Ready"} 3.0
-                swarm_agents_total{type="coder",status="say \\"hi\\"\\n"} 1.0
+                swarm_agents_total{status="Ready",type="coder"} 3.0
+                swarm_agents_total{status="say \\"hi\\"\\n",type="coder"} 1.0
                 # HELP swarm_tasks_completed_total Tasks that completed.
                 # TYPE swarm_tasks_completed_total counter
                 swarm_tasks_completed_total 2.0
                 # HELP swarm_task_failures Attempts that failed.
                 # TYPE swarm_task_failures counter
+                swarm_task_failures{task="swarm_task_failures_total"} 1.0
                 # HELP swarm_hivemind_sync_duration Time of a sync.
                 # TYPE swarm_hivemind_sync_duration histogram
-                swarm_hivemind_sync_duration_bucket{le="0.1"} 1.0
-                swarm_hivemind_sync_duration_bucket{le="1.0"} 1.0
-                swarm_hivemind_sync_duration_bucket{le="+Inf"} 2.0
+                swarm_hivemind_sync_duration_bucket{le="0.1"} 1
+                swarm_hivemind_sync_duration_bucket{le="1.0"} 1
+                swarm_hivemind_sync_duration_bucket{le="+Inf"} 2
+                swarm_hivemind_sync_duration_count 2
                 swarm_hivemind_sync_duration_sum 7.1
-                swarm_hivemind_sync_duration_count 2.0
                 """), text);
         assertTrue(text.contains("\njvm_memory_used_bytes{area=\"heap\""), text);
     }
@@ -73,14 +72,14 @@ class MetricsTest {
 
         var lines = metrics.scrape().lines().filter(line -> line.startsWith("swarm_agents_total{")).toList();
 
-        assertEquals(List.of("swarm_agents_total{type=\"analyst\",status=\"Ready\"} 1.0",
-                "swarm_agents_total{type=\"coder\",status=\"Ready\"} 2.0"), lines);
+        assertEquals(List.of("swarm_agents_total{status=\"Ready\",type=\"analyst\"} 1.0",
+                "swarm_agents_total{status=\"Ready\",type=\"coder\"} 2.0"), lines);
     }
 
     @Test
     void aWrongUseIsRefused() {
         assertThrows(IllegalArgumentException.class, () -> metrics.add(FAILURES, 1));
-        assertThrows(IllegalArgumentException.class, () -> metrics.set(DONE, 1));
+        assertThrows(IllegalArgumentException.class, () -> metrics.add(AGENTS, 1, "coder", "Ready"));
         assertThrows(IllegalArgumentException.class, () -> metrics.observe(DONE, 1));
         assertThrows(IllegalArgumentException.class, () -> metrics.add(SYNC, 1));
         assertThrows(IllegalArgumentException.class, () -> metrics.add(Family.counter("undeclared", "1", "No."), 1));

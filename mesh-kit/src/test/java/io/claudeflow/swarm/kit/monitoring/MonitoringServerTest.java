@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.claudeflow.swarm.kit.app.Health;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.metrics.Metrics;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,29 +17,31 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class MonitoringServerTest {
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     @AutoClose
     private final HttpClient client = HttpClient.newHttpClient();
     private volatile Health health = new Health(true, false, Map.of("ledger", "starting"));
-    private final MonitoringServer server = new MonitoringServer(vertx, "127.0.0.1", 0, () -> health,
-            new Metrics(List.of()));
+    private MonitoringServer server;
 
     @BeforeEach
-    void start() throws Exception {
-        await(server.start());
+    void start(Vertx vertx) throws Exception {
+        this.vertx = vertx;
+        server = new MonitoringServer(vertx, "127.0.0.1", 0, () -> health,
+                new Metrics(List.of()));
+        server.start().await();
     }
 
     @AfterEach
     void stop() throws Exception {
-        await(server.stop());
-        await(vertx.close());
+        server.stop().await();
     }
 
     @Test
@@ -84,7 +86,7 @@ class MonitoringServerTest {
     void aPortInUseIsASentence() {
         var second = new MonitoringServer(vertx, "127.0.0.1", server.port(), () -> health, new Metrics(List.of()));
 
-        var refused = assertThrows(SwarmException.class, () -> await(second.start()));
+        var refused = assertThrows(SwarmException.class, () -> second.start().await());
         assertEquals("cannot serve health and metrics on 127.0.0.1:" + server.port()
                 + ": Address already in use; end what holds that port, or choose another one", refused.getMessage());
     }
@@ -95,9 +97,5 @@ class MonitoringServerTest {
 
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path));
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.await(60, TimeUnit.SECONDS);
     }
 }

@@ -8,32 +8,33 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.config.ConfigException;
 import io.claudeflow.swarm.kit.config.Settings;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class OtlpTracerTest {
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private final List<String> bodies = new CopyOnWriteArrayList<>();
 
-    @AfterEach
-    void close() throws Exception {
-        await(vertx.close());
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
     }
 
     @Test
     void spansReachTheCollectorUnderTheirParent() throws Exception {
-        var collector = await(vertx.createHttpServer().requestHandler(request -> request.body().onSuccess(body -> {
+        var collector = vertx.createHttpServer().requestHandler(request -> request.body().onSuccess(body -> {
             bodies.add(request.path() + " " + body.toString(StandardCharsets.ISO_8859_1));
             request.response().end().onFailure(Throwable::printStackTrace);
-        }).onFailure(Throwable::printStackTrace)).listen(0, "127.0.0.1"));
+        }).onFailure(Throwable::printStackTrace)).listen(0, "127.0.0.1").await();
         var tracer = OtlpTracer.open("hivemind", "http://127.0.0.1:" + collector.actualPort(),
                 Map.of("pod", "research-0"));
         var parent = TraceContext.root();
@@ -42,7 +43,7 @@ class OtlpTracerTest {
         var child = tracer.start("append entry", span.context(), Map.of());
         child.fail("no quorum");
         span.end();
-        await(tracer.close());
+        tracer.close().await();
 
         assertEquals(parent.traceId(), child.context().traceId());
         assertNotEquals(parent.spanId(), span.context().spanId());
@@ -64,7 +65,7 @@ class OtlpTracerTest {
 
         assertFalse(span.context().sampled());
         assertEquals(parent.traceId(), span.context().traceId());
-        await(tracer.close());
+        tracer.close().await();
     }
 
     @Test
@@ -75,7 +76,7 @@ class OtlpTracerTest {
         span.end();
 
         assertEquals(parent.traceId(), span.context().traceId());
-        await(Tracer.none().close());
+        Tracer.none().close().await();
     }
 
     @Test
@@ -96,14 +97,10 @@ class OtlpTracerTest {
         var tracer = OtlpTracer.from(Settings.of(Map.of(OtlpTracer.ENDPOINT, "http://127.0.0.1:9/", "POD_NAME", "a-0")),
                 "hivemind");
         assertTrue(tracer instanceof OtlpTracer);
-        await(tracer.close());
+        tracer.close().await();
     }
 
     private static String bytes(String hex) {
         return new String(HexFormat.of().parseHex(hex), StandardCharsets.ISO_8859_1);
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.await(20, TimeUnit.SECONDS);
     }
 }

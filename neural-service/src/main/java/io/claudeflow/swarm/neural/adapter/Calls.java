@@ -28,16 +28,19 @@ public final class Calls {
      * @param parent null: no span is recorded, because there are too many such requests
      */
     public <T> Future<T> run(String name, @Nullable TraceContext parent, Deadline deadline, Supplier<Future<T>> work) {
+        var span = parent != null && parent.sampled() ? tracer.start("neural " + name, parent, Map.of()) : null;
+        var answer = within(deadline, Future.succeededFuture().compose(_ -> work.get()));
+        return span == null
+                ? answer
+                : answer.onComplete(_ -> span.end(), cause -> span.fail(String.valueOf(cause.getMessage())));
+    }
+
+    /** The result of the work, on the present Vert.x context and by the deadline at the latest. */
+    public <T> Future<T> within(Deadline deadline, Future<T> work) {
         var context = vertx.getOrCreateContext();
         var answer = Promise.<T>promise();
-        if (parent != null && parent.sampled()) {
-            var span = tracer.start("neural " + name, parent, Map.of());
-            answer.future()
-                    .onSuccess(_ -> span.end())
-                    .onFailure(cause -> span.fail(String.valueOf(cause.getMessage())));
-        }
         long timer = vertx.setTimer(deadline.millis(), _ -> answer.tryFail(deadline.exceeded()));
-        Future.succeededFuture().compose(_ -> work.get()).onComplete(result -> context.runOnContext(_ -> {
+        work.onComplete(result -> context.runOnContext(_ -> {
             if (vertx.cancelTimer(timer)) {
                 answer.handle(result);
             }

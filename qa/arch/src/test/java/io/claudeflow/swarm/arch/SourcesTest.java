@@ -72,7 +72,7 @@ class SourcesTest {
     void anOperatorUsesOnlyItsOwnFolderAndTheSharedOne() {
         var operators = ROOT.resolve("operator-verticle/src/main/java/io/claudeflow/swarm/operator");
         var folders = FILES.stream()
-                .filter(file -> file.startsWith(operators) && !file.getParent().equals(operators))
+                .filter(file -> file.startsWith(operators) && !operators.equals(file.getParent()))
                 .map(file -> operators.relativize(file).getName(0).toString())
                 .collect(Collectors.toSet());
         assertEquals(Set.of("cluster", "mesh", "shared"), folders);

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.agent;
 
-import io.claudeflow.swarm.agent.AgentApplication;
-import io.claudeflow.swarm.kit.app.ApplicationFactory;
+import io.claudeflow.swarm.agent.AgentVerticle;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import java.util.HashMap;
@@ -18,8 +17,8 @@ public record LocalAgent(String workspace, String path) {
     private static final String PROPERTY = "swarm.agent.workspace";
 
     /** The agent runtime with these variables. */
-    public ApplicationFactory factory() {
-        return (environment, vertx) -> AgentApplication.create(complete(environment), vertx);
+    public AgentVerticle verticle(Environment environment) {
+        return new AgentVerticle(complete(environment));
     }
 
     /** JVM arguments that pass the workspace to a separate process; its PATH is the process's own. */

@@ -9,6 +9,6 @@ public final class Main {
 
     public static void main(String[] args) {
         var agent = LocalAgent.ofProcess(System.getenv());
-        System.exit(ServiceRunner.run("agent", Environment.of(System.getenv()), agent.factory()));
+        System.exit(ServiceRunner.run(agent.verticle(Environment.of(System.getenv()))));
     }
 }

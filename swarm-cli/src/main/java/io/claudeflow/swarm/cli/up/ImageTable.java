@@ -1,17 +1,17 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.autoscaler.AutoscalerApplication;
+import io.claudeflow.swarm.autoscaler.AutoscalerVerticle;
 import io.claudeflow.swarm.cli.agent.LocalAgent;
-import io.claudeflow.swarm.hivemind.HivemindApplication;
+import io.claudeflow.swarm.hivemind.HivemindVerticle;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.kubelet.Image;
 import io.claudeflow.swarm.local.process.SearchPath;
-import io.claudeflow.swarm.memory.MemoryApplication;
-import io.claudeflow.swarm.memory.adapter.hazelcast.member.MemberApplication;
+import io.claudeflow.swarm.memory.MemoryGatewayVerticle;
+import io.claudeflow.swarm.memory.adapter.hazelcast.member.MemberVerticle;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
-import io.claudeflow.swarm.neural.NeuralApplication;
-import io.claudeflow.swarm.operator.OperatorApplication;
+import io.claudeflow.swarm.neural.NeuralVerticle;
+import io.claudeflow.swarm.operator.OperatorVerticle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import redis.embedded.core.ExecutableProvider;
 
 /**
- * Maps image names to local programs for the local kubelet: each service of this release as an application and a main class, and the
+ * Maps image names to local programs for the local kubelet: each service of this release as a verticle and a main class, and the
  * servers of the memory backends.
  */
 final class ImageTable {
@@ -50,21 +50,22 @@ final class ImageTable {
         agents.addAll(agent.jvmArguments());
         var images = new HashMap<String, Image>(Map.of(
                 "claudeflow/swarm-operator",
-                new Image.Service(OperatorApplication::create, io.claudeflow.swarm.operator.Main.class.getName(), jvm),
+                new Image.Service(OperatorVerticle::new, io.claudeflow.swarm.operator.Main.class.getName(), jvm),
                 "claudeflow/swarm-hivemind",
-                new Image.Service(HivemindApplication::create, io.claudeflow.swarm.hivemind.Main.class.getName(), jvm),
+                new Image.Service(HivemindVerticle::new, io.claudeflow.swarm.hivemind.Main.class.getName(), jvm),
                 "claudeflow/swarm-memory-gateway",
-                new Image.Service(MemoryApplication::create, io.claudeflow.swarm.memory.Main.class.getName(), jvm),
+                new Image.Service(MemoryGatewayVerticle::orSupervisor, io.claudeflow.swarm.memory.Main.class.getName(),
+                        jvm),
                 MemoryBackend.HAZELCAST.server().repository(),
-                new Image.Service(MemberApplication::create,
+                new Image.Service(MemberVerticle::new,
                         io.claudeflow.swarm.memory.adapter.hazelcast.member.Main.class.getName(), jvm),
                 "claudeflow/swarm-neural",
-                new Image.Service(NeuralApplication::create, io.claudeflow.swarm.neural.Main.class.getName(), jvm),
+                new Image.Service(NeuralVerticle::new, io.claudeflow.swarm.neural.Main.class.getName(), jvm),
                 "claudeflow/swarm-autoscaler",
-                new Image.Service(AutoscalerApplication::create, io.claudeflow.swarm.autoscaler.Main.class.getName(),
+                new Image.Service(AutoscalerVerticle::new, io.claudeflow.swarm.autoscaler.Main.class.getName(),
                         jvm),
                 "claudeflow/swarm-agent",
-                new Image.Service(agent.factory(), io.claudeflow.swarm.cli.agent.Main.class.getName(), agents)));
+                new Image.Service(agent::verticle, io.claudeflow.swarm.cli.agent.Main.class.getName(), agents)));
         for (var backend : MemoryBackend.values()) {
             var program = backend.server().program();
             if (program != null) {

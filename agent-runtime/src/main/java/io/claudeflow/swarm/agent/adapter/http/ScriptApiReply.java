@@ -76,12 +76,14 @@ record ScriptApiReply(int status, String type, Buffer body, Buffer text) {
                 Buffer.buffer(problem.detail() + "\n"));
     }
 
-    void send(HttpServerRequest request) {
+    /** The form that the request asks for. */
+    HttpReply acceptedBy(HttpServerRequest request) {
         var accept = request.getHeader("Accept");
         boolean plain = accept != null && accept.contains(TEXT) && !type.equals("application/octet-stream");
         var headers = status == 204
                 ? Map.<String, String>of()
                 : Map.of(HttpReply.CONTENT_TYPE, plain ? TEXT + "; charset=utf-8" : type);
-        new HttpReply(status, headers, plain ? text : body).send(request);
+        var reply = new HttpReply(status, headers, plain ? text : body);
+        return status == 401 ? reply.with("WWW-Authenticate", "Bearer") : reply;
     }
 }

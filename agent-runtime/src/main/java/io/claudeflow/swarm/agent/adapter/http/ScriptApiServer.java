@@ -5,20 +5,21 @@ import io.claudeflow.swarm.agent.script.RunTokenRegistry;
 import io.claudeflow.swarm.agent.script.ScriptCalls;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.kit.http.BearerToken;
 import io.claudeflow.swarm.kit.http.BodyReader;
+import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.JsonFields;
-import io.claudeflow.swarm.kit.http.Router;
-import io.claudeflow.swarm.kit.http.UnreadableRequestException;
+import io.claudeflow.swarm.kit.http.ProblemHandler;
+import io.claudeflow.swarm.kit.http.Routes;
+import io.claudeflow.swarm.kit.http.TokenHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Objects;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,34 +41,52 @@ public final class ScriptApiServer {
     private static final Duration PATIENCE = Duration.ofDays(1);
 
     private final Vertx vertx;
-    private final RunTokenRegistry runTokens;
+    private final TokenHandler<ScriptCalls> runs;
     private final BodyReader bodies;
-    private final Router<Call> router = new Router<>(Map.of(
-            "POST /v1/progress", this::progress,
-            "POST /v1/checkpoint", this::checkpoint,
-            "GET /v1/checkpoint", ScriptApiServer::lastCheckpoint,
-            "POST /v1/tasks", this::submit,
-            "POST /v1/messages", this::say,
-            "GET /v1/messages", ScriptApiServer::receive,
-            "POST /v1/answers", this::answer,
-            "POST /v1/votes", this::vote,
-            "GET /v1/step", (_, run) -> Future.succeededFuture(ScriptApiReply.facts(run.facts()))));
+    private final Router router;
     private @Nullable HttpServer server;
-
-    /** Handles a request for a run. Fails with a SwarmException. */
-    private interface Call {
-        Future<ScriptApiReply> of(HttpServerRequest request, ScriptCalls run);
-    }
 
     public ScriptApiServer(Vertx vertx, RunTokenRegistry runTokens) {
         this.vertx = vertx;
-        this.runTokens = runTokens;
+        runs = TokenHandler.ofOwnTokens(token -> runTokens.find(token)
+                .orElseThrow(() -> new SwarmException(ErrorCode.UNAUTHENTICATED,
+                        "Authorization: no run of this agent has that token; "
+                                + "$SWARM_AGENT_TOKEN is of use while its own script runs")));
         bodies = new BodyReader(vertx, ALL_BYTES, PATIENCE);
+        router = Router.router(vertx);
+        post("/v1/progress", "progress", PROGRESS_BYTES, ScriptApiServer::progress);
+        post("/v1/checkpoint", "checkpoint", CheckpointData.MAX_BYTES, ScriptApiServer::checkpoint);
+        get("/v1/checkpoint", (_, run) -> lastCheckpoint(run));
+        post("/v1/tasks", "task", TASK_BYTES, ScriptApiServer::submit);
+        post("/v1/messages", "message", MESSAGE_BYTES, ScriptApiServer::say);
+        get("/v1/messages", ScriptApiServer::receive);
+        post("/v1/answers", "answer", MESSAGE_BYTES, ScriptApiServer::answer);
+        post("/v1/votes", "vote", MESSAGE_BYTES, ScriptApiServer::vote);
+        get("/v1/step", (_, run) -> Future.succeededFuture(ScriptApiReply.facts(run.facts())));
+        Routes.refuseOthers(router);
+        ProblemHandler.install(router, (request, cause) -> ScriptApiReply.problem(cause).acceptedBy(request));
+    }
+
+    private void get(String path, BiFunction<HttpServerRequest, ScriptCalls, Future<ScriptApiReply>> call) {
+        Routes.add(router, "GET " + path)
+                .handler(runs)
+                .handler(routing -> HttpReply.send(routing, call.apply(routing.request(), runs.caller(routing))
+                        .map(reply -> reply.acceptedBy(routing.request()))));
+    }
+
+    /** @param what names the body in the error for one that is too long */
+    private void post(String path, String what, int most,
+            BiFunction<Buffer, ScriptCalls, Future<ScriptApiReply>> call) {
+        Routes.add(router, "POST " + path)
+                .handler(runs)
+                .handler(bodies.handler(most, (length, _) -> what + ": has " + length + " bytes, allowed are " + most,
+                        (routing, body) -> call.apply(body, runs.caller(routing))
+                                .onSuccess(reply -> reply.acceptedBy(routing.request()).send(routing.request()))));
     }
 
     public Future<Void> start() {
         var options = new HttpServerOptions().setHost(HOST).setPort(0).setHttp2ClearTextEnabled(false);
-        return vertx.createHttpServer(options).requestHandler(this::handle).listen().map(listening -> {
+        return vertx.createHttpServer(options).requestHandler(router).listen().map(listening -> {
             server = listening;
             return (Void) null;
         })
@@ -84,69 +103,28 @@ public final class ScriptApiServer {
         return "http://" + HOST + ":" + (server == null ? 0 : server.actualPort());
     }
 
-    private void handle(HttpServerRequest request) {
-        answer(request).onComplete(answer -> {
-            if (answer.succeeded()) {
-                answer.result().send(request);
-            } else {
-                ScriptApiReply.problem(answer.cause()).send(request);
-            }
-        });
+    private static Future<ScriptApiReply> progress(Buffer body, ScriptCalls run) {
+        var report = ProgressBody.parse(body);
+        run.progress(report.percent(), report.message());
+        return Future.succeededFuture(ScriptApiReply.nothing());
     }
 
-    private Future<ScriptApiReply> answer(HttpServerRequest request) {
-        try {
-            var call = router.match(request).endpoint();
-            var run = runTokens.find(Objects.requireNonNullElse(BearerToken.of(request), ""));
-            if (run.isEmpty()) {
-                request.response().putHeader("WWW-Authenticate", "Bearer");
-                return refused(ErrorCode.UNAUTHENTICATED, "Authorization: no run of this agent has that token; "
-                        + "$SWARM_AGENT_TOKEN is of use while its own script runs");
-            }
-            return call.of(request, run.get());
-        } catch (SwarmException | UnreadableRequestException e) {
-            return Future.failedFuture(e);
-        }
+    private static Future<ScriptApiReply> checkpoint(Buffer body, ScriptCalls run) {
+        return run.checkpoint(CheckpointData.of(body.getBytes())).map(number -> ScriptApiReply.value("number", number));
     }
 
-    private Future<Buffer> body(HttpServerRequest request, int most, String what) {
-        return bodies
-                .read(request, most, (length, _) -> what + ": has " + length + " bytes, allowed are " + most)
-                .onSuccess(bodies::release);
+    private static Future<ScriptApiReply> lastCheckpoint(ScriptCalls run) {
+        var data = run.lastCheckpoint()
+                .orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND, "there is no checkpoint to resume from"));
+        return Future.succeededFuture(ScriptApiReply.bytes(data.bytes()));
     }
 
-    private static Future<ScriptApiReply> refused(ErrorCode code, String sentence) {
-        return Future.failedFuture(new SwarmException(code, sentence));
-    }
-
-    private Future<ScriptApiReply> progress(HttpServerRequest request, ScriptCalls run) {
-        return body(request, PROGRESS_BYTES, "progress").map(body -> {
-            var report = ProgressBody.parse(body);
-            run.progress(report.percent(), report.message());
-            return ScriptApiReply.nothing();
-        });
-    }
-
-    private Future<ScriptApiReply> checkpoint(HttpServerRequest request, ScriptCalls run) {
-        return body(request, CheckpointData.MAX_BYTES, "checkpoint")
-                .compose(body -> run.checkpoint(CheckpointData.of(body.getBytes())))
-                .map(number -> ScriptApiReply.value("number", number));
-    }
-
-    private static Future<ScriptApiReply> lastCheckpoint(HttpServerRequest request, ScriptCalls run) {
-        return run.lastCheckpoint()
-                .map(data -> Future.succeededFuture(ScriptApiReply.bytes(data.bytes())))
-                .orElseGet(() -> refused(ErrorCode.NOT_FOUND, "there is no checkpoint to resume from"));
-    }
-
-    private Future<ScriptApiReply> say(HttpServerRequest request, ScriptCalls run) {
-        return body(request, MESSAGE_BYTES, "message").compose(body -> {
-            var said = MessageBody.parse(body);
-            var patience = said.patience();
-            return patience == null
-                    ? run.say(said.outgoing()).map(agents -> ScriptApiReply.value("agents", agents))
-                    : run.ask(said.outgoing(), patience).map(incoming -> ScriptApiReply.incoming(incoming, false));
-        });
+    private static Future<ScriptApiReply> say(Buffer body, ScriptCalls run) {
+        var said = MessageBody.parse(body);
+        var patience = said.patience();
+        return patience == null
+                ? run.say(said.outgoing()).map(agents -> ScriptApiReply.value("agents", agents))
+                : run.ask(said.outgoing(), patience).map(incoming -> ScriptApiReply.incoming(incoming, false));
     }
 
     /**
@@ -160,31 +138,23 @@ public final class ScriptApiServer {
                 .map(incoming -> ScriptApiReply.incoming(incoming, "true".equals(request.getParam("sender"))));
     }
 
-    private Future<ScriptApiReply> answer(HttpServerRequest request, ScriptCalls run) {
-        return body(request, MESSAGE_BYTES, "answer")
-                .compose(body -> {
-                    var fields = JsonFields.lenient(body);
-                    var text = fields.textOrEmpty("text");
-                    fields.finish();
-                    return run.answer(text);
-                })
-                .map(_ -> ScriptApiReply.nothing());
+    private static Future<ScriptApiReply> answer(Buffer body, ScriptCalls run) {
+        var fields = JsonFields.lenient(body);
+        var text = fields.textOrEmpty("text");
+        fields.finish();
+        return run.answer(text).map(_ -> ScriptApiReply.nothing());
     }
 
-    private Future<ScriptApiReply> vote(HttpServerRequest request, ScriptCalls run) {
-        return body(request, MESSAGE_BYTES, "vote").compose(body -> {
-            var fields = JsonFields.lenient(body);
-            var decision = fields.textOrEmpty("decision");
-            var choice = fields.textOrEmpty("choice");
-            var reason = fields.textOrEmpty("reason");
-            fields.finish();
-            return run.vote(decision, choice, reason);
-        }).map(index -> ScriptApiReply.value("index", index));
+    private static Future<ScriptApiReply> vote(Buffer body, ScriptCalls run) {
+        var fields = JsonFields.lenient(body);
+        var decision = fields.textOrEmpty("decision");
+        var choice = fields.textOrEmpty("choice");
+        var reason = fields.textOrEmpty("reason");
+        fields.finish();
+        return run.vote(decision, choice, reason).map(index -> ScriptApiReply.value("index", index));
     }
 
-    private Future<ScriptApiReply> submit(HttpServerRequest request, ScriptCalls run) {
-        return body(request, TASK_BYTES, "task")
-                .compose(body -> run.submit(TaskBody.parse(body)))
-                .map(uid -> ScriptApiReply.value("taskUid", uid));
+    private static Future<ScriptApiReply> submit(Buffer body, ScriptCalls run) {
+        return run.submit(TaskBody.parse(body)).map(uid -> ScriptApiReply.value("taskUid", uid));
     }
 }

@@ -16,6 +16,7 @@ import io.claudeflow.swarm.mesh.agent.v1.Register;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.core.net.NetSocket;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,16 +31,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(VertxExtension.class)
 class GrpcGatewayIT {
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private final List<GatewayFrame> heard = new CopyOnWriteArrayList<>();
     private final List<String> closed = new CopyOnWriteArrayList<>();
     private TestGateway server;
 
     @BeforeEach
-    void start() throws Exception {
+    void start(Vertx vertx) throws Exception {
+        this.vertx = vertx;
         server = new TestGateway(vertx);
     }
 
@@ -47,7 +51,6 @@ class GrpcGatewayIT {
     void close() throws Exception {
         System.clearProperty(HostsFileResolverProvider.PROPERTY);
         server.close();
-        vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -38,26 +39,27 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class ScriptApiServerIT {
-    private final Vertx vertx = Vertx.vertx();
     private final RunTokenRegistry runTokens = new RunTokenRegistry();
-    private final ScriptApiServer server = new ScriptApiServer(vertx, runTokens);
+    private ScriptApiServer server;
     private final HttpClient client = HttpClient.newHttpClient();
     private final Run run = new Run();
     private String token = "";
 
     @BeforeEach
-    void start() throws Exception {
-        await(server.start());
+    void start(Vertx vertx) throws Exception {
+        server = new ScriptApiServer(vertx, runTokens);
+        server.start().await();
         token = runTokens.admit(run);
     }
 
     @AfterEach
     void close() throws Exception {
         client.close();
-        await(server.stop());
-        await(vertx.close());
+        server.stop().await();
     }
 
     @Test
@@ -92,7 +94,7 @@ class ScriptApiServerIT {
     void aCheckpointIsAnsweredWhenItIsDurable() throws Exception {
         var answer = client.sendAsync(request("/v1/checkpoint").POST(BodyPublishers.ofByteArray(new byte[]{0, -1, 7}))
                 .build(), BodyHandlers.ofString());
-        run.asked.future().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
+        run.asked.future().await();
         assertFalse(answer.isDone());
 
         run.durable.complete(7L);
@@ -207,10 +209,6 @@ class ScriptApiServerIT {
         assertEquals("application/problem+json", answer.headers().firstValue("Content-Type").orElse(""));
         assertEquals(code, new JsonObject(answer.body()).getString("code"));
         assertEquals(detail, new JsonObject(answer.body()).getString("detail"));
-    }
-
-    private static void await(Future<?> future) throws Exception {
-        future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     /** A run that the test controls. */

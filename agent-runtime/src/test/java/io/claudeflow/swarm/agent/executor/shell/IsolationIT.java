@@ -17,6 +17,7 @@ import io.claudeflow.swarm.agent.executor.StepRun;
 import io.claudeflow.swarm.agent.script.ScriptApiAccess;
 import io.claudeflow.swarm.agent.volume.Volumes;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,18 +26,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scripts in mount namespaces, with every isolation that works on this machine. */
+@ExtendWith(VertxExtension.class)
 class IsolationIT {
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
     @TempDir
@@ -45,18 +46,14 @@ class IsolationIT {
     private ShellConfig config;
 
     @BeforeEach
-    void make() throws Exception {
+    void make(Vertx vertx) throws Exception {
+        this.vertx = vertx;
         Files.createDirectories(root.resolve("swarm-checkpoint"));
         Files.createDirectories(root.resolve("usr/share/swarm/a b"));
         Files.createDirectories(root.resolve("workspace/.swarm/root"));
         var path = String.valueOf(System.getenv("PATH"));
         config = new ShellConfig(root.resolve("workspace"), path, "C.UTF-8", "coder", Optional.empty(), Map.of(),
                 new Volumes(root, List.of(Path.of("/swarm-checkpoint"), Path.of("/usr/share/swarm/a b"))));
-    }
-
-    @AfterEach
-    void close() throws Exception {
-        vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @TestFactory
@@ -164,7 +161,7 @@ class IsolationIT {
     }
 
     private static StepOutcome outcome(StepRun run) throws Exception {
-        return run.outcome().toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+        return run.outcome().await();
     }
 
     private static List<String> names(Path folder) throws Exception {

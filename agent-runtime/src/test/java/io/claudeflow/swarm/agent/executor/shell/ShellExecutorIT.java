@@ -20,6 +20,7 @@ import io.claudeflow.swarm.agent.volume.Volumes;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,13 +30,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(VertxExtension.class)
 class ShellExecutorIT {
     private static final String TRACE = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
     private static final String PATH = "/usr/local/bin:/usr/bin:/bin:/opt/homebrew/bin";
@@ -45,13 +47,13 @@ class ShellExecutorIT {
     @TempDir
     Path workspace;
 
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final List<String> progress = new CopyOnWriteArrayList<>();
 
-    @AfterEach
-    void close() throws Exception {
-        vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
     }
 
     @Test
@@ -335,7 +337,7 @@ class ShellExecutorIT {
     private static StepOutcome outcome(StepRun run) throws Exception {
         Promise<StepOutcome> ended = Promise.promise();
         run.outcome().onComplete(ended);
-        return ended.future().toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+        return ended.future().await();
     }
 
     /** Whether the process is running; zombies do not count. */

@@ -35,7 +35,7 @@ final class GrpcPorts {
                 .setHttp2ConnectionWindowSize(window)
                 .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(TransportLimits.STREAMS_PER_CONNECTION)
                         .setInitialWindowSize(window));
-        return vertx.createHttpServer(security.apply(options)).requestHandler(service);
+        return vertx.createHttpServer(security.apply(options)).requestHandler(GrpcMethods.routed(service));
     }
 
     static Future<Void> listen(HttpServer server, String host, int port, String whom) {

@@ -8,11 +8,8 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.QueryParameters;
-import io.claudeflow.swarm.kit.http.Router.Match;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.util.function.Function;
 
@@ -22,21 +19,20 @@ final class DecisionRoutes {
 
     private DecisionRoutes() {}
 
-    static Future<HttpReply> serve(DecisionRequests leader, String token, HttpServerRequest request, Match<Route> match,
-            MultiMap said,
-            Buffer body) {
-        var caller = leader.caller(token);
-        return switch (match.endpoint()) {
+    static Future<HttpReply> serve(DecisionRequests leader, ApiRequest request, MultiMap said) {
+        var caller = leader.caller(request.token());
+        var body = request.body();
+        return switch (request.route()) {
             case PROPOSE -> {
                 QueryParameters.none(said);
-                yield leader.propose(caller, DecisionBody.draft(body, TaskRoutes.id(request)))
+                yield leader.propose(caller, DecisionBody.draft(body, request.requestId()))
                         .map(opened -> HttpReply
                                 .json(opened.created() ? 201 : 200, DecisionResponse.of(opened.decision()))
                                 .with("Location", PATH + opened.decision().decision().id()));
             }
             case DECISION -> {
                 var look = Queries.look(said);
-                yield leader.read(caller, match.id(), look.patience(), look.index()).map(DecisionRoutes::shown);
+                yield leader.read(caller, request.id(), look.patience(), look.index()).map(DecisionRoutes::shown);
             }
             case DECISIONS -> {
                 var query = Queries.decisions(said);
@@ -46,32 +42,32 @@ final class DecisionRoutes {
             }
             case VOTE -> {
                 QueryParameters.none(said);
-                yield leader.vote(caller, match.id(), DecisionBody.vote(body))
+                yield leader.vote(caller, request.id(), DecisionBody.vote(body))
                         .map(receipt -> HttpReply.json(201, receipt));
             }
             case BALLOTS -> {
                 QueryParameters.none(said);
-                yield leader.read(caller, match.id(), Duration.ZERO, 0)
+                yield leader.read(caller, request.id(), Duration.ZERO, 0)
                         .compose(seen -> counted(seen, BallotsResponse::of));
             }
             case TALLY -> {
                 QueryParameters.none(said);
-                yield leader.read(caller, match.id(), Duration.ZERO, 0)
+                yield leader.read(caller, request.id(), Duration.ZERO, 0)
                         .compose(seen -> counted(seen, DecisionResponse::tally));
             }
-            case VETO -> act(leader, caller, match, said, Act.VETO, TaskChangeBody.reason(body), Duration.ZERO);
+            case VETO -> act(leader, caller, request, said, Act.VETO, TaskChangeBody.reason(body), Duration.ZERO);
             case CANCEL_DECISION ->
-                act(leader, caller, match, said, Act.CANCEL, TaskChangeBody.reason(body), Duration.ZERO);
-            case EXTEND -> act(leader, caller, match, said, Act.EXTEND, "", DecisionBody.more(body));
-            default -> throw new IllegalStateException(match.endpoint() + " is not about decisions");
+                act(leader, caller, request, said, Act.CANCEL, TaskChangeBody.reason(body), Duration.ZERO);
+            case EXTEND -> act(leader, caller, request, said, Act.EXTEND, "", DecisionBody.more(body));
+            default -> throw new IllegalStateException(request.route() + " is not about decisions");
         };
     }
 
-    private static Future<HttpReply> act(DecisionRequests leader, DecisionRequests.Caller caller, Match<Route> match,
+    private static Future<HttpReply> act(DecisionRequests leader, DecisionRequests.Caller caller, ApiRequest request,
             MultiMap said,
             Act act, String reason, Duration more) {
         QueryParameters.none(said);
-        return leader.act(caller, match.id(), act, reason, more).map(DecisionRoutes::shown);
+        return leader.act(caller, request.id(), act, reason, more).map(DecisionRoutes::shown);
     }
 
     private static HttpReply shown(Seen decision) {

@@ -5,27 +5,30 @@ import io.claudeflow.swarm.hivemind.port.LeaderServices;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.kit.http.BearerToken;
 import io.claudeflow.swarm.kit.http.BodyReader;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.OpenApiDocument;
 import io.claudeflow.swarm.kit.http.ProblemDetails;
+import io.claudeflow.swarm.kit.http.ProblemHandler;
 import io.claudeflow.swarm.kit.http.ProblemMapper;
 import io.claudeflow.swarm.kit.http.ProblemMapper.Kind;
 import io.claudeflow.swarm.kit.http.QueryParameters;
-import io.claudeflow.swarm.kit.http.Router.Match;
+import io.claudeflow.swarm.kit.http.Routes;
+import io.claudeflow.swarm.kit.http.TokenHandler;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -42,6 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class HttpApiServer {
     private static final Logger LOG = LoggerFactory.getLogger(HttpApiServer.class);
     private static final String GRPC = "application/grpc";
+    private static final String ROUTE = "swarm.route";
     private static final String NO_ROUTE = "none";
     /** How often to check for a new leader while a forwarded request is pending, in milliseconds. */
     private static final long PERIOD = 250;
@@ -73,13 +77,14 @@ public final class HttpApiServer {
     private final IntFunction<SocketAddress> address;
     private final RequestMetrics meters;
     private final RequestLimits bounds;
-    private final BodyReader bodies;
+    private final Router router;
     private final Connections connections;
     private final LeaderProxy client;
-    private final HttpReply description = OpenApiDocument.beside(HttpApiServer.class);
     private Supplier<@Nullable LeaderServices> leads = () -> null;
     private IntSupplier leader = () -> -1;
     private int requests;
+    /** Requests that the leader works on or waits for, also those whose clients have left. */
+    private int unanswered;
 
     /** @param address returns the gateway address of the replica with that ordinal */
     public HttpApiServer(Vertx vertx, IntFunction<SocketAddress> address, RequestMetrics meters,
@@ -93,9 +98,31 @@ public final class HttpApiServer {
         this.address = address;
         this.meters = meters;
         this.bounds = bounds;
-        bodies = new BodyReader(vertx, RequestLimits.BODIES, bounds.body());
         connections = new Connections(vertx, bounds.connections(), bounds.idle());
         client = new LeaderProxy(vertx, certificates);
+        router = router();
+    }
+
+    private Router router() {
+        var token = TokenHandler.of(Function.identity());
+        var bodies = new BodyReader(vertx, RequestLimits.BODIES, bounds.body());
+        var routes = Router.router(vertx);
+        routes.route().order(Integer.MIN_VALUE).handler(this::admit);
+        for (var route : Route.values()) {
+            var added = Routes.add(routes, route.toString())
+                    .handler(routing -> routing.put(ROUTE, route.toString()).next());
+            if (route == Route.DESCRIPTION) {
+                added.handler(new OpenApiDocument(HttpApiServer.class));
+            } else {
+                added.handler(token)
+                        .handler(bodies.handler(route == Route.SUBMIT ? RequestLimits.TASK_BODY : RequestLimits.BODY,
+                                (routing,
+                                        body) -> answer(new ApiRequest(route, routing, token.caller(routing), body))));
+            }
+        }
+        Routes.refuseOthers(routes, Route.DESCRIPTION + " says what there is");
+        ProblemHandler.install(routes, (request, cause) -> refused(request, PROBLEMS.of(cause)));
+        return routes;
     }
 
     /**
@@ -112,11 +139,11 @@ public final class HttpApiServer {
     /** Handles all requests of a server, and passes those for gRPC to {@code grpc}. Call before the server listens. */
     public void serve(HttpServer server, Handler<HttpServerRequest> grpc) {
         server.connectionHandler(connections::opened).requestHandler(request -> {
-            boolean welcome = connections.begun(request);
             if (isGrpc(request)) {
+                var _ = connections.begun(request);
                 grpc.handle(request);
             } else {
-                handle(request, welcome);
+                router.handle(request);
             }
         });
     }
@@ -131,29 +158,23 @@ public final class HttpApiServer {
         return client.close();
     }
 
-    private void handle(HttpServerRequest request, boolean welcome) {
+    /** Counts and measures a request, and refuses it if there are too many requests or connections. */
+    private void admit(RoutingContext routing) {
         long begin = System.nanoTime();
-        var route = NO_ROUTE;
-        Future<HttpReply> answer;
+        boolean welcome = connections.begun(routing.request());
         requests++;
-        try {
-            if (!welcome || requests > bounds.requests()) {
-                throw new SwarmException(ErrorCode.EXHAUSTED, "too many requests are on their way: ask again later");
-            }
-            var match = Route.ROUTER.match(request);
-            route = match.endpoint().toString();
-            answer = answer(request, match);
-        } catch (RuntimeException e) {
-            answer = Future.failedFuture(e);
-        }
-        var measured = route;
-        answer.onComplete(ended -> {
-            var reply = ended.succeeded() ? ended.result() : refused(request, PROBLEMS.of(ended.cause()));
+        routing.addEndHandler(_ -> {
             requests--;
-            connections.ended(request);
-            meters.answered(measured, reply.status(), System.nanoTime() - begin);
-            (welcome ? reply : reply.with("Connection", "close")).send(request);
+            connections.ended(routing.request());
+            meters.answered(routing.get(ROUTE, NO_ROUTE), Routes.status(routing), System.nanoTime() - begin);
         });
+        if (!welcome) {
+            routing.response().putHeader("Connection", "close");
+        }
+        if (!welcome || requests > bounds.requests() || unanswered >= bounds.requests()) {
+            throw new SwarmException(ErrorCode.EXHAUSTED, "too many requests are on their way: ask again later");
+        }
+        routing.next();
     }
 
     private static HttpReply refused(HttpServerRequest request, ProblemDetails problem) {
@@ -167,23 +188,18 @@ public final class HttpApiServer {
         return HttpReply.problem(problem);
     }
 
-    private Future<HttpReply> answer(HttpServerRequest request, Match<Route> match) {
-        if (match.endpoint() == Route.DESCRIPTION) {
-            return Future.succeededFuture(description);
-        }
-        var token = BearerToken.require(request);
-        int longest = match.endpoint() == Route.SUBMIT ? RequestLimits.TASK_BODY : RequestLimits.BODY;
-        return bodies.read(request, longest).compose(body -> services(LOOKS).compose(services -> {
-            if (services == null) {
-                return passOn(request, match, body).onComplete(_ -> bodies.release(body));
-            }
-            try {
-                return serve(services, token, request, match, body);
-            } finally {
-                bodies.release(body);
-            }
-        }));
+    /** Completes when the body is no longer needed: on the leader once it is parsed, although the response may wait for a task's end. */
+    private Future<Void> answer(ApiRequest request) {
+        var routing = request.routing();
+        unanswered++;
+        var begun = services(LOOKS).map(services -> services == null
+                ? new Begun(passOn(request), true)
+                : new Begun(serve(services, request), false));
+        HttpReply.send(routing, begun.compose(Begun::reply).andThen(_ -> unanswered--));
+        return begun.compose(it -> it.holdsBody() ? it.reply() : Future.succeededFuture()).otherwiseEmpty().mapEmpty();
     }
+
+    private record Begun(Future<HttpReply> reply, boolean holdsBody) {}
 
     /** This replica's services, or null if it is not the leader. Completes as soon as a leader is known, or after that many checks. */
     private Future<@Nullable LeaderServices> services(int looks) {
@@ -193,7 +209,9 @@ public final class HttpApiServer {
                 : vertx.timer(PAUSE, TimeUnit.MILLISECONDS).compose(_ -> services(looks - 1));
     }
 
-    private Future<HttpReply> passOn(HttpServerRequest request, Match<Route> match, Buffer body) {
+    private Future<HttpReply> passOn(ApiRequest asked) {
+        var request = asked.routing().request();
+        var body = asked.body();
         int ordinal = leader.getAsInt();
         if (ordinal < 0 || request.getHeader(LeaderProxy.PASSED_ON) != null) {
             return Future.failedFuture(
@@ -204,7 +222,7 @@ public final class HttpApiServer {
         return client.ask(ordinal, address.apply(ordinal), request, id, body)
                 .onComplete(_ -> vertx.cancelTimer(looks))
                 .recover(cause -> Future.failedFuture(
-                        match.endpoint() == Route.SUBMIT ? TaskBody.unsure(cause, body, id) : again(cause)));
+                        asked.route() == Route.SUBMIT ? TaskBody.unsure(cause, body, id) : again(cause)));
     }
 
     /** Requests other than submissions can always be repeated, so they fail with Unavailable. */
@@ -212,17 +230,16 @@ public final class HttpApiServer {
         return new SwarmException(ErrorCode.UNAVAILABLE, String.valueOf(cause.getMessage()), cause);
     }
 
-    private static Future<HttpReply> serve(LeaderServices services, String token, HttpServerRequest request,
-            Match<Route> match, Buffer body) {
-        var said = QueryParameters.of(request);
-        return switch (match.endpoint()) {
+    private static Future<HttpReply> serve(LeaderServices services, ApiRequest request) {
+        var said = QueryParameters.of(request.routing());
+        return switch (request.route()) {
             case SUBMIT, READ, PLACEMENT, LIST, CANCEL, CHANGE ->
-                TaskRoutes.serve(services.tasks(), token, request, match, said, body);
+                TaskRoutes.serve(services.tasks(), request, said);
             case PROPOSE, DECISION, DECISIONS, VOTE, BALLOTS, TALLY, VETO, CANCEL_DECISION, EXTEND ->
-                DecisionRoutes.serve(services.decisions(), token, request, match, said, body);
+                DecisionRoutes.serve(services.decisions(), request, said);
             case TOPOLOGY -> {
                 QueryParameters.none(said);
-                services.decisions().caller(token);
+                services.decisions().caller(request.token());
                 yield Future.succeededFuture(HttpReply.json(200, TopologyResponse.of(services.formation().get())));
             }
             case DESCRIPTION -> throw new IllegalStateException("needs no leader");

@@ -1,10 +1,5 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
-import io.claudeflow.swarm.kit.http.Router;
-import java.util.Arrays;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-
 /** The endpoints of the API, as described in {@code openapi.yaml}. */
 enum Route {
     SUBMIT("POST /v1/tasks"), //
@@ -24,10 +19,6 @@ enum Route {
     EXTEND("POST /v1/decisions/{id}/extend"), //
     TOPOLOGY("GET /v1/topology"), //
     DESCRIPTION("GET /v1/openapi.yaml");
-
-    static final Router<Route> ROUTER = new Router<>(
-            Arrays.stream(values()).collect(Collectors.toMap(Route::toString, Function.identity())),
-            DESCRIPTION + " says what there is");
 
     private final String text;
 

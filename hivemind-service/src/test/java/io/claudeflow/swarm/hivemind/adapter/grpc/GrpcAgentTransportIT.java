@@ -18,23 +18,26 @@ import io.claudeflow.swarm.mesh.peer.v1.PeerHello;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class GrpcAgentTransportIT {
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private final Map<Integer, TestReplica> group = new LinkedHashMap<>();
 
     @BeforeEach
-    void start() {
+    void start(Vertx vertx) {
+        this.vertx = vertx;
         for (int replica = 0; replica < 3; replica++) {
             TestReplica.start(vertx, replica, group, TestReplica.SECRET, 1);
         }
@@ -43,7 +46,6 @@ class GrpcAgentTransportIT {
     @AfterEach
     void stop() throws Exception {
         group.values().forEach(TestReplica::stop);
-        vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @Test

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** A transport on its own context with a simple hive-mind, which grants each heartbeat's sequence as a leader does. */
@@ -73,7 +72,7 @@ final class TestReplica implements AgentSessions {
         Promise<Void> done = Promise.promise();
         context.runOnContext(_ -> action.get().onComplete(done));
         try {
-            done.future().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
+            done.future().await();
         } catch (Exception e) {
             throw new AssertionError("replica " + replica, e);
         }

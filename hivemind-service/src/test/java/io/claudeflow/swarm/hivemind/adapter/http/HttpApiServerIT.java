@@ -23,6 +23,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -46,13 +47,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The API over real HTTP, with a fake leader service: two replicas, of which the second one leads, or none. */
+@ExtendWith(VertxExtension.class)
 class HttpApiServerIT {
     private static final String ID = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
     private static final RequestLimits SMALL = new RequestLimits(3, 2, Duration.ofMillis(500), Duration.ofMillis(700));
 
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Desk service = new Desk();
     private final List<HttpApiServer> doors = new ArrayList<>();
@@ -152,7 +155,8 @@ class HttpApiServerIT {
     }
 
     @BeforeEach
-    void start() throws Exception {
+    void start(Vertx vertx) throws Exception {
+        this.vertx = vertx;
         for (int replica = 0; replica < 2; replica++) {
             start(replica, RequestLimits.DEFAULT);
         }
@@ -169,7 +173,7 @@ class HttpApiServerIT {
         door.serve(server, request -> request.response()
                 .end("gRPC")
                 .onFailure(cause -> measured.add(String.valueOf(cause))));
-        ports.put(replica, get(server.listen(0, "127.0.0.1")).actualPort());
+        ports.put(replica, server.listen(0, "127.0.0.1").await().actualPort());
         doors.add(door);
         return server;
     }
@@ -178,17 +182,12 @@ class HttpApiServerIT {
         return Objects.requireNonNull(ports.get(replica));
     }
 
-    private static <T> T get(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
-    }
-
     @AfterEach
     void stop() throws Exception {
         client.close();
         for (var door : doors) {
-            get(door.stop());
+            door.stop().await();
         }
-        get(vertx.close());
     }
 
     private HttpRequest.Builder to(int replica, String path) {

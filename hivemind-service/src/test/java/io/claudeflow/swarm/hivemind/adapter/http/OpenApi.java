@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import io.claudeflow.swarm.kit.http.OpenApiDocument;
 import io.vertx.core.json.JsonObject;
 import io.vertx.json.schema.Draft;
 import io.vertx.json.schema.JsonSchema;
@@ -44,7 +43,7 @@ public final class OpenApi {
     private static JsonNode root() {
         try {
             return new ObjectMapper(new YAMLFactory())
-                    .readTree(OpenApiDocument.beside(HttpApiServer.class).body().getBytes());
+                    .readTree(HttpApiServer.class.getResource("openapi.yaml"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

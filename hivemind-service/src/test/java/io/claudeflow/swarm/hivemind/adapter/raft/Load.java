@@ -62,9 +62,7 @@ final class Load {
         try {
             return now.get()
                     .submitting(Samples.submit(uid, TaskOrigin.KUBERNETES, Samples.SPEC))
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .get(60, TimeUnit.SECONDS);
+                    .await();
         } catch (Exception e) {
             return null;
         }

@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -206,8 +205,8 @@ class RaftLedgerIT {
         }
         var leader = leader(group);
         var follower = group.stream().filter(replica -> replica != leader).findFirst().orElseThrow();
-        var refused = assertThrows(ExecutionException.class, () -> follower.submit(task("a")));
-        assertEquals("Unavailable", assertInstanceOf(SwarmException.class, refused.getCause()).code().name());
+        var refused = assertThrows(SwarmException.class, () -> follower.submit(task("a")));
+        assertEquals("Unavailable", refused.code().name());
     }
 
     @Test
@@ -217,7 +216,7 @@ class RaftLedgerIT {
         first.start();
         first.close();
         var other = replica(UUID.randomUUID(), 0, ports);
-        var refused = assertThrows(ExecutionException.class, other::start);
+        var refused = assertThrows(SwarmException.class, other::start);
         assertTrue(String.valueOf(refused.getMessage()).contains("belongs to group " + GROUP), refused::getMessage);
     }
 
@@ -225,7 +224,7 @@ class RaftLedgerIT {
     void aPortThatIsTakenIsNamed() throws Exception {
         var ports = Replica.freePorts(1);
         try (var _ = new ServerSocket(ports.getFirst(), 1, InetAddress.getByName("127.0.0.1"))) {
-            var refused = assertThrows(ExecutionException.class, replica(GROUP, 0, ports)::start);
+            var refused = assertThrows(SwarmException.class, replica(GROUP, 0, ports)::start);
             assertTrue(String.valueOf(refused.getMessage()).contains("port 127.0.0.1:" + ports.getFirst()),
                     refused::getMessage);
         }

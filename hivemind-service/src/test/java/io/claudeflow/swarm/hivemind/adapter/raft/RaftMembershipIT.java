@@ -9,6 +9,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.Membership;
 import io.claudeflow.swarm.hivemind.ledger.Samples;
 import io.claudeflow.swarm.hivemind.port.JoinGroupTransport;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -233,7 +233,7 @@ class RaftMembershipIT {
         found(1);
         Objects.requireNonNull(replicas.remove(0)).close();
         Files.move(volumes.resolve("r0"), volumes.resolve("r1"));
-        var refused = assertThrows(ExecutionException.class, () -> replica(1, false, this::ask).start());
+        var refused = assertThrows(SwarmException.class, () -> replica(1, false, this::ask).start());
         assertTrue(String.valueOf(refused.getMessage()).contains("belongs to replica 0, not to 1"),
                 refused::getMessage);
     }

@@ -94,11 +94,11 @@ final class Replica implements LedgerLog.Listener {
 
     /** Transfers leadership to that replica. */
     void handOver(int to) throws Exception {
-        get(onContext(() -> {
+        onContext(() -> {
             var now = Objects.requireNonNull(log.group().members());
             return log.group()
                     .handOver(now.voters().stream().filter(peer -> peer.ordinal() == to).findFirst().orElseThrow());
-        }));
+        }).await();
     }
 
     @Nullable
@@ -131,11 +131,11 @@ final class Replica implements LedgerLog.Listener {
     }
 
     void start() throws Exception {
-        get(onContext(() -> log.start(this)));
+        onContext(() -> log.start(this)).await();
     }
 
     LedgerResult submit(LedgerCommand command) throws Exception {
-        return get(onContext(() -> log.submit(command)));
+        return onContext(() -> log.submit(command)).await();
     }
 
     boolean leads() {
@@ -149,25 +149,25 @@ final class Replica implements LedgerLog.Listener {
 
     /** The tasks, agents and decisions of a leader. */
     Set<Object> state() throws Exception {
-        return get(onContext(() -> {
+        return onContext(() -> {
             var now = Objects.requireNonNull(view);
             var all = new HashSet<Object>(now.tasks());
             all.addAll(now.agents());
             all.addAll(now.decisions());
             return Future.succeededFuture(all);
-        }));
+        }).await();
     }
 
     List<Integer> voters() throws Exception {
-        return get(onContext(() -> Future.succeededFuture(log.voters())));
+        return onContext(() -> Future.succeededFuture(log.voters())).await();
     }
 
     long commitOf(int peer) throws Exception {
-        return get(onContext(() -> Future.succeededFuture(log.commitOf(peer))));
+        return onContext(() -> Future.succeededFuture(log.commitOf(peer))).await();
     }
 
     boolean certain() throws Exception {
-        return get(onContext(() -> Future.succeededFuture(log.certain())));
+        return onContext(() -> Future.succeededFuture(log.certain())).await();
     }
 
     boolean caughtUp() {
@@ -204,8 +204,8 @@ final class Replica implements LedgerLog.Listener {
             closed = true;
             view = null;
             try {
-                get(onContext(() -> log.stop(deadline)));
-                get(vertx.close());
+                onContext(() -> log.stop(deadline)).await();
+                vertx.close().await();
             } catch (Exception e) {
                 throw new IllegalStateException("replica " + ordinal + " did not close", e);
             }
@@ -216,10 +216,6 @@ final class Replica implements LedgerLog.Listener {
         Promise<T> promise = Promise.promise();
         context.runOnContext(_ -> action.get().onComplete(promise));
         return promise.future();
-    }
-
-    private static <T> T get(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
     }
 
     @Override

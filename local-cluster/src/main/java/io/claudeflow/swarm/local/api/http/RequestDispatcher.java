@@ -119,7 +119,7 @@ public final class RequestDispatcher {
     }
 
     private Optional<User> authenticated(HttpServerRequest http) {
-        var token = BearerToken.of(http);
+        var token = BearerToken.of(http.headers());
         if (token != null) {
             return authenticator.byToken(token);
         }

@@ -10,35 +10,28 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(VertxExtension.class)
 class StoreTest {
     @TempDir
     @SuppressWarnings("NullAway.Init")
     Path directory;
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
-
-    @AfterEach
-    void stop() throws Exception {
-        await(vertx.close());
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    }
+    private Vertx vertx;
+    private Context context;
 
     private <T> T onContext(Supplier<Future<T>> work) throws Exception {
         Promise<T> promise = Promise.promise();
         context.runOnContext(_ -> work.get().onComplete(promise));
-        return await(promise.future());
+        return promise.future().await();
     }
 
     private static ObjectNode configMap(String name) {
@@ -47,6 +40,12 @@ class StoreTest {
 
     private static List<String> names(Store store) {
         return store.list(BuiltInKinds.PODS, "n").stream().map(o -> o.path("metadata").path("name").asText()).toList();
+    }
+
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
+        context = vertx.getOrCreateContext();
     }
 
     @Test
@@ -91,7 +90,7 @@ class StoreTest {
             store.put(BuiltInKinds.PODS, configMap("kept"));
             return store.settled();
         });
-        await(opened.journal().close());
+        opened.journal().close().await();
         var failure = onContext(() -> {
             store.put(BuiltInKinds.PODS, configMap("lost"));
             assertEquals(List.of("kept", "lost"), names(store));
@@ -102,6 +101,6 @@ class StoreTest {
 
         var again = onContext(() -> FileJournal.open(vertx, directory));
         assertEquals(1, again.content().objects().size());
-        await(again.journal().close());
+        again.journal().close().await();
     }
 }

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.memory.adapter.http;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.http.OpenApiDocument;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.entry.MemoryCodes;
 import java.io.ByteArrayOutputStream;
@@ -16,6 +17,9 @@ import java.util.HexFormat;
  */
 final class EntryPath {
     private static final String ENTRIES = "/v1/memory/";
+    /** For the router. They have no groups, because it would decode these. */
+    static final String ENTRY_PATTERN = "(?s)" + ENTRIES + "[^/]*+/.*+";
+    static final String NAMESPACE_PATTERN = ENTRIES + "[^/]*+";
     private static final String BATCH = "/batch";
 
     private EntryPath() {}
@@ -49,7 +53,7 @@ final class EntryPath {
     private static String rest(String path) {
         if (!path.startsWith(ENTRIES)) {
             throw new SwarmException(ErrorCode.NOT_FOUND, "nothing at " + path + "; entries are at " + ENTRIES
-                    + "NAMESPACE/KEY, and GET " + HttpApiServer.DESCRIPTION + " says the rest");
+                    + "NAMESPACE/KEY, and GET " + OpenApiDocument.PATH + " says the rest");
         }
         return path.substring(ENTRIES.length());
     }

@@ -65,8 +65,7 @@ final class EntryRequests {
         return values
                 .read(request, body -> memory.write(caller, id,
                         EntryHeaders.change(headers, ValueReader.bounded(edit.apply(body.getBytes()))),
-                        EntryHeaders.condition(headers)))
-                .compose(answer);
+                        EntryHeaders.condition(headers)).compose(answer));
     }
 
     private static HttpServerResponse answer(HttpServerRequest request, Written written) {

@@ -2,8 +2,10 @@ package io.claudeflow.swarm.memory.adapter.http;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Locale;
+import java.util.Objects;
 
 /** The operation that a request asks for. */
 public enum Operation {
@@ -11,33 +13,24 @@ public enum Operation {
     /** No known operation. */
     OTHER;
 
-    /**
-     * Determines the operation by method and query, without checking whether the path exists. Throws Invalid if the query cannot be
-     * decoded.
-     */
-    static Operation of(HttpServerRequest request) {
+    private final String word = name().toLowerCase(Locale.ROOT);
+
+    /** What a GET of a namespace asks for. Throws Invalid if the query cannot be decoded. */
+    static Operation onNamespace(HttpServerRequest request) {
+        return query(request).contains("watch") ? WATCH : LIST;
+    }
+
+    private static MultiMap query(HttpServerRequest request) {
         try {
-            return asked(request);
+            return request.params();
         } catch (IllegalArgumentException e) {
             throw new SwarmException(ErrorCode.INVALID, "the query is not percent-encoded UTF-8", e);
         }
     }
 
-    private static Operation asked(HttpServerRequest request) {
-        boolean entry = EntryPath.isEntry(String.valueOf(request.path()));
-        return switch (request.method().name()) {
-            case "GET" -> entry ? GET : request.params().contains("watch") ? WATCH : LIST;
-            case "HEAD" -> entry ? HEAD : OTHER;
-            case "PUT" -> entry ? PUT : OTHER;
-            case "PATCH" -> entry ? PATCH : OTHER;
-            case "DELETE" -> entry ? DELETE : OTHER;
-            case "POST" -> entry ? posted(request) : OTHER;
-            default -> OTHER;
-        };
-    }
-
-    private static Operation posted(HttpServerRequest request) {
-        return switch (request.getParam("op", "")) {
+    /** What a POST to an entry asks for. Throws Invalid if the query cannot be decoded. */
+    static Operation posted(HttpServerRequest request) {
+        return switch (Objects.requireNonNullElse(query(request).get("op"), "")) {
             case "increment" -> INCREMENT;
             case "append" -> APPEND;
             case "" -> EntryPath.isBatch(String.valueOf(request.path())) ? BATCH : OTHER;
@@ -47,6 +40,6 @@ public enum Operation {
 
     /** The name in metrics. */
     public String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return word;
     }
 }

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.memory.adapter.http;
 
 import java.time.Duration;
 
-/** Metrics of HTTP requests. Called on the server's Vert.x context. */
+/** Metrics of HTTP requests. Any event loop. */
 public interface RequestMetrics {
     /** A request was answered, or a watch has ended. */
     void answered(Operation operation, int status, Duration took);

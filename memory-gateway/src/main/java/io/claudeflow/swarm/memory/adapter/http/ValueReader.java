@@ -13,7 +13,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.util.function.Function;
 
-/** Reads values from request bodies and limits their length. Used on one Vert.x context. */
+/** Reads values from request bodies and limits their length. Any event loop. */
 final class ValueReader {
     /** Limit for one value, in bytes. */
     static final int MOST = MemoryVariables.MAX_VALUE_BYTES;
@@ -44,15 +44,16 @@ final class ValueReader {
     };
 
     private final BodyReader bodies;
+    private final StoreContext store;
 
-    ValueReader(Vertx vertx) {
+    ValueReader(Vertx vertx, StoreContext store) {
+        this.store = store;
         bodies = new BodyReader(vertx, ALL, TIME);
     }
 
-    /** Reads the value of a request and passes it to a function. Fails with TooLarge, Exhausted or RequestTimeout. */
+    /** Reads the value of a request and passes it to a function on the memory's event loop. Fails with TooLarge, Exhausted or RequestTimeout. */
     <T> Future<T> read(HttpServerRequest request, Function<Buffer, Future<T>> then) {
-        return bodies.read(request, MOST, REFUSAL)
-                .compose(body -> Future.succeededFuture(body).compose(then).onComplete(_ -> bodies.release(body)));
+        return bodies.read(request, MOST, REFUSAL, body -> store.call(() -> then.apply(body)));
     }
 
     /** The same edit, but it fails with TooLarge if the new value is too long. */

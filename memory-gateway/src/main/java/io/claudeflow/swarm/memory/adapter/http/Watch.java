@@ -32,6 +32,7 @@ final class Watch {
     private final Caller caller;
     private final String namespace;
     private final Filter filter;
+    private final StoreContext store;
     private final Memory memory;
     private final ChangeFeed feed;
     private final RequestMetrics meters;
@@ -43,7 +44,8 @@ final class Watch {
     /** Whether the present entries are being sent. */
     private boolean resyncing;
 
-    Watch(HttpServerRequest request, Caller caller, String namespace, Memory memory, ChangeFeed feed,
+    Watch(HttpServerRequest request, Caller caller, String namespace, StoreContext store, Memory memory,
+            ChangeFeed feed,
             RequestMetrics meters,
             InstantSource clock) {
         this.response = request.response();
@@ -51,6 +53,7 @@ final class Watch {
         this.caller = caller;
         this.namespace = namespace;
         this.filter = NamespaceRequests.filter(request);
+        this.store = store;
         this.memory = memory;
         this.feed = feed;
         this.meters = meters;
@@ -58,13 +61,12 @@ final class Watch {
     }
 
     /** Completes when the client has disconnected, or after {@link #end}. */
-    Future<Void> start() {
+    Future<Void> start(Future<?> disconnected) {
+        disconnected.onComplete(_ -> over.tryComplete());
         response.setChunked(true)
                 .putHeader(EntryHeaders.CONTENT_TYPE, "text/event-stream")
                 .putHeader("Cache-Control", "no-store")
-                .closeHandler(_ -> over.tryComplete())
-                .exceptionHandler(_ -> over.tryComplete())
-                .drainHandler(_ -> tell());
+                .drainHandler(_ -> store.run(this::tell));
         feed.join(reader);
         next = feed.end();
         if (last == null || last.isEmpty()) {
@@ -73,7 +75,7 @@ final class Watch {
             feed.after(last).ifPresentOrElse(number -> next = number, this::resync);
             tell();
         }
-        return over.future().onComplete(_ -> feed.leave(reader));
+        return store.resume(over.future()).onComplete(_ -> feed.leave(reader));
     }
 
     void end() {
@@ -157,7 +159,7 @@ final class Watch {
         return memory.list(caller, namespace, filter, after, PAGE).compose(page -> {
             var events = Buffer.buffer();
             page.entries().forEach(entry -> tell(Kind.WRITTEN, entry, events));
-            return response.write(events)
+            return store.resume(response.write(events))
                     .compose(_ -> page.next() == null ? Future.succeededFuture() : present(page.next()));
         });
     }

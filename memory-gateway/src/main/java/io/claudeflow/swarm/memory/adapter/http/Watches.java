@@ -11,21 +11,24 @@ import io.vertx.core.http.HttpServerRequest;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 
-/** All watching clients; limits their number. */
+/** All watching clients; limits their number. Used on the memory's event loop. */
 final class Watches {
     private static final int MOST = 1_000;
     /** Shorter than the idle timeout of connections. */
     private static final long BEAT_MS = 15_000;
 
     private final Vertx vertx;
+    private final StoreContext store;
     private final Memory memory;
     private final ChangeFeed feed;
     private final RequestMetrics meters;
     private final InstantSource clock;
     private int watching;
 
-    Watches(Vertx vertx, Memory memory, ChangeFeed feed, RequestMetrics meters, InstantSource clock) {
+    Watches(Vertx vertx, StoreContext store, Memory memory, ChangeFeed feed, RequestMetrics meters,
+            InstantSource clock) {
         this.vertx = vertx;
+        this.store = store;
         this.memory = memory;
         this.feed = feed;
         this.meters = meters;
@@ -33,14 +36,15 @@ final class Watches {
     }
 
     /** @param again authenticates the same token again: it may have expired, or the agent may be gone */
-    Future<Void> watch(HttpServerRequest request, Caller caller, String namespace, Supplier<Caller> again) {
+    Future<Void> watch(HttpServerRequest request, Future<?> disconnected, Caller caller, String namespace,
+            Supplier<Caller> again) {
         if (watching >= MOST) {
             throw new SwarmException(ErrorCode.EXHAUSTED, watching + " watch already: ask again later");
         }
         watching++;
-        var watch = new Watch(request, caller, namespace, memory, feed, meters, clock);
+        var watch = new Watch(request, caller, namespace, store, memory, feed, meters, clock);
         long timer = vertx.setPeriodic(BEAT_MS, _ -> beat(watch, again));
-        return watch.start().onComplete(_ -> {
+        return watch.start(disconnected).onComplete(_ -> {
             vertx.cancelTimer(timer);
             watching--;
         });

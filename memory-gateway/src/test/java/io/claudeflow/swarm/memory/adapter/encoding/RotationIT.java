@@ -19,6 +19,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,16 +34,18 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two gateways with one Redis, and a new key. */
+@ExtendWith(VertxExtension.class)
 class RotationIT {
     private static final int ENTRIES = 450;
     private static final Key OLD = Key.of("o".repeat(32).getBytes(StandardCharsets.UTF_8));
     private static final Key NEW = Key.of("n".repeat(32).getBytes(StandardCharsets.UTF_8));
     private static final Key LOST = Key.of("l".repeat(32).getBytes(StandardCharsets.UTF_8));
 
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private volatile Instant now = Instant.now();
     private RedisProcess redis;
     private Gateway first;
@@ -68,7 +71,7 @@ class RotationIT {
         <T> T ask(Supplier<Future<T>> question) {
             Promise<T> answer = Promise.promise();
             context.runOnContext(_ -> question.get().onComplete(answer));
-            return answer.future().toCompletionStage().toCompletableFuture().join();
+            return answer.future().await();
         }
 
         void have(Key... present) {
@@ -105,7 +108,8 @@ class RotationIT {
     }
 
     @BeforeEach
-    void start(@TempDir Path folder) {
+    void start(Vertx vertx, @TempDir Path folder) {
+        this.vertx = vertx;
         redis = RedisProcess.start(folder);
         first = new Gateway();
         second = new Gateway();
@@ -122,7 +126,6 @@ class RotationIT {
         second.ask(second.rotation::stop);
         first.ask(first.store::stop);
         second.ask(second.store::stop);
-        vertx.close().toCompletionStage().toCompletableFuture().join();
         redis.close();
     }
 

@@ -19,28 +19,25 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.junit5.VertxExtension;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A fake server that cancels each watch after one change, as etcd does for example when a token has expired. */
+@ExtendWith(VertxExtension.class)
 class CanceledWatchTest {
     /** The size of the header of a gRPC message, in bytes. */
     private static final int HEADER = 5;
 
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private final List<Long> begun = new CopyOnWriteArrayList<>();
     private final List<Changed> heard = new CopyOnWriteArrayList<>();
-
-    @AfterEach
-    void close() {
-        vertx.close().toCompletionStage().toCompletableFuture().join();
-    }
 
     private int serve() throws Exception {
         return vertx.createHttpServer(new HttpServerOptions().setHost("127.0.0.1"))
@@ -55,9 +52,7 @@ class CanceledWatchTest {
                     }
                 })
                 .listen(0)
-                .toCompletionStage()
-                .toCompletableFuture()
-                .get(60, TimeUnit.SECONDS)
+                .await()
                 .actualPort();
     }
 
@@ -85,6 +80,11 @@ class CanceledWatchTest {
         var change = WatchResponse.newBuilder().setHeader(ResponseHeader.newBuilder().setRevision(revision));
         var _ = response.write(frame(change.clone().addEvents(Event.newBuilder().setKv(head)).build()));
         var _ = response.write(frame(change.setCanceled(true).build()));
+    }
+
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.memory.port.Load;
 import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -30,14 +32,16 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("thorough")
 @ResourceLock(EtcdProcess.MEMBERS)
+@ExtendWith(VertxExtension.class)
 class EtcdFailoverIT {
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private final List<EtcdProcess> members = new ArrayList<>();
     private EtcdStore store;
     private Load load;
 
     @BeforeEach
-    void start(@TempDir Path folder) {
+    void start(Vertx vertx, @TempDir Path folder) {
+        this.vertx = vertx;
         for (int ordinal = 0; ordinal < 3; ordinal++) {
             members.add(EtcdProcess.member(folder, ordinal));
         }
@@ -52,7 +56,7 @@ class EtcdFailoverIT {
 
     @AfterEach
     void stop() {
-        store.stop().compose(_ -> vertx.close()).toCompletionStage().toCompletableFuture().join();
+        store.stop().await();
         members.forEach(EtcdProcess::close);
     }
 

@@ -7,23 +7,25 @@ import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class WriteProbeIT {
-    private final Vertx vertx = Vertx.vertx();
     private final AtomicInteger writes = new AtomicInteger();
     private final AtomicReference<Future<Void>> answer = new AtomicReference<>(Future.failedFuture("NOREPLICAS"));
-    private final WriteProbe probe = new WriteProbe(vertx, () -> {
-        writes.incrementAndGet();
-        return answer.get();
-    }, TimeoutScale.UNCHANGED);
+    private WriteProbe probe;
 
-    @AfterEach
-    void close() {
-        vertx.close().await();
+    @BeforeEach
+    void start(Vertx vertx) {
+        probe = new WriteProbe(vertx, () -> {
+            writes.incrementAndGet();
+            return answer.get();
+        }, TimeoutScale.UNCHANGED);
     }
 
     @Test

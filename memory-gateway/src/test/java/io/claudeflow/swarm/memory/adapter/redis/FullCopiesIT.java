@@ -17,6 +17,7 @@ import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,24 +26,26 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Random;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two copies that are full of values that cannot be compressed. */
 @Tag("fault")
+@ExtendWith(VertxExtension.class)
 class FullCopiesIT {
     private static final int NETWORK = 202;
     private static final int SIZE = 16 << 20;
     private static final int VALUE = 125_000;
 
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private final FakeLeadershipLedger ledger = new FakeLeadershipLedger();
 
-    @AfterEach
-    void stop() {
-        vertx.close().await();
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -26,14 +27,22 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Redis with a volume keeps its entries after a restart, and answers PING without authentication. */
+@ExtendWith(VertxExtension.class)
 class PersistenceIT {
     private static final EntryId ID = new EntryId("team", "note");
 
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
+
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
+    }
 
     @Test
     void entriesOutliveARestart(@TempDir Path folder) throws IOException {
@@ -54,7 +63,6 @@ class PersistenceIT {
             assertTrue(said(redis, "GET team/note").startsWith("-NOPERM"));
             on(context, store::stop);
         }
-        vertx.close().toCompletionStage().toCompletableFuture().join();
     }
 
     /** Sends a command without authentication. */
@@ -69,6 +77,6 @@ class PersistenceIT {
     private static <T> T on(Context context, Supplier<Future<T>> action) {
         var done = Promise.<T>promise();
         context.runOnContext(_ -> action.get().onComplete(done));
-        return done.future().toCompletionStage().toCompletableFuture().join();
+        return done.future().await();
     }
 }

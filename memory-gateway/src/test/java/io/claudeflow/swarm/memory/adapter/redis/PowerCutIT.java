@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.claudeflow.swarm.memory.RedisProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.mesh.memory.RedisUsers;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.Request;
@@ -22,16 +22,24 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When the end of Redis' file is missing or zeros, Redis starts, and has the earlier writes. */
+@ExtendWith(VertxExtension.class)
 class PowerCutIT {
     private static final int ENTRIES = 200;
     private static final String[] OPTIONS = {"--appendonly", "yes", "--appendfsync", "always"};
 
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
+
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
+    }
 
     @Test
     void aRedisOpensAfterAPowerFailure(@TempDir Path folder) throws IOException {
@@ -49,11 +57,11 @@ class PowerCutIT {
         try (var redis = RedisProcess.start(written, OPTIONS)) {
             var client = client(redis);
             for (int number = 0; number < ENTRIES; number++) {
-                await(client.send(Request.cmd(Command.SET)
+                client.send(Request.cmd(Command.SET)
                         .arg("key" + number)
-                        .arg("v".repeat(number) + "\0".repeat(number % 50))).mapEmpty());
+                        .arg("v".repeat(number) + "\0".repeat(number % 50))).mapEmpty().await();
             }
-            await(client.close());
+            client.close().await();
         }
         for (int seed = 0; seed < times; seed++) {
             var copy = copy(written, folder.resolve("copy-" + seed));
@@ -66,16 +74,16 @@ class PowerCutIT {
                         .until(() -> there(client), _ -> true);
                 assertEquals("1".repeat(there.indexOf('0')) + "0".repeat(ENTRIES - there.indexOf('0')), there,
                         "seed " + seed);
-                await(client.close());
+                client.close().await();
             }
         }
-        await(vertx.close());
     }
 
     /** A digit for each entry. Nothing from the first pages is lost, and always something from the last one. */
     private static String there(Redis client) {
-        return await(client.batch(
-                IntStream.range(0, ENTRIES).mapToObj(number -> Request.cmd(Command.GET).arg("key" + number)).toList()))
+        return client.batch(
+                IntStream.range(0, ENTRIES).mapToObj(number -> Request.cmd(Command.GET).arg("key" + number)).toList())
+                .await()
                 .stream()
                 .map(value -> value == null ? "0" : "1")
                 .collect(Collectors.joining());
@@ -84,10 +92,6 @@ class PowerCutIT {
     private Redis client(ServerProcess redis) {
         return Redis.createClient(vertx,
                 Login.to(redis.address(), RedisUsers.GATEWAY, ServerProcess.PASSWORD, Duration.ofSeconds(5)));
-    }
-
-    private static <T> T await(Future<T> future) {
-        return future.toCompletionStage().toCompletableFuture().join();
     }
 
     private static Path copy(Path from, Path to) throws IOException {

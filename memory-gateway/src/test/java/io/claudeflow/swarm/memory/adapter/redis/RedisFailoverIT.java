@@ -10,9 +10,9 @@ import io.claudeflow.swarm.memory.port.Load;
 import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Context;
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -36,12 +37,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("NullAway.Init")
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("fault")
+@ExtendWith(VertxExtension.class)
 class RedisFailoverIT {
     private static final AtomicInteger NETWORKS = new AtomicInteger();
 
     private final int network = NETWORKS.getAndIncrement();
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
+    private Vertx vertx;
+    private Context context;
     private final List<RedisMember> members = new ArrayList<>();
     private final FakeLeadershipLedger ledger = new FakeLeadershipLedger();
     private Path folder;
@@ -49,7 +51,9 @@ class RedisFailoverIT {
     private Load load;
 
     @BeforeEach
-    void begin(@TempDir Path folder) {
+    void begin(Vertx vertx, @TempDir Path folder) {
+        this.vertx = vertx;
+        context = vertx.getOrCreateContext();
         this.folder = folder;
     }
 
@@ -83,15 +87,10 @@ class RedisFailoverIT {
         return Integer.parseInt(pod.substring(pod.lastIndexOf('-') + 1));
     }
 
-    private static <T> T await(Future<T> future) {
-        return future.toCompletionStage().toCompletableFuture().join();
-    }
-
     @AfterEach
     void stop() {
-        await(store.stop());
+        store.stop().await();
         members.forEach(RedisMember::close);
-        await(vertx.close());
     }
 
     @Test
@@ -152,7 +151,7 @@ class RedisFailoverIT {
         load.goOn(1_000);
         load.stop().check("redis with Sentinels, before its update");
         int written = entries(before);
-        await(before.stop());
+        before.stop().await();
         for (int ordinal = copies - 1; ordinal >= 0; ordinal--) {
             former.get(ordinal).close();
             var made = member("updated", ordinal, copies);
@@ -174,7 +173,7 @@ class RedisFailoverIT {
             var from = after;
             var page = Promise.<List<Listed>>promise();
             context.runOnContext(_ -> store.list("load", "", from, 500).onComplete(page));
-            var listed = await(page.future());
+            var listed = page.future().await();
             found += listed.size();
             after = listed.isEmpty() ? "" : listed.getLast().id().key();
         } while (!after.isEmpty());

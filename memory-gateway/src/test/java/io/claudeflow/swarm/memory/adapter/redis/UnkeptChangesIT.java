@@ -17,6 +17,7 @@ import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,18 +29,21 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Readers see no change that only the primary has. The near cache and searches have what reads, lists and the feed give them. */
 @Tag("fault")
+@ExtendWith(VertxExtension.class)
 class UnkeptChangesIT {
     private static final EntryId CHANGED = new EntryId("team", "changed");
     private static final EntryId UNCHANGED = new EntryId("team", "unchanged");
 
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private final FakeLeadershipLedger ledger = new FakeLeadershipLedger();
     private final List<RedisMember> members = new ArrayList<>();
     private final List<OpenStore<RedisStore>> gateways = new ArrayList<>();
@@ -47,11 +51,15 @@ class UnkeptChangesIT {
     private final List<Long> watched = new CopyOnWriteArrayList<>();
     private int network;
 
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
+    }
+
     @AfterEach
     void stop() {
         gateways.forEach(OpenStore::close);
         members.forEach(RedisMember::close);
-        vertx.close().await();
     }
 
     @Test

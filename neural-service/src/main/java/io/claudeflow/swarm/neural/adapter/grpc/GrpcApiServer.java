@@ -34,9 +34,11 @@ import io.vertx.grpc.server.GrpcServerOptions;
 import io.vertx.grpc.server.GrpcServerResponse;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,6 +56,7 @@ public final class GrpcApiServer implements Handler<HttpServerRequest> {
             ErrorCode.UNAVAILABLE, GrpcStatus.UNAVAILABLE, NeuralCodes.DEADLINE_EXCEEDED, GrpcStatus.DEADLINE_EXCEEDED);
 
     private final GrpcServer server;
+    private final Set<String> paths = new HashSet<>();
     private final CommandHandler commands;
     private final ModelRegistry models;
     private final CallerAuthenticator callers;
@@ -86,10 +89,13 @@ public final class GrpcApiServer implements Handler<HttpServerRequest> {
 
     @Override
     public void handle(HttpServerRequest request) {
-        server.handle(request);
+        // The route is a label of metrics, so a path that a client makes up does not become one.
+        var path = String.valueOf(request.path());
+        server.handle(paths.contains(path) ? request.routed(path) : request);
     }
 
     private <Q extends Message> void serve(String name, Q kind, Method<Q> method) {
+        paths.add(SERVICE.pathOf(name));
         server.callHandler(ServiceMethod.<Q, Message>server(SERVICE, name, GrpcMessageEncoder.encoder(),
                 GrpcMessageDecoder.decoder(kind)), call -> {
                     var deadline = new Deadline(call.timeout() > 0

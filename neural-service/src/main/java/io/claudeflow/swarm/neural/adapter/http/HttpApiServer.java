@@ -4,17 +4,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.kit.http.BearerToken;
 import io.claudeflow.swarm.kit.http.BodyReader;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.OpenApiDocument;
+import io.claudeflow.swarm.kit.http.ProblemHandler;
 import io.claudeflow.swarm.kit.http.ProblemMapper;
 import io.claudeflow.swarm.kit.http.ProblemMapper.Kind;
 import io.claudeflow.swarm.kit.http.QueryParameters;
-import io.claudeflow.swarm.kit.http.Router;
+import io.claudeflow.swarm.kit.http.Routes;
+import io.claudeflow.swarm.kit.http.TokenHandler;
+import io.claudeflow.swarm.kit.http.TracingHandler;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.kit.tls.Certificates;
-import io.claudeflow.swarm.kit.trace.TraceContext;
+import io.claudeflow.swarm.kit.trace.Tracer;
+import io.claudeflow.swarm.mesh.token.Caller;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
 import io.claudeflow.swarm.neural.adapter.Calls;
 import io.claudeflow.swarm.neural.model.NeuralCodes;
@@ -27,11 +30,12 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.HashMap;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates and routes requests, and hands gRPC calls on the same port over. */
@@ -45,27 +49,35 @@ public final class HttpApiServer {
     private static final int SHORT_BODY = 16 << 10;
 
     private final Vertx vertx;
-    private final Router<Map.Entry<String, Endpoint>> router;
+    private final Router router;
     private final Handler<HttpServerRequest> grpc;
-    private final CallerAuthenticator callers;
+    private final TokenHandler<Caller> token;
     private final WorkerPool workers;
     private final Calls calls;
-    private final BodyReader bodies;
     private @Nullable HttpServer server;
 
     public HttpApiServer(Vertx vertx, Map<String, Endpoint> endpoints, Handler<HttpServerRequest> grpc,
-            CallerAuthenticator callers, WorkerPool workers, Calls calls) {
+            CallerAuthenticator callers, WorkerPool workers, Calls calls, Tracer tracer) {
         this.vertx = vertx;
         this.grpc = grpc;
-        this.callers = callers;
         this.workers = workers;
         this.calls = calls;
-        bodies = new BodyReader(vertx, ALL_BODIES, Deadline.USUAL);
-        var all = new HashMap<>(endpoints);
-        all.put("GET /v1/openapi.yaml",
-                Endpoint.open(() -> workers.submit(() -> OpenApiDocument.beside(HttpApiServer.class))));
-        router = new Router<>(all.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, route -> route)),
-                "/v1/openapi.yaml lists all paths");
+        token = TokenHandler.of(callers::of);
+        var bodies = new BodyReader(vertx, ALL_BODIES, Deadline.USUAL);
+        router = Router.router(vertx);
+        endpoints.forEach((name, endpoint) -> {
+            var route = Routes.add(router, name).handler(new TracingHandler(tracer, _ -> "neural " + name));
+            if (endpoint.access() != Endpoint.Access.NONE) {
+                route.handler(token);
+            }
+            if (endpoint.access() == Endpoint.Access.PERSON) {
+                route.handler(this::refuseAgents);
+            }
+            route.handler(bodies.handler(endpoint.longestBody(), (routing, body) -> answer(endpoint, routing, body)));
+        });
+        Routes.add(router, "GET " + OpenApiDocument.PATH).handler(new OpenApiDocument(HttpApiServer.class));
+        Routes.refuseOthers(router, OpenApiDocument.PATH + " lists all paths");
+        ProblemHandler.install(router, (_, cause) -> problem(cause));
     }
 
     public Future<Void> start(String pod, int port, Certificates certificates) {
@@ -87,42 +99,40 @@ public final class HttpApiServer {
     private void handle(HttpServerRequest request) {
         if (String.valueOf(request.getHeader(HttpReply.CONTENT_TYPE)).startsWith("application/grpc")) {
             grpc.handle(request);
-            return;
+        } else {
+            router.handle(request);
         }
-        Future.succeededFuture(request)
-                .compose(this::answer)
-                .onComplete(answer -> (answer.succeeded() ? answer.result() : problem(answer.cause())).send(request));
     }
 
-    private Future<HttpReply> answer(HttpServerRequest request) {
-        var match = router.match(request);
-        var endpoint = match.endpoint().getValue();
-        var agent = endpoint.access() == Endpoint.Access.NONE
-                ? null
-                : Calls.agent(callers.of(BearerToken.require(request)));
-        if (agent != null && endpoint.access() == Endpoint.Access.PERSON) {
+    private void refuseAgents(RoutingContext routing) {
+        if (token.caller(routing) instanceof Caller.Agent) {
             throw new SwarmException(ErrorCode.FORBIDDEN,
                     "agents use models and hand in samples; only people may do this");
         }
+        routing.next();
+    }
+
+    /** Completes when the work has ended, which may be after its deadline and so after the response. */
+    private Future<?> answer(Endpoint endpoint, RoutingContext routing, Buffer body) {
         var known = new TreeSet<>(endpoint.parameters());
         known.add("timeout");
-        var query = new QueryParameters(QueryParameters.of(request), known);
+        var query = new QueryParameters(QueryParameters.of(routing), known);
         var timeout = Objects.requireNonNullElse(query.duration("timeout", Deadline.LONGEST), Deadline.USUAL);
         query.finish();
-        var parent = request.getHeader(TraceContext.HEADER);
-        return bodies.read(request, endpoint.longestBody()).compose(body -> {
-            var deadline = new Deadline(timeout);
-            var asked = new Endpoint.Request(match.parameters(), query, body, agent, deadline);
-            var context = vertx.getOrCreateContext();
-            // The body counts until the work has ended, which may be after its deadline.
-            return calls.run(match.endpoint().getKey(), parent == null ? null : TraceContext.parse(parent), deadline,
-                    () -> Future.succeededFuture().compose(_ -> {
-                        request.response().closeHandler(_ -> deadline.cancel());
-                        return body.length() <= SHORT_BODY
-                                ? endpoint.answer().apply(asked)
-                                : workers.submit(() -> endpoint.answer().apply(asked)).compose(reply -> reply);
-                    }).andThen(_ -> context.runOnContext(_ -> bodies.release(body))));
+        var deadline = new Deadline(timeout);
+        routing.addEndHandler(_ -> {
+            if (!routing.response().ended()) {
+                deadline.cancel();
+            }
         });
+        var asked = new Endpoint.Request(
+                Stream.of("name", "version").map(routing::pathParam).filter(Objects::nonNull).toList(), query, body,
+                endpoint.access() == Endpoint.Access.NONE ? null : Calls.agent(token.caller(routing)), deadline);
+        var work = body.length() <= SHORT_BODY
+                ? Future.succeededFuture(asked).compose(endpoint.answer())
+                : workers.submit(() -> endpoint.answer().apply(asked)).compose(reply -> reply);
+        HttpReply.send(routing, calls.within(deadline, work));
+        return work.otherwiseEmpty();
     }
 
     /** Clients of the Open Inference Protocol read the member {@code error}. */

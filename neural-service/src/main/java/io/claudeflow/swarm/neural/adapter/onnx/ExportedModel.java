@@ -116,7 +116,8 @@ final class ExportedModel implements ModelStore.Content {
                         .message(TYPE_SEQUENCE)
                         .message(SEQUENCE_ELEMENT)
                         .has(TYPE_MAP)) {
-            return message.without(ModelPart.VALUE_TYPE).with(ModelPart.VALUE_TYPE, ByteBuffer.wrap(probabilities().toByteArray()));
+            return message.without(ModelPart.VALUE_TYPE)
+                    .with(ModelPart.VALUE_TYPE, ByteBuffer.wrap(probabilities().toByteArray()));
         }
         return null;
     }

@@ -56,7 +56,7 @@ public final class LeaderLease {
      * @param client must not retry requests
      * @param identity the pod's name, from its environment
      * @param threads creates platform threads: virtual ones would wait for others that are computing
-     * @param lost called once when the Lease was held and is lost: the Application has to end
+     * @param lost called once when the Lease was held and is lost: the operator has to end
      */
     public LeaderLease(KubernetesClient client, String namespace, String name, String identity,
             ThreadFactory threads, LeaseTimes times, Consumer<Throwable> lost) {

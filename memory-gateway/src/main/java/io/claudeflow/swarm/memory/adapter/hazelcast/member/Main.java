@@ -8,6 +8,6 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        System.exit(ServiceRunner.run("memory-member", Environment.of(System.getenv()), MemberApplication::create));
+        System.exit(ServiceRunner.run(new MemberVerticle(Environment.of(System.getenv()))));
     }
 }

@@ -1,20 +1,17 @@
 package io.claudeflow.swarm.local.kubelet;
 
-import io.claudeflow.swarm.kit.app.Application;
-import io.claudeflow.swarm.kit.app.Health;
+import io.claudeflow.swarm.kit.app.ServiceVerticle;
+import io.claudeflow.swarm.kit.app.StartupSteps;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.Arrays;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -22,43 +19,44 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The application in the pods of these tests: reports its environment, files and names over HTTP, and ends on request. It listens on port
+ * The service in the pods of these tests: reports its environment, files and names over HTTP, and ends on request. It listens on port
  * 8080 of {@code POD_IP}, and is ready after {@code READY_AFTER_MS}; with {@code EXIT_AT_ONCE} it ends at once with that exit code.
  */
-public final class EchoApplication implements Application {
-    private static final Logger LOG = LoggerFactory.getLogger(EchoApplication.class);
+public final class EchoVerticle extends ServiceVerticle {
+    private static final Logger LOG = LoggerFactory.getLogger(EchoVerticle.class);
     static final int PORT = 8080;
 
     private final Environment environment;
-    private final Vertx vertx;
-    private final Promise<Void> ended = Promise.promise();
     private @Nullable HttpServer server;
-    private volatile boolean ready;
 
-    EchoApplication(Environment environment, Vertx vertx) {
+    EchoVerticle(Environment environment) {
+        super("echo", environment);
         this.environment = environment;
-        this.vertx = vertx;
     }
 
     @Override
-    public Future<Void> start() {
+    protected void wire(Environment ignored, StartupSteps steps) {
         var name = environment.variables().getOrDefault("NAME", "nobody");
         LOG.atInfo().log("hello from " + name);
         var code = environment.variables().get("EXIT_AT_ONCE");
         if ("0".equals(code)) {
-            ended.tryComplete();
-            return Future.succeededFuture();
+            complete();
         } else if (code != null) {
-            // Like every service: after a failed start it is stopped, and so has ended.
-            return stop(Duration.ZERO)
-                    .transform(_ -> Future.failedFuture(new IllegalStateException(name + " was told to fail")));
+            throw new IllegalStateException(name + " was told to fail");
+        } else {
+            steps.step("http", this::listen, _ -> {
+                LOG.atInfo().log("goodbye from " + name);
+                return Objects.requireNonNull(server).close();
+            });
         }
+    }
+
+    private Future<Void> listen() {
         long delay = Long.parseLong(environment.variables().getOrDefault("READY_AFTER_MS", "0"));
         var http = vertx.createHttpServer().requestHandler(this::answer);
         server = http;
         return http.listen(PORT, environment.variables().getOrDefault("POD_IP", "127.0.0.1"))
                 .compose(_ -> delay == 0 ? Future.succeededFuture() : vertx.timer(delay, TimeUnit.MILLISECONDS))
-                .onSuccess(_ -> ready = true)
                 .mapEmpty();
     }
 
@@ -76,13 +74,13 @@ public final class EchoApplication implements Application {
                 end(request, "logged");
             }
             // Ends only after the answer has been sent.
-            case "/end" -> request.response().end("ending").onComplete(_ -> ended.tryComplete());
+            case "/end" -> request.response().end("ending").onComplete(_ -> complete());
             case "/fail" -> request.response()
                     .end("failing")
-                    .onComplete(_ -> ended.tryFail(new IllegalStateException("told to fail")));
+                    .onComplete(_ -> fail(new IllegalStateException("told to fail")));
             case "/pid" -> end(request, Long.toString(ProcessHandle.current().pid()));
             default -> request.response()
-                    .setStatusCode(ready ? 200 : 503)
+                    .setStatusCode(health().ready() ? 200 : 503)
                     .end()
                     .onFailure(cause -> LOG.atDebug().setCause(cause).log("not answered"));
         }
@@ -115,23 +113,5 @@ public final class EchoApplication implements Application {
         return Arrays.stream(InetAddress.getAllByName(name))
                 .map(InetAddress::getHostAddress)
                 .collect(Collectors.joining(","));
-    }
-
-    @Override
-    public Future<Void> stop(Duration deadline) {
-        ready = false;
-        LOG.atInfo().log("goodbye from " + environment.variables().getOrDefault("NAME", "nobody"));
-        var http = server;
-        return (http == null ? Future.<Void>succeededFuture() : http.close()).onComplete(_ -> ended.tryComplete());
-    }
-
-    @Override
-    public Future<Void> ended() {
-        return ended.future();
-    }
-
-    @Override
-    public Health health() {
-        return new Health(true, ready, Map.of("http", ready ? "started" : "starting"));
     }
 }

@@ -1,8 +1,7 @@
 package io.claudeflow.swarm.neural;
 
-import io.claudeflow.swarm.kit.app.Application;
+import io.claudeflow.swarm.kit.app.ServiceVerticle;
 import io.claudeflow.swarm.kit.app.StartupSteps;
-import io.claudeflow.swarm.kit.app.SteppedApplication;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
@@ -47,7 +46,6 @@ import io.claudeflow.swarm.neural.training.Trainer;
 import io.claudeflow.swarm.neural.training.TrainingService;
 import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -55,18 +53,17 @@ import java.util.List;
 import java.util.Map;
 
 /** The composition root of the neural service. */
-public final class NeuralApplication implements SteppedApplication {
+public final class NeuralVerticle extends ServiceVerticle {
     /** Delay of the warm-up, because the pods of a swarm need the processors for their start. */
     private static final long WARMUP_MILLIS = 1_000;
 
-    private final StartupSteps steps;
-
-    /** Reads the configuration and wires the service, without starting it. */
-    public static Application create(Environment environment, Vertx vertx) {
-        return new NeuralApplication(NeuralConfig.from(environment), vertx);
+    public NeuralVerticle(Environment environment) {
+        super("neural", environment);
     }
 
-    private NeuralApplication(NeuralConfig config, Vertx vertx) {
+    @Override
+    protected void wire(Environment environment, StartupSteps steps) {
+        var config = NeuralConfig.from(environment);
         var clock = InstantSource.system();
         int cores = Runtime.getRuntime().availableProcessors();
         var runners = new WorkerPool("inference", cores, Integer.MAX_VALUE);
@@ -117,12 +114,11 @@ public final class NeuralApplication implements SteppedApplication {
                 .routes());
         routes.putAll(config.browser() ? new BrowserRoutes(models, store, workers).routes() : Map.of());
         var http = new HttpApiServer(vertx, routes, new GrpcApiServer(vertx, commands, models, callers, calls), callers,
-                workers, calls);
+                workers, calls, config.tracer());
 
         var monitoring = new MonitoringServer(vertx, config.host(), config.monitoringPort(),
                 this::health, metrics.metrics());
-        steps = StartupSteps.of(vertx, "neural")
-                .step("tracing", Future::succeededFuture, _ -> config.tracer().close())
+        steps.step("tracing", Future::succeededFuture, _ -> config.tracer().close())
                 .step("monitoring", monitoring::start, _ -> monitoring.stop())
                 .step("volume", () -> vertx.<Boolean>executeBlocking(() -> {
                     engine.check();
@@ -155,12 +151,6 @@ public final class NeuralApplication implements SteppedApplication {
                     var _ = vertx.timer(config.timeoutScale().of(WARMUP_MILLIS))
                             .compose(_ -> loaders.run(engine::warmUp));
                     return Future.succeededFuture();
-                }, _ -> Future.succeededFuture())
-                .build();
-    }
-
-    @Override
-    public StartupSteps steps() {
-        return steps;
+                }, _ -> Future.succeededFuture());
     }
 }

@@ -1,6 +1,7 @@
-package io.claudeflow.swarm.kit.metrics;
+package io.claudeflow.swarm.kit.monitoring;
 
 import io.claudeflow.swarm.kit.app.AlignedTimers;
+import io.claudeflow.swarm.kit.metrics.Metrics;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Measures the lag of an event loop: how late a timer fires. Reports the longest lag of the last 10 to 20 s, so that no peak between two
  * scrapes is missed.
  */
-public final class EventLoopLag implements AutoCloseable {
-    static final Family FAMILY = Family.gauge("swarm_event_loop_lag_seconds", "seconds",
-            "The longest time that a timer on the event loop came late, of the last 10 to 20 s.");
-
+final class EventLoopLag implements AutoCloseable {
     private static final long PERIOD_MS = 1_000;
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -33,9 +31,9 @@ public final class EventLoopLag implements AutoCloseable {
     }
 
     /** Measures the event loop of the calling context until closed. */
-    public static EventLoopLag measure(Vertx vertx, Metrics metrics) {
+    static EventLoopLag measure(Vertx vertx, Metrics metrics) {
         var lag = new EventLoopLag(vertx);
-        metrics.read(FAMILY, () -> Map.of(List.of(), lag.seconds()));
+        metrics.read(Metrics.EVENT_LOOP_LAG, () -> Map.of(List.of(), lag.seconds()));
         return lag;
     }
 

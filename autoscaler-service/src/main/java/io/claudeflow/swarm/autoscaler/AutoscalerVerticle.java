@@ -8,9 +8,8 @@ import io.claudeflow.swarm.autoscaler.decision.Autoscaler;
 import io.claudeflow.swarm.autoscaler.decision.DecisionLog;
 import io.claudeflow.swarm.autoscaler.forecast.Forecaster;
 import io.claudeflow.swarm.autoscaler.simulation.TraceRecorder;
-import io.claudeflow.swarm.kit.app.Application;
+import io.claudeflow.swarm.kit.app.ServiceVerticle;
 import io.claudeflow.swarm.kit.app.StartupSteps;
-import io.claudeflow.swarm.kit.app.SteppedApplication;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
@@ -22,21 +21,18 @@ import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
 import io.claudeflow.swarm.mesh.token.CredentialsFeed;
 import io.claudeflow.swarm.mesh.token.JwtVerifier;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.DoubleSupplier;
 
 /** The composition root of the autoscaler. */
-public final class AutoscalerApplication implements SteppedApplication {
-    private final StartupSteps steps;
-
-    /** Reads the configuration and wires the service, without starting it. */
-    public static Application create(Environment environment, Vertx vertx) {
-        return new AutoscalerApplication(environment, vertx);
+public final class AutoscalerVerticle extends ServiceVerticle {
+    public AutoscalerVerticle(Environment environment) {
+        super("autoscaler", environment);
     }
 
-    private AutoscalerApplication(Environment environment, Vertx vertx) {
+    @Override
+    protected void wire(Environment environment, StartupSteps steps) {
         var settings = Settings.of(environment.variables());
         var cluster = settings.text(MeshVariables.CLUSTER);
         var clusterUid = settings.text(MeshVariables.CLUSTER_UID);
@@ -61,8 +57,7 @@ public final class AutoscalerApplication implements SteppedApplication {
         var monitoring = new MonitoringServer(vertx, host, MeshPorts.MONITORING, this::health,
                 AutoscalerMetrics.of(log));
 
-        steps = StartupSteps.of(vertx, "autoscaler")
-                .step("monitoring", monitoring::start, _ -> monitoring.stop())
+        steps.step("monitoring", monitoring::start, _ -> monitoring.stop())
                 .step("credentials", credentials::start, _ -> credentials.stop(), callers::known)
                 .step("bus", busApi::start, _ -> busApi.stop())
                 .step("prometheus", Future::succeededFuture, _ -> prometheus.close())
@@ -70,12 +65,6 @@ public final class AutoscalerApplication implements SteppedApplication {
                     prometheus.poll(policy);
                     neural.poll(policy);
                 }))
-                .step("http", () -> http.start(host, certificates), _ -> http.stop())
-                .build();
-    }
-
-    @Override
-    public StartupSteps steps() {
-        return steps;
+                .step("http", () -> http.start(host, certificates), _ -> http.stop());
     }
 }

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.hivemind.adapter.cel.CelConditions;
 import io.claudeflow.swarm.hivemind.adapter.grpc.GrpcAgentTransport;
 import io.claudeflow.swarm.hivemind.adapter.grpc.GrpcAgentTransportConfig;
 import io.claudeflow.swarm.hivemind.adapter.grpc.GrpcClientTransport;
+import io.claudeflow.swarm.hivemind.adapter.grpc.GrpcMethods;
 import io.claudeflow.swarm.hivemind.adapter.http.HttpApiServer;
 import io.claudeflow.swarm.hivemind.adapter.json.CanonicalAnswers;
 import io.claudeflow.swarm.hivemind.adapter.raft.RaftConfig;
@@ -12,11 +13,9 @@ import io.claudeflow.swarm.hivemind.adapter.raft.RaftLedgerLog;
 import io.claudeflow.swarm.hivemind.leader.Coordinator;
 import io.claudeflow.swarm.hivemind.leader.LeaderDependencies;
 import io.claudeflow.swarm.hivemind.leader.term.LeaderConfig;
-import io.claudeflow.swarm.hivemind.port.LedgerLog;
 import io.claudeflow.swarm.kit.app.AlignedTimers;
-import io.claudeflow.swarm.kit.app.Application;
+import io.claudeflow.swarm.kit.app.ServiceVerticle;
 import io.claudeflow.swarm.kit.app.StartupSteps;
-import io.claudeflow.swarm.kit.app.SteppedApplication;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -25,36 +24,29 @@ import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.token.JwtVerifier;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One replica: creates and connects its servers, log and leader, and starts and stops them in order. */
-public final class HivemindApplication implements SteppedApplication {
-    private static final Logger LOG = LoggerFactory.getLogger(HivemindApplication.class);
+public final class HivemindVerticle extends ServiceVerticle {
+    private static final Logger LOG = LoggerFactory.getLogger(HivemindVerticle.class);
     /** Delay of the warm-up, because a replica has more urgent things to do right after its start. */
     private static final long WARMUP_MILLIS = 1_000;
 
-    private final Vertx vertx;
-    private final Coordinator coordinator;
-    private final LedgerLog log;
-    private final StartupSteps steps;
-    private final long warmupDelay;
     /** The timer of time that passes; -1: it does not. */
     private long clock = -1;
+    private Runnable tick = () -> {};
 
-    /** Reads the configuration and connects the parts of the replica, without starting any. */
-    public static Application create(Environment environment, Vertx vertx) {
-        return new HivemindApplication(HivemindConfig.from(environment), vertx);
+    public HivemindVerticle(Environment environment) {
+        super("hivemind", environment);
     }
 
-    HivemindApplication(HivemindConfig config, Vertx vertx) {
-        this.vertx = vertx;
-        warmupDelay = config.timeoutScale().of(WARMUP_MILLIS);
+    @Override
+    protected void wire(Environment environment, StartupSteps steps) {
+        var config = HivemindConfig.from(environment);
         var metrics = new HivemindMetrics();
         var uid = config.group().id().toString();
         var bus = new HivemindBus(new Bus(vertx), uid, config.group().epoch(), config.ordinal(), config.tracer());
@@ -65,29 +57,30 @@ public final class HivemindApplication implements SteppedApplication {
                 config.certificates());
         var transport = new GrpcAgentTransport(vertx, transport(config, uid), (server, services) -> {
             clientTransport.serve(services);
-            http.serve(server, services);
+            http.serve(server, GrpcMethods.routed(services));
         });
         var raft = new RaftLedgerLog(vertx, raft(config), RaftLedgerLog.SNAPSHOT_ENTRIES, transport);
-        log = raft;
-        coordinator = new Coordinator(new LeaderDependencies(
-                new LeaderConfig(uid, config.cluster(), config.ordinal(), config.lease()), log, transport,
+        var coordinator = new Coordinator(new LeaderDependencies(
+                new LeaderConfig(uid, config.cluster(), config.ordinal(), config.lease()), raft, transport,
                 clientTransport, new JwtVerifier(InstantSource.system()), new CelConditions(vertx),
                 new CanonicalAnswers(), metrics, bus::publish, bus::publishLoad, this::clock,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), InstantSource.system()), this::cannotGoOn);
+        tick = coordinator::tick;
         transport.joinRequests(request -> coordinator.role().join(request));
         http.leader(() -> coordinator.role().services(), () -> coordinator.role().leader());
         var monitoring = new MonitoringServer(vertx, config.host(), config.monitoringPort(), this::health,
                 metrics.metrics());
-        steps = StartupSteps.of(vertx, "hivemind")
-                .step("tracing", Future::succeededFuture, _ -> config.tracer().close())
+        steps.step("tracing", Future::succeededFuture, _ -> config.tracer().close())
                 .step("monitoring", monitoring::start, _ -> monitoring.stop())
                 .step("http", Future::succeededFuture, _ -> http.stop())
                 .step("agent gateway", transport::start, transport::stop)
-                .step("ledger", () -> log.start(coordinator), this::stopLedger,
+                .step("ledger", () -> raft.start(coordinator),
+                        deadline -> raft.stop(deadline).onComplete(_ -> coordinator.stop()),
                         () -> coordinator.ready() && raft.caughtUp())
                 .step("clock", Future::succeededFuture, _ -> stopClock())
                 .step("bus", () -> bus.start(coordinator::role), _ -> bus.stop())
-                .build();
+                .step("warm-up", () -> warmUpIn(config.timeoutScale().of(WARMUP_MILLIS)),
+                        _ -> Future.succeededFuture());
     }
 
     private static GrpcAgentTransportConfig transport(HivemindConfig config, String group) {
@@ -105,7 +98,7 @@ public final class HivemindApplication implements SteppedApplication {
 
     private void clock(long every) {
         vertx.cancelTimer(clock);
-        clock = every == 0 ? -1 : AlignedTimers.every(vertx, every, coordinator::tick);
+        clock = every == 0 ? -1 : AlignedTimers.every(vertx, every, tick);
     }
 
     private Future<Void> stopClock() {
@@ -113,31 +106,18 @@ public final class HivemindApplication implements SteppedApplication {
         return Future.succeededFuture();
     }
 
-    private Future<Void> stopLedger(Duration deadline) {
-        return log.stop(deadline).onComplete(_ -> coordinator.stop());
-    }
-
     private void cannotGoOn(Throwable cause) {
-        steps.fail(cause instanceof SwarmException
+        fail(cause instanceof SwarmException
                 ? cause
                 : new SwarmException(ErrorCode.INTERNAL, "the ledger of this replica cannot go on: "
                         + cause.getMessage() + "; it has to be started anew", cause));
     }
 
-    @Override
-    public Future<Void> start() {
-        return steps.start().onSuccess(_ -> vertx.setTimer(warmupDelay, _ -> warmUp()));
-    }
-
-    private void warmUp() {
-        vertx.executeBlocking(() -> {
+    private Future<Void> warmUpIn(long millis) {
+        vertx.setTimer(millis, _ -> vertx.executeBlocking(() -> {
             LeaderWarmup.run();
             return null;
-        }).onFailure(cause -> LOG.atWarn().setCause(cause).log("the first lead of this replica will begin slowly"));
-    }
-
-    @Override
-    public StartupSteps steps() {
-        return steps;
+        }).onFailure(cause -> LOG.atWarn().setCause(cause).log("the first lead of this replica will begin slowly")));
+        return Future.succeededFuture();
     }
 }

@@ -1,8 +1,7 @@
 package io.claudeflow.swarm.memory;
 
-import io.claudeflow.swarm.kit.app.Application;
+import io.claudeflow.swarm.kit.app.ServiceVerticle;
 import io.claudeflow.swarm.kit.app.StartupSteps;
-import io.claudeflow.swarm.kit.app.SteppedApplication;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
@@ -18,6 +17,7 @@ import io.claudeflow.swarm.memory.adapter.encoding.Rotation;
 import io.claudeflow.swarm.memory.adapter.etcd.EtcdStore;
 import io.claudeflow.swarm.memory.adapter.hazelcast.HazelcastStore;
 import io.claudeflow.swarm.memory.adapter.http.HttpApiServer;
+import io.claudeflow.swarm.memory.adapter.http.MemoryApi;
 import io.claudeflow.swarm.memory.adapter.log.AuditLog;
 import io.claudeflow.swarm.memory.adapter.probe.WriteProbe;
 import io.claudeflow.swarm.memory.adapter.redis.RedisStore;
@@ -36,36 +36,37 @@ import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
 import io.claudeflow.swarm.mesh.token.CredentialsFeed;
 import io.claudeflow.swarm.mesh.token.JwtVerifier;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.time.InstantSource;
 
 /** The composition root of a memory gateway. The gateway itself stores nothing, so any number of them can serve the same entries. */
-public final class MemoryApplication implements SteppedApplication {
+public final class MemoryGatewayVerticle extends ServiceVerticle {
     private static final long MOST_CACHED = 64L << 20;
 
-    private final StartupSteps steps;
-
-    /** Reads the configuration and wires the gateway, or the supervisor of one Redis copy, without starting it. */
-    public static Application create(Environment environment, Vertx vertx) {
+    /** The gateway's image also runs the supervisor of a Redis copy, in a container that has the copy's volume. */
+    public static ServiceVerticle orSupervisor(Environment environment) {
         return environment.variables().containsKey(MemoryVariables.DATA)
-                ? new SupervisorApplication(MemoryConfig.supervisor(environment), vertx)
-                : new MemoryApplication(MemoryConfig.from(environment), vertx);
+                ? new SupervisorVerticle(environment)
+                : new MemoryGatewayVerticle(environment);
     }
 
-    private MemoryApplication(MemoryConfig config, Vertx vertx) {
+    public MemoryGatewayVerticle(Environment environment) {
+        super("memory-gateway", environment);
+    }
+
+    @Override
+    protected void wire(Environment environment, StartupSteps steps) {
+        var config = MemoryConfig.from(environment);
         var clock = InstantSource.system();
         var metrics = new MemoryMetrics(config.store().backend());
         var callers = new CallerAuthenticator(config.cluster(), new JwtVerifier(clock), clock);
         var bus = new Bus(vertx);
         var credentials = new CredentialsFeed(bus, config.clusterUid(), callers);
-        var context = vertx.getOrCreateContext();
         var keyring = new Keyring(clock);
         var keys = new KeyFeed(vertx, config.keys(), keyring);
         var hivemind = new HivemindLeader(bus, config.clusterUid());
         var leadership = new BusLeadership(hivemind);
-        var backend = backend(config.store(), vertx, context, leadership, clock);
+        var backend = backend(config.store(), leadership, clock);
         var probe = new WriteProbe(vertx, backend::probe, config.store().timeoutScale());
         var store = new EncodedStore(backend, keyring, config.compressed(), metrics);
         var rotation = new Rotation(context, store, keyring, clock);
@@ -77,16 +78,15 @@ public final class MemoryApplication implements SteppedApplication {
         var quotas = new Quotas(config.agentQuota());
         var survey = new UsageSurvey(context, store, quotas);
         var memory = new Memory(cache, quotas, new AuditLog(), clock);
-        var http = new HttpApiServer(vertx, memory,
+        var http = new HttpApiServer(vertx, new MemoryApi(vertx, memory,
                 new SemanticSearch(new BusEmbeddings(bus, config.clusterUid()), clock), feed, callers,
                 new RequestRates(config.agentRate(), System::nanoTime), metrics,
-                config.tracer(), clock);
+                config.tracer(), clock));
         var operator = new DeclaredEntriesServer(bus, config.clusterUid(), new DeclaredEntries(cache, clock),
                 memory::takeReads, rotation::progress, clock);
         var monitoring = new MonitoringServer(vertx, config.host(), config.monitoringPort(), this::health,
                 metrics.metrics());
-        steps = StartupSteps.of(vertx, "memory-gateway")
-                .step("tracing", Future::succeededFuture, _ -> config.tracer().close())
+        steps.step("tracing", Future::succeededFuture, _ -> config.tracer().close())
                 .step("monitoring", monitoring::start, _ -> monitoring.stop())
                 .step("keys", keys::start, _ -> keys.stop())
                 .step("ledger", hivemind::start, _ -> hivemind.stop())
@@ -97,8 +97,7 @@ public final class MemoryApplication implements SteppedApplication {
                         _ -> http.stop())
                 .step("operator", operator::start, _ -> operator.stop())
                 .step("survey", survey::start, _ -> survey.stop())
-                .step("rotation", rotation::start, _ -> rotation.stop())
-                .build();
+                .step("rotation", rotation::start, _ -> rotation.stop());
     }
 
     /** The cache's size, in bytes. In a local swarm, several gateways may share a JVM. */
@@ -106,17 +105,11 @@ public final class MemoryApplication implements SteppedApplication {
         return Math.min(MOST_CACHED, Runtime.getRuntime().maxMemory() / 8);
     }
 
-    private static EntryStore backend(StoreConfig config, Vertx vertx, Context context, LeadershipLedger leadership,
-            InstantSource clock) {
+    private EntryStore backend(StoreConfig config, LeadershipLedger leadership, InstantSource clock) {
         return switch (config.backend()) {
             case REDIS -> new RedisStore(vertx, context, config, leadership, clock);
             case HAZELCAST -> new HazelcastStore(vertx, context, config, clock);
             case ETCD -> new EtcdStore(vertx, config, clock);
         };
-    }
-
-    @Override
-    public StartupSteps steps() {
-        return steps;
     }
 }

@@ -8,30 +8,26 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.agent.session.TestGateway;
-import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
-import io.vertx.core.Context;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-class AgentApplicationIT {
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
+@ExtendWith(VertxExtension.class)
+class AgentVerticleIT {
+    private Vertx vertx;
 
     @TempDir
     Path root;
@@ -39,25 +35,25 @@ class AgentApplicationIT {
     private TestGateway gateway;
 
     @BeforeEach
-    void start() throws Exception {
+    void start(Vertx vertx) throws Exception {
+        this.vertx = vertx;
         gateway = new TestGateway(vertx);
     }
 
     @AfterEach
     void close() throws Exception {
         gateway.close();
-        get(vertx.close());
     }
 
     @Test
     void anAgentIsReadyWhileItIsConnectedAndEndsInOrder() throws Exception {
         var agent = agent("coder-0");
-        get(on(agent::start));
+        vertx.deployVerticle(agent).await();
         await().until(() -> agent.health().ready());
         gateway.assign(shell(step("a", 1), "sleep 60"));
         await().until(() -> !gateway.last().accepted().isEmpty());
 
-        get(on(() -> agent.stop(Duration.ofSeconds(2))));
+        agent.shutdown(Duration.ofSeconds(2)).await();
 
         assertTrue(gateway.last().heard.stream().anyMatch(AgentFrame::hasHandBack));
         assertFalse(agent.health().ready());
@@ -69,12 +65,12 @@ class AgentApplicationIT {
         gateway.answer = _ -> TestGateway.refused("Forbidden");
         var agent = agent("coder-0");
 
-        get(on(agent::start));
+        vertx.deployVerticle(agent).await();
 
         await().until(() -> agent.ended().failed());
         assertTrue(String.valueOf(agent.health().parts().get("failure")).contains("Forbidden"),
                 () -> agent.health().toString());
-        get(on(() -> agent.stop(Duration.ofSeconds(2))));
+        agent.shutdown(Duration.ofSeconds(2)).await();
     }
 
     @Test
@@ -82,7 +78,7 @@ class AgentApplicationIT {
         Files.writeString(root.resolve("workspace"), "a file where a folder should be");
         var agent = agent("coder-0");
 
-        var started = on(agent::start);
+        var started = vertx.deployVerticle(agent);
 
         await().until(started::isComplete);
         assertTrue(String.valueOf(started.cause().getMessage()).contains(root.resolve("workspace").toString()),
@@ -91,10 +87,10 @@ class AgentApplicationIT {
 
     @Test
     void manyAgentsLiveInOneProcess() throws Exception {
-        var agents = new ArrayList<Application>();
+        var agents = new ArrayList<AgentVerticle>();
         for (int i = 0; i < 10; i++) {
             agents.add(agent("coder-" + i));
-            get(on(agents.getLast()::start));
+            vertx.deployVerticle(agents.getLast()).await();
         }
         await().until(() -> agents.stream().allMatch(agent -> agent.health().ready()));
 
@@ -103,27 +99,17 @@ class AgentApplicationIT {
         assertEquals(IntStream.range(0, 10).mapToObj(i -> "token-of-coder-" + i).sorted().toList(),
                 sessions.stream().map(session -> session.register().getToken()).sorted().toList());
         for (var agent : agents) {
-            get(on(() -> agent.stop(Duration.ZERO)));
+            agent.shutdown(Duration.ZERO).await();
         }
         await().until(() -> sessions.stream().allMatch(session -> session.ended));
     }
 
-    private Application agent(String name) throws Exception {
+    private AgentVerticle agent(String name) throws Exception {
         var token = root.resolve("var/" + name + "/token");
         Files.createDirectories(token.getParent());
         Files.writeString(token, "token-of-" + name);
-        return AgentApplication.create(new Environment(Map.of("AGENT_GATEWAY", "127.0.0.1:" + gateway.port(),
+        return new AgentVerticle(new Environment(Map.of("AGENT_GATEWAY", "127.0.0.1:" + gateway.port(),
                 "AGENT_TOKEN_FILE", "/var/" + name + "/token", "AGENT_WORKSPACE", "/workspace", "AGENT_TYPE", "coder",
-                "POD_IP", "127.0.0.1", "SWARM_MONITORING_PORT", "0"), root), vertx);
-    }
-
-    private Future<Void> on(Supplier<Future<Void>> action) {
-        Promise<Void> done = Promise.promise();
-        context.runOnContext(_ -> action.get().onComplete(done));
-        return done.future();
-    }
-
-    private static void get(Future<Void> future) throws Exception {
-        future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+                "POD_IP", "127.0.0.1", "SWARM_MONITORING_PORT", "0"), root));
     }
 }

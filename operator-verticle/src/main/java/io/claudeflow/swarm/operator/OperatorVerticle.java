@@ -1,9 +1,8 @@
 package io.claudeflow.swarm.operator;
 
-import io.claudeflow.swarm.kit.app.Application;
 import io.claudeflow.swarm.kit.app.Health;
+import io.claudeflow.swarm.kit.app.ServiceVerticle;
 import io.claudeflow.swarm.kit.app.StartupSteps;
-import io.claudeflow.swarm.kit.app.SteppedApplication;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -13,10 +12,8 @@ import io.claudeflow.swarm.operator.shared.adapter.kube.ApiServer;
 import io.claudeflow.swarm.operator.shared.adapter.kube.CrdReadiness;
 import io.claudeflow.swarm.operator.shared.lease.LeaderLease;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -26,12 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Composition root of both operators. Starts, in this order: health and metrics, the API server client, the bus (mesh operator), leader
  * election, the controllers. A replica without the Lease waits at that step; one that loses it ends.
  */
-public final class OperatorApplication implements SteppedApplication {
-    private final Environment environment;
-    private final Vertx vertx;
-    private final OperatorSettings settings;
+public final class OperatorVerticle extends ServiceVerticle {
     private final Metrics metrics = new Metrics(OperatorMetrics.FAMILIES);
-    private final StartupSteps steps;
     private @Nullable PodThreads threads;
     private @Nullable ApiServer api;
     private @Nullable KubernetesClient leaseClient;
@@ -39,48 +32,42 @@ public final class OperatorApplication implements SteppedApplication {
     private @Nullable ClusterOperator clusterOperator;
     private @Nullable MeshOperator meshOperator;
 
-    private OperatorApplication(Environment environment, Vertx vertx) {
-        this.environment = environment;
-        this.vertx = vertx;
-        this.settings = OperatorSettings.of(environment);
-        var monitoring = new MonitoringServer(vertx, settings.address(), settings.monitoringPort(), this::health,
-                metrics);
-        var builder = StartupSteps.of(vertx, "operator")
-                .step("tracing", Future::succeededFuture, _ -> settings.tracer().close())
-                .step("threads", this::openThreads, _ -> closeThreads())
-                .step("monitoring", monitoring::start, _ -> monitoring.stop())
-                .step("api-server", this::openApi, _ -> closeApi());
-        if (settings.swarm() != null) {
-            builder.step("bus", () -> mesh().listen(), _ -> mesh().silence());
-        }
-        builder.step("lease", this::holdLease, this::letGo, () -> lease != null && lease.holding());
-        if (settings.swarm() == null) {
-            builder.step("definitions", this::awaitDefinitions, _ -> Future.succeededFuture());
-        }
-        this.steps = builder
-                .step("controllers", this::startControllers, this::stopControllers, this::controllersHealthy)
-                .build();
+    public OperatorVerticle(Environment environment) {
+        super("operator", environment);
     }
 
-    /** Reads the configuration and creates the application; starts nothing. */
-    public static Application create(Environment environment, Vertx vertx) {
-        return new OperatorApplication(environment, vertx);
+    @Override
+    protected void wire(Environment environment, StartupSteps steps) {
+        var settings = OperatorSettings.of(environment);
+        var monitoring = new MonitoringServer(vertx, settings.address(), settings.monitoringPort(), this::health,
+                metrics);
+        steps.step("tracing", Future::succeededFuture, _ -> settings.tracer().close())
+                .step("threads", this::openThreads, _ -> closeThreads())
+                .step("monitoring", monitoring::start, _ -> monitoring.stop())
+                .step("api-server", () -> openApi(environment, settings), _ -> closeApi());
+        if (settings.swarm() != null) {
+            steps.step("bus", () -> mesh().listen(), _ -> mesh().silence());
+        }
+        steps.step("lease", this::holdLease, this::letGo, () -> lease != null && lease.holding());
+        if (settings.swarm() == null) {
+            steps.step("definitions", () -> awaitDefinitions(settings), _ -> Future.succeededFuture());
+        }
+        steps.step("controllers", this::startControllers, this::stopControllers, this::controllersHealthy);
     }
 
     /** A replica that waits for the Lease stops at once, because it has no work to finish. */
     @Override
-    public Future<Void> stop(Duration deadline) {
+    protected void stopping() {
         var contender = lease;
         if (contender != null && !contender.holding()) {
             contender.abandon();
         }
-        return steps.stop(deadline);
     }
 
     /** A standby replica, which waits for another one's Lease, is ready. */
     @Override
     public Health health() {
-        var now = steps.health();
+        var now = super.health();
         boolean standby = lease != null && lease.standby() && now.live();
         return standby ? new Health(true, true, Map.of("lease", "standby: another replica leads")) : now;
     }
@@ -101,7 +88,7 @@ public final class OperatorApplication implements SteppedApplication {
         return Future.succeededFuture();
     }
 
-    private Future<Void> openApi() {
+    private Future<Void> openApi(Environment environment, OperatorSettings settings) {
         return blocking(() -> {
             var opened = ApiServer.open(environment, settings.podNamespace());
             api = opened;
@@ -113,11 +100,11 @@ public final class OperatorApplication implements SteppedApplication {
             OperatorMetrics.leading(metrics, heldLease()::holding);
             var swarm = settings.swarm();
             if (swarm == null) {
-                var operator = new ClusterOperator(settings, opened, threads(), steps::fail);
+                var operator = new ClusterOperator(settings, opened, threads(), this::fail);
                 OperatorMetrics.agents(metrics, operator::agents);
                 clusterOperator = operator;
             } else {
-                meshOperator = new MeshOperator(settings, swarm, opened, vertx, threads(), steps::fail);
+                meshOperator = new MeshOperator(settings, swarm, opened, vertx, threads(), this::fail);
             }
         });
     }
@@ -131,12 +118,11 @@ public final class OperatorApplication implements SteppedApplication {
 
     /** Closes the API client, which also stops running reconciliations from writing: another replica may be leading already. */
     private void leaseLost(Throwable cause) {
-        steps.fail(cause);
+        fail(cause);
         Objects.requireNonNull(api).close();
     }
 
     private Future<Void> holdLease() {
-        var context = context();
         return heldLease().hold().transform(held -> {
             Promise<Void> here = Promise.promise();
             context.runOnContext(_ -> here.handle(held));
@@ -144,7 +130,7 @@ public final class OperatorApplication implements SteppedApplication {
         });
     }
 
-    private Future<Void> awaitDefinitions() {
+    private Future<Void> awaitDefinitions(OperatorSettings settings) {
         return blocking(() -> {
             try {
                 CrdReadiness.await(Objects.requireNonNull(api).client(), settings.namespace());
@@ -191,11 +177,7 @@ public final class OperatorApplication implements SteppedApplication {
     }
 
     private Future<Void> blocking(Runnable action) {
-        return threads().run(context(), action);
-    }
-
-    private Context context() {
-        return vertx.getOrCreateContext();
+        return threads().run(context, action);
     }
 
     private PodThreads threads() {
@@ -208,10 +190,5 @@ public final class OperatorApplication implements SteppedApplication {
 
     private MeshOperator mesh() {
         return Objects.requireNonNull(meshOperator);
-    }
-
-    @Override
-    public StartupSteps steps() {
-        return steps;
     }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole replicas, real Raft, real gRPC: from the bus to the agent and back. */
-class HivemindApplicationIT {
+class HivemindVerticleIT {
     private static final Duration SOON = Duration.ofSeconds(20);
 
     @TempDir
@@ -150,7 +150,7 @@ class HivemindApplicationIT {
                 int before = Objects.requireNonNull(swarm.state()).voters().size();
                 swarm.ask(new HivemindCommand.SetMembership(wanted, ++generation));
                 for (int ordinal = before; ordinal < wanted; ordinal++) {
-                    TestSwarm.get(swarm.begin(ordinal));
+                    swarm.begin(ordinal).await();
                 }
                 var voters = IntStream.range(0, wanted).boxed().toList();
                 for (long end = System.nanoTime() + SOON.toNanos(); System.nanoTime() < end
