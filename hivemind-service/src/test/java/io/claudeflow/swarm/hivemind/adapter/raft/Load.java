@@ -40,8 +40,11 @@ final class Load {
 
     private void run() {
         long last = System.nanoTime();
-        while (on.get()) {
+        boolean answered = true;
+        // A task without an answer may be in the ledger, so a pause waits for the answer.
+        while (on.get() || !answered) {
             var result = write("load-" + written);
+            answered = result instanceof LedgerResult.Submitted;
             if (result instanceof LedgerResult.Submitted(var outcome, _)) {
                 long now = System.nanoTime();
                 longestGap = Math.max(longestGap, now - last);
