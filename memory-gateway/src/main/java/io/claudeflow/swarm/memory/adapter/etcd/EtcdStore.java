@@ -44,7 +44,8 @@ public final class EtcdStore implements EntryStore {
     private static final Future<Long> NO_LEASE = Future.succeededFuture(0L);
     /** The timeout of maintenance calls. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
-    /** How long a write to a full etcd waits until old data is compacted. */
+    /** How many runs of the maintenance a write to a full etcd waits for, and how long for each. */
+    private static final int MAINTENANCE_RUNS = 2;
     private static final long ROOM_MS = 5_000;
 
     /** The key of the write probe, which is not an entry. */
@@ -164,14 +165,26 @@ public final class EtcdStore implements EntryStore {
     }
 
     /**
-     * etcd also reports that it is full because of old versions and free pages. So the write is retried once after maintenance has removed
-     * them.
+     * etcd also reports that it is full because of old versions and free pages. So the write is retried after maintenance has removed
+     * them. One run may free nothing, because pages that a reader still uses do not count as free and a member may not answer.
      */
     @Override
     public Future<Optional<List<Stored>>> change(List<Step> steps) {
-        return changeOnce(steps).recover(cause -> EtcdCalls.isFull(cause)
-                ? maintenance.tidied().timeout(ROOM_MS, TimeUnit.MILLISECONDS).transform(_ -> changeOnce(steps))
-                : Future.failedFuture(cause));
+        var change = changeOnce(steps);
+        for (int run = 0; run < MAINTENANCE_RUNS; run++) {
+            change = change.recover(cause -> EtcdCalls.isFull(cause)
+                    ? tidied().compose(_ -> changeOnce(steps))
+                    : Future.failedFuture(cause));
+        }
+        return change;
+    }
+
+    /** While maintenance is still running, it is not known whether the memory is full. */
+    private Future<Void> tidied() {
+        return maintenance.tidied()
+                .timeout(ROOM_MS, TimeUnit.MILLISECONDS)
+                .recover(late -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
+                        "the memory's etcd is removing old data to make room; try again", late)));
     }
 
     private Future<Optional<List<Stored>>> changeOnce(List<Step> steps) {

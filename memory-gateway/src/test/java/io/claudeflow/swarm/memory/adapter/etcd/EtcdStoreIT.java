@@ -55,7 +55,12 @@ class EtcdStoreIT extends EntryStoreContract {
     @Test
     void whatIsOverwrittenNeverFillsIt() {
         for (int i = 0; i < 60; i++) {
-            write("overwritten", 256 * 1_024);
+            // On a slow disk the answer is Unavailable while etcd is compacted, but it is never MemoryFull.
+            Awaitility.await()
+                    .pollDelay(Duration.ZERO)
+                    .ignoreExceptionsMatching(
+                            e -> e instanceof SwarmException known && known.code().equals(ErrorCode.UNAVAILABLE))
+                    .until(() -> write("overwritten", 256 * 1_024).version() > 0);
         }
     }
 
