@@ -2,10 +2,10 @@ package io.claudeflow.swarm.memory.cache;
 
 import io.claudeflow.swarm.memory.entry.EntryId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ final class BoundedCache {
     private final CachePolicy policy;
     private final long room;
     private final SplittableRandom random;
-    private final Map<EntryId, Cached> byId = new HashMap<>();
+    private final Map<EntryId, Cached> byId = new ConcurrentHashMap<>();
     private final List<Cached> all = new ArrayList<>();
     private long size;
     private final LongAdder evicted = new LongAdder();
@@ -37,6 +37,7 @@ final class BoundedCache {
         this.random = random;
     }
 
+    /** Any thread. */
     @Nullable
     Cached get(EntryId id) {
         return byId.get(id);

@@ -17,7 +17,8 @@ final class Cached {
     private final Optional<Stored> stored;
     private final long asked;
     private final long came;
-    private boolean followed;
+    private volatile boolean followed;
+    /** Readers on several event loops update these two without a lock; a lost update only blurs the choice of what to evict. */
     private long used;
     private long uses = 1;
     /** The entry's index in the cache. */

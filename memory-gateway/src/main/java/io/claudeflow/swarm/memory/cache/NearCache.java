@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cache of entries in front of the store. A change by another gateway invalidates an entry when the store reports it, within
@@ -30,7 +31,7 @@ public final class NearCache implements EntryStore {
     private final Map<EntryId, Future<Optional<Stored>>> reading = new HashMap<>();
     private final LongAdder hits = new LongAdder();
     /** The time up to which all changes have been reported. */
-    private long complete;
+    private volatile long complete;
 
     /**
      * @param room  the size limit, in bytes
@@ -65,15 +66,24 @@ public final class NearCache implements EntryStore {
 
     @Override
     public Future<Optional<Stored>> read(EntryId id) {
-        var known = cache.get(id);
-        long now = nanos.getAsLong();
-        if (known != null && now - known.known(complete) <= BELIEVED) {
-            known.use(now);
-            hits.increment();
-            return Future.succeededFuture(known.stored());
+        var cached = cached(id);
+        if (cached != null) {
+            return cached;
         }
         var running = reading.get(id);
-        return running == null ? ask(id, now) : running;
+        return running == null ? ask(id, nanos.getAsLong()) : running;
+    }
+
+    /** The completed result of {@link #read}; null: it would have to ask the store. Any thread. */
+    public @Nullable Future<Optional<Stored>> cached(EntryId id) {
+        var known = cache.get(id);
+        long now = nanos.getAsLong();
+        if (known == null || now - known.known(complete) > BELIEVED) {
+            return null;
+        }
+        known.use(now);
+        hits.increment();
+        return Future.succeededFuture(known.stored());
     }
 
     /**

@@ -21,11 +21,11 @@ import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +52,7 @@ public final class Memory {
 
     /** @param quotas is updated with every write */
     public Memory(NearCache store, Quotas quotas, ReadAudit audit, InstantSource clock) {
-        this(store, quotas, audit, clock, new KeyLocks(), new HashMap<>(), StoreCalls.UNHEARD);
+        this(store, quotas, audit, clock, new KeyLocks(), new ConcurrentHashMap<>(), StoreCalls.UNHEARD);
     }
 
     private Memory(NearCache store, Quotas quotas, ReadAudit audit, InstantSource clock, KeyLocks turns,
@@ -93,7 +93,17 @@ public final class Memory {
      * PreconditionFailed when it is not in a requested version.
      */
     public Future<Stored> read(Caller caller, EntryId id, Condition condition) {
-        return find(caller, id).map(found -> {
+        return read(caller, id, condition, store.read(id));
+    }
+
+    /** The completed result of {@link #read}; null: the entry is not in the cache. Any thread. */
+    public @Nullable Future<Stored> readCached(Caller caller, EntryId id, Condition condition) {
+        var cached = store.cached(id);
+        return cached == null ? null : read(caller, id, condition, cached);
+    }
+
+    private Future<Stored> read(Caller caller, EntryId id, Condition condition, Future<Optional<Stored>> reading) {
+        return find(caller, id, reading).map(found -> {
             var stored = found.orElseThrow(() -> notFound(id));
             if (!condition.matches(stored.version())) {
                 throw changed(id, stored);
@@ -105,7 +115,11 @@ public final class Memory {
 
     /** The entry under that key; empty when there is none that the caller may read. */
     public Future<Optional<Stored>> find(Caller caller, EntryId id) {
-        return calls.wait("read", store.read(id))
+        return find(caller, id, store.read(id));
+    }
+
+    private Future<Optional<Stored>> find(Caller caller, EntryId id, Future<Optional<Stored>> reading) {
+        return calls.wait("read", reading)
                 .map(found -> present(found).filter(stored -> mayRead(caller, id, stored.entry())));
     }
 

@@ -2,7 +2,9 @@ package io.claudeflow.swarm.mesh.token;
 
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.token.TokenVerifier.Verification;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,20 +14,24 @@ import org.jspecify.annotations.Nullable;
 final class VerifiedTokens {
     static final int MOST = 1_024;
 
-    private final LinkedHashMap<String, Owned> byDigest = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, Owned> byDigest = new ConcurrentHashMap<>();
+    /** The digests in the order of their verification. Readers take no lock, because they run on all event loops. */
+    private final LinkedHashSet<String> order = new LinkedHashSet<>();
 
     private record Owned(Trust trust, Verification owner) {}
 
     /** The cached owner under the same trust; null when unknown. */
-    synchronized @Nullable Verification owner(String token, Trust trust) {
+    @Nullable Verification owner(String token, Trust trust) {
         var known = byDigest.get(Sha256.hex(token));
         return known != null && known.trust().equals(trust) ? known.owner() : null;
     }
 
     synchronized void put(String token, Trust trust, Verification owner) {
-        byDigest.put(Sha256.hex(token), new Owned(trust, owner));
-        if (byDigest.size() > MOST) {
-            byDigest.pollFirstEntry();
+        var digest = Sha256.hex(token);
+        byDigest.put(digest, new Owned(trust, owner));
+        order.addLast(digest);
+        if (order.size() > MOST) {
+            byDigest.remove(order.removeFirst());
         }
     }
 }

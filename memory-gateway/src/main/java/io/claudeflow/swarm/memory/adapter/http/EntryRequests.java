@@ -22,16 +22,21 @@ final class EntryRequests {
     private final Memory memory;
     private final InstantSource clock;
     private final ValueReader values;
+    private final StoreContext store;
 
-    EntryRequests(Memory memory, InstantSource clock, ValueReader values) {
+    EntryRequests(Memory memory, InstantSource clock, ValueReader values, StoreContext store) {
+        this.store = store;
         this.memory = memory;
         this.clock = clock;
         this.values = values;
     }
 
+    /** An entry in the cache is served on the event loop of the request. */
     Future<Void> read(HttpServerRequest request, Caller caller, EntryId id, boolean wanted) {
         var condition = EntryHeaders.condition(request.headers());
-        return memory.read(caller, id, condition).compose(stored -> {
+        var cached = memory.readCached(caller, id, condition);
+        var reading = cached == null ? store.call(() -> memory.read(caller, id, condition)) : cached;
+        return reading.compose(stored -> {
             var response = request.response().putHeader(HttpHeaders.CACHE_CONTROL, PRIVATE);
             if (condition.excludes(stored.version())) {
                 response.headers().set(EntryHeaders.ETAG, EntryHeaders.etag(stored));

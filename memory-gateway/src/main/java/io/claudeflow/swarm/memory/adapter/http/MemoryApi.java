@@ -127,7 +127,7 @@ public final class MemoryApi {
     private record Requests(EntryRequests entries, NamespaceRequests namespaces) {}
 
     private Requests requests(Memory of) {
-        return new Requests(new EntryRequests(of, clock, values), new NamespaceRequests(of, search, values));
+        return new Requests(new EntryRequests(of, clock, values, store), new NamespaceRequests(of, search, values));
     }
 
     /** Handlers that record their store calls as spans within the request's span. */
@@ -154,8 +154,8 @@ public final class MemoryApi {
         var entries = requests.entries();
         var namespaces = requests.namespaces();
         return switch (operation(routing)) {
-            case GET -> store.call(() -> entries.read(request, caller, EntryPath.of(path), true));
-            case HEAD -> store.call(() -> entries.read(request, caller, EntryPath.of(path), false));
+            case GET -> entries.read(request, caller, EntryPath.of(path), true);
+            case HEAD -> entries.read(request, caller, EntryPath.of(path), false);
             case PUT -> entries.write(request, caller, EntryPath.of(path), body -> {
                 var value = EntryHeaders.value(request.headers(), body);
                 return _ -> value;
