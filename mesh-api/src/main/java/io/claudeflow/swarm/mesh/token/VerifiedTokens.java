@@ -21,7 +21,8 @@ final class VerifiedTokens {
     private record Owned(Trust trust, Verification owner) {}
 
     /** The cached owner under the same trust; null when unknown. */
-    @Nullable Verification owner(String token, Trust trust) {
+    @Nullable
+    Verification owner(String token, Trust trust) {
         var known = byDigest.get(Sha256.hex(token));
         return known != null && known.trust().equals(trust) ? known.owner() : null;
     }

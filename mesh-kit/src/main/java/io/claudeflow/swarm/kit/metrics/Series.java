@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.kit.metrics;
 
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
@@ -16,12 +18,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +39,8 @@ final class Series {
     private final List<Set<String>> values = new ArrayList<>();
     private final @Nullable Counter counter;
     private final @Nullable Histogram histogram;
+    private final Map<List<String>, CounterDataPoint> counted = new ConcurrentHashMap<>();
+    private final Map<List<String>, DistributionDataPoint> observed = new ConcurrentHashMap<>();
     private volatile @Nullable Collector collector;
 
     Series(Family family) {
@@ -66,14 +72,22 @@ final class Series {
         if (counter == null) {
             throw new IllegalArgumentException(family.name() + ": is not a counter");
         }
-        counter.labelValues(capped(List.of(labels)).toArray(String[]::new)).inc(amount);
+        point(counted, labels, counter::labelValues).inc(amount);
     }
 
     void observe(double value, String... labels) {
         if (histogram == null) {
             throw new IllegalArgumentException(family.name() + ": is not a histogram");
         }
-        histogram.labelValues(capped(List.of(labels)).toArray(String[]::new)).observe(value);
+        point(observed, labels, histogram::labelValues).observe(value);
+    }
+
+    /** Requests update their series, so a known one takes a single lookup. */
+    private <P> P point(Map<List<String>, P> known, String[] labels, Function<String[], P> create) {
+        var point = known.get(Arrays.asList(labels));
+        return point != null
+                ? point
+                : known.computeIfAbsent(capped(List.of(labels)), kept -> create.apply(kept.toArray(String[]::new)));
     }
 
     void read(Supplier<Map<List<String>, Double>> source) {
@@ -97,12 +111,12 @@ final class Series {
         }
         collector = () -> {
             var snapshot = HistogramSnapshot.builder().name(family.name()).help(family.description());
-            var counted = source.get();
-            if (counted != null) {
+            var counts = source.get();
+            if (counts != null) {
                 snapshot.dataPoint(HistogramDataPointSnapshot.builder()
                         .classicHistogramBuckets(ClassicHistogramBuckets.of(bounds(),
-                                counted.counts().stream().mapToLong(Long::longValue).toArray()))
-                        .sum(counted.sum())
+                                counts.counts().stream().mapToLong(Long::longValue).toArray()))
+                        .sum(counts.sum())
                         .build());
             }
             return snapshot.build();
