@@ -1540,6 +1540,10 @@ spec:
                         maxItems: 64
                         type: array
                     type: object
+                  tcpBridge:
+                    description: Whether event-bus clients may also connect over TCP,
+                      on port 7449 of the hive-mind. Default false.
+                    type: boolean
                 type: object
               neural:
                 description: Inference and training of models.

@@ -36,7 +36,7 @@ import java.util.regex.Pattern;
 public record HivemindConfig(String cluster, Group group, String replicas, int ordinal, String host,
         String meshService, Path data, String peerSecret, int monitoringPort, AgentLease lease,
         TimeoutScale timeoutScale,
-        Certificates certificates, Tracer tracer) {
+        Certificates certificates, Tracer tracer, BridgeSettings bridge) {
     private static final Pattern POD = Pattern.compile("(.+)-([0-9]{1,4})");
     private static final UUID NOBODY = new UUID(0, 0);
     private static final Pod NO_POD = new Pod("", 0);
@@ -53,6 +53,13 @@ public record HivemindConfig(String cluster, Group group, String replicas, int o
             founders = List.copyOf(founders);
         }
     }
+
+    /**
+     * What bus clients need.
+     *
+     * @param tcp whether they may also connect over TCP
+     */
+    public record BridgeSettings(String memoryHost, String neuralHost, boolean tcp) {}
 
     private record Pod(String replicas, int ordinal) {}
 
@@ -81,9 +88,11 @@ public record HivemindConfig(String cluster, Group group, String replicas, int o
         }
         var certificates = Certificates.from(settings, environment);
         var tracer = OtlpTracer.from(settings, "swarm-hivemind");
+        var bridge = new BridgeSettings(settings.text(MeshVariables.MEMORY_HOST, host),
+                settings.text(MeshVariables.NEURAL_HOST, host), settings.flag(HivemindVariables.TCP_BRIDGE, false));
         settings.check();
         return new HivemindConfig(cluster, group, pod.replicas, pod.ordinal, host, service, data, secret, monitoring,
-                lease, timeoutScale, certificates, tracer);
+                lease, timeoutScale, certificates, tracer, bridge);
     }
 
     private static Pod pod(String name) {

@@ -8,25 +8,38 @@ import io.claudeflow.swarm.hivemind.ledger.TaskTotals;
 import io.claudeflow.swarm.kit.metrics.Distribution;
 import io.claudeflow.swarm.kit.metrics.Family;
 import io.claudeflow.swarm.kit.metrics.Metrics;
+import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
-import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** All metrics of a replica. Only the leader reports those of the swarm. */
 final class HivemindMetrics implements LeaderMetrics, RequestMetrics {
     private static final Family COMPLETED = Family.counter("swarm_tasks_completed_total", "tasks",
-            "Tasks that succeeded.", "task");
+            "Tasks that succeeded.");
     private static final Family FAILURES_TOTAL = Family.counter("swarm_task_failures_total", "tasks",
-            "Tasks that failed.", "task");
-    /** The same metric under the name that the alerts in the user documentation use. */
-    private static final Family FAILURES = Family.counter("swarm_task_failures", "tasks", "Tasks that failed.", "task");
+            "Tasks that failed.");
+    private static final Family FAILURES = Family.counter("swarm_task_failures", "tasks",
+            "Tasks that failed, by name. A new name is 0 for its first minute, so that `rate` sees its first failure.",
+            "task");
+    private static final Family ENDED = Family.counter("swarm_tasks_ended_total", "tasks",
+            "Tasks that ended while this replica led. The cause of a failure is `script` or `swarm`.", "outcome",
+            "reason", "cause");
+    private static final Family SUBSCRIBERS = Family.gauge("swarm_hivemind_subscribers", "subscribers",
+            "Subscriptions to events at this replica, over HTTP and on the bus.");
+    private static final Family EXPIRY = Family.gauge("swarm_certificate_expiry_timestamp_seconds", "seconds",
+            "When the certificate of the swarm's services expires, in Unix time. Absent without TLS.");
+    private static final Family LIFETIME = Family.gauge("swarm_certificate_lifetime_seconds", "seconds",
+            "The whole lifetime of that certificate.");
     private static final Family DURATION = Family.histogram("swarm_task_duration_seconds", "seconds",
             "From the beginning of a task's first attempt to its end.", TaskTotals.BOUNDS);
     private static final Family MEAN_DURATION = Family.gauge("avg_task_duration", "seconds",
@@ -72,10 +85,11 @@ final class HivemindMetrics implements LeaderMetrics, RequestMetrics {
             "Share of the electorate's weight that voted, of each decision.", List.of(0.25, 0.5, 0.75, 0.9, 1.0));
     private static final Family UNDECIDED = Family.gauge("swarm_consensus_open", "decisions",
             "Decisions that are not made yet.");
-    static final List<Family> FAMILIES = List.of(COMPLETED, FAILURES_TOTAL, FAILURES, DURATION, AGENTS, QUEUED, RUNNING,
+    static final List<Family> FAMILIES = List.of(COMPLETED, FAILURES_TOTAL, FAILURES, ENDED, DURATION, AGENTS, QUEUED,
+            RUNNING,
             TERM, SUBMITTED, CLIENTS, REQUESTS, REQUEST, TASKS, VOTERS, COMMIT, MEAN_DURATION, QUEUE_DEPTH, PENDING,
             MESSAGES,
-            DECISIONS, BALLOTS, DECIDING, TURNOUT, UNDECIDED);
+            DECISIONS, BALLOTS, DECIDING, TURNOUT, UNDECIDED, SUBSCRIBERS, EXPIRY, LIFETIME);
 
     private final Metrics metrics = new Metrics(FAMILIES);
     private volatile @Nullable Observed last;
@@ -85,12 +99,11 @@ final class HivemindMetrics implements LeaderMetrics, RequestMetrics {
     private volatile TaskTotals totals = TaskTotals.NONE;
     private volatile int undecided;
     private volatile Map<String, Long> decided = Map.of();
-    private final ByTask completed = new ByTask();
-    private final ByTask failed = new ByTask();
+    private final EndedTaskMetrics ended = new EndedTaskMetrics(InstantSource.system());
 
     private record Observed(SwarmState state, Map<String, Integer> declared) {}
 
-    HivemindMetrics() {
+    HivemindMetrics(Certificates certificates) {
         metrics.read(AGENTS, this::agents);
         metrics.read(QUEUED, () -> one(state -> state.queued()));
         metrics.read(RUNNING, () -> one(state -> state.running()));
@@ -102,11 +115,19 @@ final class HivemindMetrics implements LeaderMetrics, RequestMetrics {
         metrics.read(UNDECIDED, () -> one(_ -> undecided));
         metrics.read(DECISIONS, this::outcomes);
         metrics.read(QUEUE_DEPTH, () -> one(state -> state.queued()));
-        metrics.read(COMPLETED, () -> of(completed, totals.completed()));
-        metrics.read(FAILURES_TOTAL, () -> of(failed, totals.failed()));
-        metrics.read(FAILURES, () -> of(failed, totals.failed()));
+        metrics.read(COMPLETED, () -> one(_ -> totals.completed()));
+        metrics.read(FAILURES_TOTAL, () -> one(_ -> totals.failed()));
+        metrics.read(FAILURES, () -> last == null ? Map.of() : ended.failuresByName(totals.failed()));
+        metrics.read(ENDED, ended::byOutcome);
+        metrics.read(EXPIRY, () -> of(certificates, own -> own.getNotAfter().getTime()));
+        metrics.read(LIFETIME,
+                () -> of(certificates, own -> own.getNotAfter().getTime() - own.getNotBefore().getTime()));
         metrics.read(DURATION, this::durations);
         metrics.read(MEAN_DURATION, this::mean);
+    }
+
+    void subscribers(IntSupplier count) {
+        metrics.read(SUBSCRIBERS, () -> Map.of(List.of(), (double) count.getAsInt()));
     }
 
     Metrics metrics() {
@@ -116,10 +137,8 @@ final class HivemindMetrics implements LeaderMetrics, RequestMetrics {
     @Override
     public void ended(Task task) {
         var outcome = task.outcome();
-        if (outcome != null && outcome.phase() == TaskPhase.COMPLETED) {
-            completed.add(task.about().name());
-        } else if (outcome != null && outcome.phase() == TaskPhase.FAILED) {
-            failed.add(task.about().name());
+        if (outcome != null) {
+            ended.ended(task.about().name(), outcome.phase(), outcome.reason());
         }
     }
 
@@ -178,8 +197,10 @@ final class HivemindMetrics implements LeaderMetrics, RequestMetrics {
         pending = waiting;
     }
 
-    private Map<List<String>, Double> of(ByTask named, long total) {
-        return last == null ? Map.of() : named.upTo(total);
+    private static Map<List<String>, Double> of(Certificates certificates, ToLongFunction<X509Certificate> millis) {
+        return certificates.current()
+                .map(own -> Map.of(List.<String>of(), millis.applyAsLong(own) / 1e3))
+                .orElse(Map.of());
     }
 
     private @Nullable Distribution durations() {
@@ -222,32 +243,5 @@ final class HivemindMetrics implements LeaderMetrics, RequestMetrics {
             });
         }
         return values;
-    }
-
-    /**
-     * Ended tasks by name, as counted by this process while it led. The ledger knows the total under all leaders; the difference is
-     * reported without a name.
-     */
-    private static final class ByTask {
-        private final Map<String, Long> counts = new ConcurrentHashMap<>();
-
-        void add(String name) {
-            if (counts.size() < Metrics.MAX_LABEL_VALUES || counts.containsKey(name)) {
-                counts.merge(name, 1L, Long::sum);
-            }
-        }
-
-        Map<List<String>, Double> upTo(long total) {
-            var values = new HashMap<List<String>, Double>();
-            double rest = total;
-            for (var count : counts.entrySet()) {
-                values.put(List.of(count.getKey()), (double) count.getValue());
-                rest -= count.getValue();
-            }
-            if (rest > 0) {
-                values.merge(List.of(Metrics.OTHER), rest, Double::sum);
-            }
-            return values;
-        }
     }
 }

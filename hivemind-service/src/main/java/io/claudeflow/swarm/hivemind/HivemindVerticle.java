@@ -47,7 +47,7 @@ public final class HivemindVerticle extends ServiceVerticle {
     @Override
     protected void wire(Environment environment, StartupSteps steps) {
         var config = HivemindConfig.from(environment);
-        var metrics = new HivemindMetrics();
+        var metrics = new HivemindMetrics(config.certificates());
         var uid = config.group().id().toString();
         var bus = new HivemindBus(new Bus(vertx), uid, config.group().epoch(), config.ordinal(), config.tracer());
         var clientTransport = new GrpcClientTransport(vertx,
@@ -68,6 +68,9 @@ public final class HivemindVerticle extends ServiceVerticle {
         tick = coordinator::tick;
         transport.joinRequests(request -> coordinator.role().join(request));
         http.leader(() -> coordinator.role().services(), () -> coordinator.role().leader());
+        var streams = new ClientStreams(vertx, config, raft.events(), () -> coordinator.ready() && raft.caughtUp(),
+                http);
+        metrics.subscribers(streams::subscribers);
         var monitoring = new MonitoringServer(vertx, config.host(), config.monitoringPort(), this::health,
                 metrics.metrics());
         steps.step("tracing", Future::succeededFuture, _ -> config.tracer().close())
@@ -81,6 +84,7 @@ public final class HivemindVerticle extends ServiceVerticle {
                 .step("bus", () -> bus.start(coordinator::role), _ -> bus.stop())
                 .step("warm-up", () -> warmUpIn(config.timeoutScale().of(WARMUP_MILLIS)),
                         _ -> Future.succeededFuture());
+        streams.addTo(steps);
     }
 
     private static GrpcAgentTransportConfig transport(HivemindConfig config, String group) {

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.ledger.Samples;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
@@ -114,7 +115,9 @@ class MetricsIT {
         assertEquals(30, count(tasks, TaskPhase.CANCELLED));
         await().until(() -> swarm.sum("swarm_tasks_completed_total", "") == completed);
         assertEquals(failed, swarm.sum("swarm_task_failures_total", ""));
-        assertEquals(failed, swarm.sum("swarm_task_failures", ""));
+        // A name is shown as 0 for its first minute.
+        assertTrue(swarm.sum("swarm_task_failures", "") <= failed);
+        assertEquals(failed, swarm.sum("swarm_tasks_ended_total", "cause=\"script\""));
 
         var ran = tasks.stream().filter(task -> task.startedAt() != null).toList();
         double seconds = ran.stream().mapToLong(MetricsIT::millis).sum() / 1_000.0;

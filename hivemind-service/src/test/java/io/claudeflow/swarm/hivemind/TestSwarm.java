@@ -130,6 +130,11 @@ final class TestSwarm implements AutoCloseable {
         Objects.requireNonNull(deployed.remove(ordinal)).shutdown(Duration.ofSeconds(20)).await();
     }
 
+    /** Stops a replica without a handover of its leadership. */
+    void kill(int ordinal) {
+        Objects.requireNonNull(deployed.remove(ordinal)).shutdown(Duration.ZERO).await();
+    }
+
     private Environment environment(int ordinal) {
         return new Environment(Map.ofEntries(Map.entry(MeshVariables.POD_NAME, "demo-hivemind-" + ordinal),
                 Map.entry(MeshVariables.POD_IP, address(ordinal)), Map.entry(MeshVariables.CLUSTER, "demo"),
@@ -137,7 +142,8 @@ final class TestSwarm implements AutoCloseable {
                 Map.entry(HivemindVariables.DATA, "/data-" + ordinal), Map.entry(HivemindVariables.GROUP, "/group"),
                 Map.entry(HivemindVariables.PEER_SECRET, "/secret"), Map.entry(HivemindVariables.LEASE, "1s"),
                 Map.entry(TimeoutScale.VARIABLE, String.valueOf(timeoutScale.times())),
-                Map.entry(HivemindVariables.HEARTBEAT, "100ms")), folder);
+                Map.entry(HivemindVariables.TCP_BRIDGE, "true"), Map.entry(HivemindVariables.HEARTBEAT, "100ms")),
+                folder);
     }
 
     /** The leader, according to the last state on the event bus. */

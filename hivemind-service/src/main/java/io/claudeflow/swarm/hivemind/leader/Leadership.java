@@ -71,6 +71,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
     private final Dispatcher dispatch;
     private final LearnedCosts costs;
     private final AgentSessionHandler agentSessions;
+    private final AgentMessageRouter messages;
     private final SubtaskConditions subtasks;
     private final TaskChangeFeed taskChanges;
     private final MembershipReconciler members;
@@ -115,11 +116,12 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         candidates = new CandidateAnswers(view, log, decisions, needs.answers());
         polls = new BallotTasks(view, submissions, needs.answers());
         var voters = new AwaitedVoters(view, log, stepsByAgent);
+        messages = new AgentMessageRouter(config.cluster(), view, sessions, dispatch::positions, meters, callers,
+                needs.millis());
         agentSessions = new AgentSessionHandler(config, view, log, transport, needs.verifier(), sessions, stepsByAgent,
                 dispatch,
                 new StepReportHandler(log, sessions, progress, dispatch, frames, scripts,
-                        new AgentMessageRouter(config.cluster(), view, sessions, dispatch::positions, meters),
-                        new BallotHandler(decisions, sessions), candidates::digest),
+                        messages, new BallotHandler(decisions, sessions), candidates::digest),
                 frames, voters);
         states = new StatePublisher(needs, view, term, sessions, stepsByAgent, dispatch, decisions);
         commands = new BusCommandHandler(view, log, submissions, taskChanges, decisions,
@@ -127,7 +129,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
                 ledger::certain);
         clients = new ClientSessionHandler(config, view, log, needs.clientTransport(), callers, submissions);
         requests = new TaskService(view, log, callers, submissions, placements, now);
-        services = new LeaderServices(requests, decisions,
+        services = new LeaderServices(requests, decisions, messages,
                 new TopologyReport(view, dispatch::positions, sessions, stepsByAgent)::get);
         load = new LoadPublisher(needs, view, dispatch, candidates);
         lastLoggedTick = now;
@@ -308,6 +310,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         agentSessions.tick(now, wall);
         clients.tick(wall);
         requests.tick(now);
+        messages.tick();
         decisions.tick(now, wall);
         polls.tick(now);
         members.tick(now);
@@ -366,6 +369,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         members.end();
         taskChanges.close();
         requests.end();
+        messages.end();
         decisions.end();
         tickInterval(0);
         meters.observed(null, Map.of());

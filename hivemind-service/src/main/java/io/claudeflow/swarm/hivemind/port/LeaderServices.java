@@ -3,4 +3,5 @@ package io.claudeflow.swarm.hivemind.port;
 import java.util.function.Supplier;
 
 /** The leader's services for requests without a stream; valid for one term. Call on the hive-mind's context. */
-public record LeaderServices(TaskRequests tasks, DecisionRequests decisions, Supplier<TopologyView> formation) {}
+public record LeaderServices(TaskRequests tasks, DecisionRequests decisions, MessageRequests messages,
+        Supplier<TopologyView> formation) {}

@@ -25,6 +25,9 @@ public final class MeshPorts {
     public static final int NEURAL = 7_447;
     /** The autoscaler's HTTP API. */
     public static final int AUTOSCALER = 7_448;
+
+    /** The hive-mind's bridge for bus clients over TCP, if it is turned on. */
+    public static final int TCP_BRIDGE = 7_449;
     /** The Sentinels of a replicated Redis in the previous release. */
     public static final int SENTINEL = 26_379;
     /** etcd's traffic between members. */

@@ -20,6 +20,10 @@ public final class MeshVariables {
     /** The headless Service by which members of the bus find each other, {@code <name>-mesh.<namespace>.svc}. */
     public static final String MESH_SERVICE = ClusterConfig.SERVICE;
 
+    /** The host names of the memory gateway and of the neural service, whether or not the swarm has them. */
+    public static final String MEMORY_HOST = "SWARM_MEMORY_HOST";
+    public static final String NEURAL_HOST = "SWARM_NEURAL_HOST";
+
     /** The port of {@code /healthz}, {@code /readyz} and {@code /metrics}. */
     public static final String MONITORING_PORT = "SWARM_MONITORING_PORT";
     /** The OTLP endpoint of the trace collector; absent: no spans are exported. */

@@ -22,5 +22,8 @@ public final class HivemindVariables {
     public static final String HEARTBEAT = "HIVEMIND_HEARTBEAT";
     public static final String LEASE_GRACE = "HIVEMIND_LEASE_GRACE";
 
+    /** {@code true}: bus clients may connect over TCP. */
+    public static final String TCP_BRIDGE = "HIVEMIND_TCP_BRIDGE";
+
     private HivemindVariables() {}
 }

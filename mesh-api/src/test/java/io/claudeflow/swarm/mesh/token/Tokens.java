@@ -67,6 +67,11 @@ public final class Tokens {
                 .build());
     }
 
+    /** A token that the same issuer has made for another swarm. */
+    public String ofAnotherSwarm() {
+        return sign(claims("pod", "uid", Instant.now().plusSeconds(600)).audience("another").build());
+    }
+
     /** A valid token of a pod, for ten minutes. */
     public String of(String pod, String uid) {
         return sign(claims(pod, uid, Instant.now().plusSeconds(600)).build());

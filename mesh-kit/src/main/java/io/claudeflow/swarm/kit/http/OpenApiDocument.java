@@ -17,7 +17,12 @@ public final class OpenApiDocument implements Handler<RoutingContext> {
 
     /** Reads the description from the package of that class. */
     public OpenApiDocument(Class<?> server) {
-        try (var in = Objects.requireNonNull(server.getResourceAsStream(FILE), FILE)) {
+        this(server, FILE);
+    }
+
+    /** The same for another YAML file, such as an AsyncAPI description. */
+    public OpenApiDocument(Class<?> server, String file) {
+        try (var in = Objects.requireNonNull(server.getResourceAsStream(file), file)) {
             document = HttpReply.of(200, "application/yaml", Buffer.buffer(in.readAllBytes()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

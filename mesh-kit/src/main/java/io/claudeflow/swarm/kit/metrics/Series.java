@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -87,7 +88,8 @@ final class Series {
         var point = known.get(Arrays.asList(labels));
         return point != null
                 ? point
-                : known.computeIfAbsent(capped(List.of(labels)), kept -> create.apply(kept.toArray(String[]::new)));
+                : known.computeIfAbsent(capped(List.of(labels), values),
+                        kept -> create.apply(kept.toArray(String[]::new)));
     }
 
     void read(Supplier<Map<List<String>, Double>> source) {
@@ -101,7 +103,9 @@ final class Series {
 
     private void read(Supplier<Map<List<String>, Double>> source, BiConsumer<Double, String[]> to) {
         var sums = new HashMap<List<String>, Double>();
-        source.get().forEach((labels, value) -> sums.merge(capped(labels), value, Double::sum));
+        // A source may drop label values, so these count towards the limit for one scrape only.
+        var present = family.labels().stream().<Set<String>>map(_ -> new HashSet<>()).toList();
+        source.get().forEach((labels, value) -> sums.merge(capped(labels, present), value, Double::sum));
         sums.forEach((labels, value) -> to.accept(value, labels.toArray(String[]::new)));
     }
 
@@ -123,14 +127,14 @@ final class Series {
         };
     }
 
-    private List<String> capped(List<String> labels) {
+    private List<String> capped(List<String> labels, List<Set<String>> admitted) {
         if (labels.size() != family.labels().size()) {
             throw new IllegalArgumentException(
                     family.name() + ": has labels " + family.labels() + ", but got values " + labels);
         }
         var kept = new ArrayList<String>(labels.size());
         for (int i = 0; i < labels.size(); i++) {
-            var seen = values.get(i);
+            var seen = admitted.get(i);
             var value = labels.get(i);
             boolean known = seen.contains(value) || seen.size() < Metrics.MAX_LABEL_VALUES && seen.add(value);
             kept.add(known ? value : Metrics.OTHER);

@@ -13,9 +13,13 @@ import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +56,18 @@ public record Certificates(@Nullable Path own, @Nullable Path authorities) {
     /** Whether the pod has a certificate. */
     public boolean present() {
         return own != null;
+    }
+
+    /** Reads the pod's certificate from its file; empty: it has none, or it cannot be read at the moment. */
+    public Optional<X509Certificate> current() {
+        if (own == null) {
+            return Optional.empty();
+        }
+        try (var in = Files.newInputStream(own.resolve("tls.crt"))) {
+            return Optional.of((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in));
+        } catch (IOException | CertificateException e) {
+            return Optional.empty();
+        }
     }
 
     /** An identifier for certificate authorities, whatever their order. */

@@ -31,6 +31,11 @@ final class GrpcPorts {
                 .setPort(port)
                 .setTcpKeepAlive(true)
                 .setTcpNoDelay(true)
+                .setMaxWebSocketFrameSize(TransportLimits.WEBSOCKET_FRAME)
+                .setMaxWebSocketMessageSize(TransportLimits.WEBSOCKET_FRAME)
+                // Each compressing connection would hold about 300 KiB.
+                .setPerMessageWebSocketCompressionSupported(false)
+                .setPerFrameWebSocketCompressionSupported(false)
                 .setHandle100ContinueAutomatically(true)
                 .setHttp2ConnectionWindowSize(window)
                 .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(TransportLimits.STREAMS_PER_CONNECTION)

@@ -3,7 +3,9 @@ package io.claudeflow.swarm.hivemind.adapter.grpc;
 import io.claudeflow.swarm.mesh.grpc.GrpcCalls;
 
 /** Limits of the streams of agents, clients and peers, in bytes and milliseconds. */
-final class TransportLimits {
+public final class TransportLimits {
+    /** A larger frame of a bus client is not read, and ends its connection. */
+    public static final int WEBSOCKET_FRAME = 1 << 20;
     /** A client may have many streams on one connection; Vert.x's own limit is 100. */
     static final int STREAMS_PER_CONNECTION = 4_096;
     /** Most agents' streams of one replica; further agents have to connect to another one. */

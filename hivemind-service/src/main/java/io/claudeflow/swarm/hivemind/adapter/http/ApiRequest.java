@@ -7,7 +7,7 @@ import java.util.UUID;
 
 /** A request whose body has been read. Only the leader can verify its token. */
 record ApiRequest(Route route, RoutingContext routing, String token, Buffer body) {
-    /** The task or decision that the path names; empty: none. */
+    /** The task, decision or agent that the path names; empty: none. */
     String id() {
         return routing.pathParams().values().stream().findAny().orElse("");
     }

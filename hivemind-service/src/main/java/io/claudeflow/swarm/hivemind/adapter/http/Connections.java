@@ -47,7 +47,7 @@ final class Connections {
         return vertx.setTimer(idle.toMillis(), _ -> connection.close().onComplete(_ -> closed(connection)));
     }
 
-    private void closed(HttpConnection connection) {
+    void closed(HttpConnection connection) {
         var use = open.remove(connection);
         if (use != null) {
             vertx.cancelTimer(use.timer);

@@ -19,6 +19,7 @@ import io.claudeflow.swarm.kit.tls.Certificates;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
@@ -31,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -82,6 +84,8 @@ public final class HttpApiServer {
     private final LeaderProxy client;
     private Supplier<@Nullable LeaderServices> leads = () -> null;
     private IntSupplier leader = () -> -1;
+    private Handler<RoutingContext> events = RoutingContext::next;
+    private Predicate<HttpServerRequest> eventBus = _ -> false;
     private int requests;
     /** Requests that the leader works on or waits for, also those whose clients have left. */
     private int unanswered;
@@ -111,11 +115,13 @@ public final class HttpApiServer {
         for (var route : Route.values()) {
             var added = Routes.add(routes, route.toString())
                     .handler(routing -> routing.put(ROUTE, route.toString()).next());
-            if (route == Route.DESCRIPTION) {
-                added.handler(new OpenApiDocument(HttpApiServer.class));
-            } else {
-                added.handler(token)
-                        .handler(bodies.handler(route == Route.SUBMIT ? RequestLimits.TASK_BODY : RequestLimits.BODY,
+            int longest = route == Route.SUBMIT ? RequestLimits.TASK_BODY : RequestLimits.BODY;
+            switch (route) {
+                case DESCRIPTION -> added.handler(new OpenApiDocument(HttpApiServer.class));
+                case BUS_DESCRIPTION -> added.handler(new OpenApiDocument(HttpApiServer.class, "asyncapi.yaml"));
+                case EVENTS -> added.handler(routing -> events.handle(routing));
+                default -> added.handler(token)
+                        .handler(bodies.handler(longest,
                                 (routing,
                                         body) -> answer(new ApiRequest(route, routing, token.caller(routing), body))));
             }
@@ -136,13 +142,29 @@ public final class HttpApiServer {
         this.leader = leader;
     }
 
+    /**
+     * Adds what each replica serves without the leader. Call before the start.
+     *
+     * @param events   handles {@code GET /v1/events}
+     * @param eventBus handles a request if it is for the event bus, and returns whether it was
+     */
+    public void streams(Handler<RoutingContext> events, Predicate<HttpServerRequest> eventBus) {
+        this.events = events;
+        this.eventBus = eventBus;
+    }
+
+    /** A connection has become a WebSocket, to which the limits of HTTP connections do not apply. */
+    public void upgraded(HttpConnection connection) {
+        connections.closed(connection);
+    }
+
     /** Handles all requests of a server, and passes those for gRPC to {@code grpc}. Call before the server listens. */
     public void serve(HttpServer server, Handler<HttpServerRequest> grpc) {
         server.connectionHandler(connections::opened).requestHandler(request -> {
             if (isGrpc(request)) {
                 var _ = connections.begun(request);
                 grpc.handle(request);
-            } else {
+            } else if (!eventBus.test(request)) {
                 router.handle(request);
             }
         });
@@ -242,7 +264,8 @@ public final class HttpApiServer {
                 services.decisions().caller(request.token());
                 yield Future.succeededFuture(HttpReply.json(200, TopologyResponse.of(services.formation().get())));
             }
-            case DESCRIPTION -> throw new IllegalStateException("needs no leader");
+            case MESSAGE -> MessageRoute.serve(services.messages(), request, said);
+            case EVENTS, BUS_DESCRIPTION, DESCRIPTION -> throw new IllegalStateException("needs no leader");
         };
     }
 }

@@ -1,11 +1,14 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
+import io.claudeflow.swarm.hivemind.events.EventLog;
+import io.claudeflow.swarm.hivemind.events.EventType;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Query;
 import io.claudeflow.swarm.kit.http.QueryParameters;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.vertx.core.MultiMap;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +64,26 @@ final class Queries {
         var listing = new Listing(parameters.word("state", Decision.State.values()), limit(parameters));
         parameters.finish();
         return listing;
+    }
+
+    /**
+     * Which events to send.
+     *
+     * @param subject null: any
+     * @param since   null: only new events
+     * @param follow  false: the response ends after the last event so far
+     */
+    record Events(Set<EventType> types, @Nullable String subject, @Nullable Duration since, boolean follow) {}
+
+    static Events events(MultiMap said) {
+        var parameters = new QueryParameters(said, Set.of("type", "subject", "since", "follow"));
+        var types = parameters.value("type", "task, step, agent, decision, topology and types such as task.failed",
+                EventType::named);
+        var follow = parameters.value("follow", "true and false", Map.of("true", true, "false", false)::get);
+        var events = new Events(types == null ? Set.of(EventType.values()) : types, said.get("subject"),
+                parameters.duration("since", EventLog.LONGEST), !Boolean.FALSE.equals(follow));
+        parameters.finish();
+        return events;
     }
 
     static Query tasks(MultiMap said) {

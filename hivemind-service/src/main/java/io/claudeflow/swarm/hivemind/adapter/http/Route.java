@@ -18,6 +18,9 @@ enum Route {
     CANCEL_DECISION("POST /v1/decisions/{id}/cancel"), //
     EXTEND("POST /v1/decisions/{id}/extend"), //
     TOPOLOGY("GET /v1/topology"), //
+    MESSAGE("POST /v1/agents/{name}/messages"), //
+    EVENTS("GET /v1/events"), //
+    BUS_DESCRIPTION("GET /v1/asyncapi.yaml"), //
     DESCRIPTION("GET /v1/openapi.yaml");
 
     private final String text;

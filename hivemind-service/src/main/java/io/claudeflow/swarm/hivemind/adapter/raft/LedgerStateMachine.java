@@ -1,8 +1,10 @@
 package io.claudeflow.swarm.hivemind.adapter.raft;
 
 import io.claudeflow.swarm.hivemind.codec.EntryCodec;
+import io.claudeflow.swarm.hivemind.events.EventLog;
 import io.claudeflow.swarm.hivemind.ledger.ApplyResult;
 import io.claudeflow.swarm.hivemind.ledger.Ledger;
+import io.claudeflow.swarm.hivemind.ledger.LedgerEvents;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import java.io.IOException;
 import java.util.Collection;
@@ -62,17 +64,21 @@ final class LedgerStateMachine extends BaseStateMachine {
     private final Observer observer;
     private final long epoch;
     private final ClientId client;
+    private final EventLog eventLog;
     private Ledger ledger;
+    private LedgerEvents events;
     /** The snapshot that is being written; null: none. */
     private @Nullable FutureTask<Long> snapshot;
 
     /** @param client the id under which this process proposes entries */
-    LedgerStateMachine(long epoch, ClientId client, Observer observer) {
+    LedgerStateMachine(long epoch, ClientId client, Observer observer, EventLog eventLog) {
         this.epoch = epoch;
         this.client = client;
         this.observer = observer;
         this.snapshots = new SnapshotFiles();
+        this.eventLog = eventLog;
         this.ledger = new Ledger(LedgerImage.empty(epoch));
+        this.events = new LedgerEvents(LedgerImage.empty(epoch));
     }
 
     @Override
@@ -86,11 +92,12 @@ final class LedgerStateMachine extends BaseStateMachine {
 
     private void load() throws IOException {
         var latest = snapshots.latest();
+        var image = latest == null ? LedgerImage.empty(epoch) : snapshots.read(latest);
+        ledger = new Ledger(image);
+        events = new LedgerEvents(image);
         if (latest != null) {
-            ledger = new Ledger(snapshots.read(latest));
             setLastAppliedTermIndex(latest.getTermIndex());
-        } else {
-            ledger = new Ledger(LedgerImage.empty(epoch));
+            eventLog.continueAt(latest.getIndex() + 1);
         }
     }
 
@@ -115,10 +122,20 @@ final class LedgerStateMachine extends BaseStateMachine {
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         var entry = Objects.requireNonNull(transaction.getLogEntry());
         var proposal = entry.getStateMachineLogEntry();
-        var applied = ledger.apply(EntryCodec.read(proposal.getLogData().asReadOnlyByteBuffer()));
+        var read = EntryCodec.read(proposal.getLogData().asReadOnlyByteBuffer());
+        var applied = ledger.apply(read);
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         observer.applied(applied, proposal.getClientId().equals(client.toByteString()) ? proposal.getCallId() : -1);
+        eventLog.append(entry.getIndex(), read.wallMillis(),
+                events.of(entry.getIndex(), read.wallMillis(), applied.changes()));
         return CompletableFuture.completedFuture(Message.EMPTY);
+    }
+
+    /** Ratis' own entries have no events, but a snapshot may end with one of them. */
+    @Override
+    public void notifyTermIndexUpdated(long term, long index) {
+        super.notifyTermIndexUpdated(term, index);
+        eventLog.pass(index);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.adapter.raft;
 
+import io.claudeflow.swarm.hivemind.events.EventLog;
 import io.claudeflow.swarm.hivemind.ledger.ApplyResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
@@ -45,8 +46,10 @@ public final class RaftLedgerLog implements LedgerLog {
     private final RaftGroupId group;
     private final ClientId client = ClientId.randomId();
     private final LoggedClock clock = new LoggedClock(System::nanoTime, System::currentTimeMillis);
+    private final EventLog events = new EventLog();
     private final ProposalBatcher proposals;
     private final ReplicaVolume volume;
+    private final VolumeSpace space;
     private final JoinGroupTransport joinTransport;
     private volatile @Nullable Running running;
     private @Nullable MembershipJoiner joining;
@@ -60,7 +63,6 @@ public final class RaftLedgerLog implements LedgerLog {
      */
     private boolean complete;
     private volatile boolean stopping;
-    private volatile boolean full;
     private volatile boolean caughtUp;
 
     private record Running(Context context, Listener listener, RaftServer server, WorkerExecutor executor,
@@ -74,6 +76,7 @@ public final class RaftLedgerLog implements LedgerLog {
         this.snapshotEntries = snapshotEntries;
         this.group = RaftGroupId.valueOf(config.group());
         this.volume = new ReplicaVolume(config);
+        this.space = new VolumeSpace(vertx, volume, config.data());
         this.complete = !config.founding();
         this.proposals = new ProposalBatcher(config.epoch(), clock, () -> ThreadLocalRandom.current().nextLong(),
                 this::send);
@@ -86,7 +89,8 @@ public final class RaftLedgerLog implements LedgerLog {
                 START.toNanos(), TimeUnit.NANOSECONDS);
         opening = executor.executeBlocking(() -> {
             var identity = volume.claim();
-            full = volume.full();
+            space.read();
+            new EventFile(config.data()).readInto(events);
             return identity;
         }).compose(identity -> {
             if (stopping) {
@@ -117,8 +121,8 @@ public final class RaftLedgerLog implements LedgerLog {
 
     private Future<Void> open(Context context, Listener listener, WorkerExecutor executor, String peer) {
         var answers = new FollowerContact();
-        opening = executor.executeBlocking(() -> RaftServers.open(config, snapshotEntries, peer,
-                new LedgerStateMachine(config.epoch(), client, new Posted(context, listener, peer)), answers))
+        var machine = new LedgerStateMachine(config.epoch(), client, new Posted(context, listener, peer), events);
+        opening = executor.executeBlocking(() -> RaftServers.open(config, snapshotEntries, peer, machine, answers))
                 .compose(server -> {
                     long watch = AlignedTimers.every(vertx, WATCH_MS, this::watch);
                     // Set before the start, because an election may be over before the start completes.
@@ -178,6 +182,7 @@ public final class RaftLedgerLog implements LedgerLog {
         now.appender().close();
         return now.executor().<Void>executeBlocking(() -> {
             now.server().close();
+            new EventFile(config.data()).write(events);
             return null;
         }).eventually(() -> now.executor().close());
     }
@@ -200,7 +205,7 @@ public final class RaftLedgerLog implements LedgerLog {
 
     @Override
     public boolean full() {
-        return full;
+        return space.full();
     }
 
     @Override
@@ -218,6 +223,11 @@ public final class RaftLedgerLog implements LedgerLog {
         var now = running;
         caughtUp |= now != null && now.members().caughtUp();
         return caughtUp;
+    }
+
+    /** The recent events of this replica. */
+    public EventLog events() {
+        return events;
     }
 
     /** How far a replica has committed, as the leader knows; -1: unknown. */
@@ -260,18 +270,7 @@ public final class RaftLedgerLog implements LedgerLog {
         if (leading) {
             now.members().renewSilent(WATCH_MS);
         }
-        vertx.executeBlocking(volume::full, false).onSuccess(filled -> {
-            if (filled && !full) {
-                LOG.atWarn()
-                        .addKeyValue("volume", config.data())
-                        .log("the volume is nearly full: new tasks are refused until there is room");
-            }
-            full = filled;
-        })
-                .onFailure(cause -> LOG.atWarn()
-                        .addKeyValue("volume", config.data())
-                        .setCause(cause)
-                        .log("the volume's room cannot be read"));
+        space.check();
     }
 
     /** Moves calls from Ratis' threads to the context, in their order. */

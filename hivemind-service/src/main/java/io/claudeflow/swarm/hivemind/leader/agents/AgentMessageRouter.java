@@ -1,9 +1,12 @@
 package io.claudeflow.swarm.hivemind.leader.agents;
 
+import com.google.protobuf.ByteString;
+import io.claudeflow.swarm.hivemind.leader.callers.CallerAuthenticator;
 import io.claudeflow.swarm.hivemind.leader.connections.ConnectedAgents;
 import io.claudeflow.swarm.hivemind.leader.term.LeaderMetrics;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.port.MessageRequests;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.hivemind.topology.Positions;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -13,43 +16,82 @@ import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Message;
 import io.claudeflow.swarm.mesh.agent.v1.Received;
 import io.claudeflow.swarm.mesh.agent.v1.Relayed;
+import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards messages between agents along the edges of the topology, without storing them. The receiver acknowledges a message; until then
- * the sender repeats it, also to a new leader.
+ * the sender repeats it, also to a new leader. A person may send a message to any agent.
  */
-public final class AgentMessageRouter {
+public final class AgentMessageRouter implements MessageRequests {
     private static final int MAX_PAYLOAD_BYTES = 64 * 1024;
     /** Most bytes of a message to all, summed over all receivers. */
     private static final long MAX_BROADCAST_BYTES = 8L << 20;
     private static final int SHOWN = 5;
+    /** The sender's name in the message of a person; no agent can have it. */
+    private static final String PERSON = "(user)";
 
     private final String cluster;
     private final LedgerView view;
     private final ConnectedAgents sessions;
     private final Supplier<Positions> positions;
     private final LeaderMetrics meters;
+    private final CallerAuthenticator callers;
+    private final LongSupplier millis;
+    private final ClientMessages ofClients = new ClientMessages();
 
     public AgentMessageRouter(String cluster, LedgerView view, ConnectedAgents sessions,
-            Supplier<Positions> positions, LeaderMetrics meters) {
+            Supplier<Positions> positions, LeaderMetrics meters, CallerAuthenticator callers, LongSupplier millis) {
         this.cluster = cluster;
         this.view = view;
         this.sessions = sessions;
         this.positions = positions;
         this.meters = meters;
+        this.callers = callers;
+        this.millis = millis;
+    }
+
+    @Override
+    public Future<Delivered> send(String token, Draft draft, Duration wait) {
+        var agentUid = callers.of(token).agentUid();
+        var message = Message.newBuilder()
+                .setId(draft.id())
+                .setTo(draft.agent())
+                .setTopic(draft.topic())
+                .setPayload(ByteString.copyFromUtf8(draft.text()))
+                .setAsks(!wait.isZero())
+                .build();
+        requireSmall(message);
+        var self = agentUid == null ? null : view.agent(agentUid);
+        var receiver = receiver(agentUid == null ? null : sender(agentUid), message);
+        var delivered = ofClients.await(draft.id(), receiver, wait, millis.getAsLong());
+        sessions.tell(receiver.uid(), delivery(self == null ? PERSON : self.name(), ClientMessages.SENDER, message));
+        return delivered;
+    }
+
+    public void tick() {
+        ofClients.tick(millis.getAsLong());
+    }
+
+    public void end() {
+        ofClients.end();
     }
 
     /** Forwards an agent's message to another agent, or to all neighbours. */
     void take(String agentUid, Message message) {
         var answer = Relayed.newBuilder().setId(message.getId());
         try {
-            int agents = handOn(agentUid, message);
-            if (!message.getTo().isEmpty()) {
+            // A person may have stopped waiting for the answer.
+            boolean toClient = ofClients.answered(agentUid, message) || message.getTo().equals(PERSON);
+            int agents = toClient ? 1 : handOn(agentUid, message);
+            if (!toClient && !message.getTo().isEmpty()) {
                 // The receiver acknowledges it.
                 return;
             }
@@ -66,6 +108,10 @@ public final class AgentMessageRouter {
     void received(Received received) {
         boolean taken = received.getCode().isEmpty();
         meters.message(taken ? "taken" : "refused");
+        if (received.getFromUid().equals(ClientMessages.SENDER)) {
+            ofClients.received(received);
+            return;
+        }
         sessions.tell(received.getFromUid(),
                 GatewayFrame.newBuilder()
                         .setRelayed(Relayed.newBuilder()
@@ -91,21 +137,30 @@ public final class AgentMessageRouter {
     private int handOn(String agentUid, Message message) {
         var from = sender(agentUid);
         var self = Objects.requireNonNullElse(view.agent(agentUid), from);
+        requireSmall(message);
         int size = message.getPayload().size();
-        if (size > MAX_PAYLOAD_BYTES) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "a message has " + size + " bytes, allowed are " + MAX_PAYLOAD_BYTES);
-        }
         var receivers = message.getTo().isEmpty() ? neighbours(from) : List.of(receiver(from, message));
         if ((long) size * receivers.size() > MAX_BROADCAST_BYTES) {
             throw new SwarmException(ErrorCode.INVALID, size + " bytes for each of " + receivers.size()
                     + " agents are more than " + MAX_BROADCAST_BYTES + " together");
         }
-        var frame = GatewayFrame.newBuilder()
-                .setDelivery(Delivery.newBuilder().setFrom(self.name()).setFromUid(agentUid).setMessage(message))
-                .build();
+        var frame = delivery(self.name(), agentUid, message);
         receivers.forEach(receiver -> sessions.tell(receiver.uid(), frame));
         return receivers.size();
+    }
+
+    private static void requireSmall(Message message) {
+        int size = message.getPayload().size();
+        if (size > MAX_PAYLOAD_BYTES) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "a message has " + size + " bytes, allowed are " + MAX_PAYLOAD_BYTES);
+        }
+    }
+
+    private static GatewayFrame delivery(String from, String fromUid, Message message) {
+        return GatewayFrame.newBuilder()
+                .setDelivery(Delivery.newBuilder().setFrom(from).setFromUid(fromUid).setMessage(message))
+                .build();
     }
 
     /** All connected agents to which an edge leads. */
@@ -118,7 +173,8 @@ public final class AgentMessageRouter {
                 .toList();
     }
 
-    private Agent receiver(Agent from, Message message) {
+    /** @param from null: a person */
+    private Agent receiver(@Nullable Agent from, Message message) {
         var now = positions.get();
         var name = message.getTo();
         var to = now.named(name).or(() -> now.named(cluster + "-" + name)).orElse(null);
@@ -140,8 +196,8 @@ public final class AgentMessageRouter {
                     ? new SwarmException(ErrorCode.UNAVAILABLE, name + " is lost at the moment")
                     : new SwarmException(ErrorCode.NOT_FOUND, "the swarm has no agent " + name);
         }
-        boolean back = !message.getAnswers().isEmpty() && now.shape().joined(to, from);
-        if (!now.shape().joined(from, to) && !back) {
+        boolean back = from != null && !message.getAnswers().isEmpty() && now.shape().joined(to, from);
+        if (from != null && !now.shape().joined(from, to) && !back) {
             throw new SwarmException(TaskRequests.TOPOLOGY_FORBIDS, forbidden(now, from, to));
         }
         if (sessions.of(to.uid()) == null) {

@@ -607,6 +607,65 @@ paths:
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '503': {$ref: '#/components/responses/Later'}
+  /v1/agents/{name}/messages:
+    post:
+      operationId: sendMessage
+      summary: Sends a message to an agent, whose scripts read it with `swarm-agent recv`.
+      description: |
+        With `wait` the message is a question, and the response has what a script answers with `swarm-agent reply`. A person may send to any
+        agent, and an agent along the edges of the topology. After a 503 the agent may have the message; it takes each requestId once.
+      parameters:
+        - {name: name, in: path, required: true, description: "The agent's name, with or without that of the swarm.", schema: {type: string}}
+        - $ref: '#/components/parameters/wait'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewMessage'}
+      responses:
+        '200':
+          description: The agent has the message, or has answered it.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Delivered'}
+        '400': {$ref: '#/components/responses/Unreadable'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {description: The swarm has no such agent.}
+        '422': {description: The text has more than 64 KiB.}
+        '503': {$ref: '#/components/responses/Later'}
+  /v1/events:
+    get:
+      operationId: events
+      summary: Streams what happens to tasks, steps, agents, decisions and the topology.
+      description: |
+        Server-sent events without a name, each with a CloudEvent as its data; /v1/asyncapi.yaml has the schema. An event named `resync` says
+        that events were missed. Every replica has the same events with the same ids, for an hour and at most 100,000 of them.
+      parameters:
+        - {name: Last-Event-ID, in: header, description: Continues after this event. It takes precedence over since., schema: {type: string}}
+        - {name: since, in: query, description: "How far to go back, at most 1h. Default: only new events.", schema: {$ref: '#/components/schemas/Duration'}}
+        - {name: type, in: query, description: "Types or their first parts, separated by commas: `agent,task.failed`.", schema: {type: string}}
+        - {name: subject, in: query, description: "The name or UID of a task, an agent or a decision.", schema: {type: string}}
+        - {name: follow, in: query, description: With false the response ends after the last event so far., schema: {type: boolean, default: true}}
+      responses:
+        '200':
+          description: The events that the caller may see. The stream ends when the token expires or the replica stops.
+          content:
+            text/event-stream: {schema: {type: string}}
+        '400': {$ref: '#/components/responses/Unreadable'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Later'}
+  /v1/asyncapi.yaml:
+    get:
+      operationId: busDescription
+      summary: The addresses of the event bus for clients.
+      security: []
+      responses:
+        '200':
+          description: AsyncAPI 3.0.
+          content:
+            application/yaml: {schema: {type: string}}
   /v1/openapi.yaml:
     get:
       operationId: description
@@ -719,6 +778,20 @@ components:
                   4a2f1f0e-7f0b-4a53-9a0e-0f8f3c9f6a51, it stays one task"
                 code: Indeterminate
   schemas:
+    NewMessage:
+      type: object
+      additionalProperties: false
+      required: [text]
+      properties:
+        requestId: {type: string, minLength: 1, maxLength: 36}
+        topic: {type: string, minLength: 1, maxLength: 253, description: "For `swarm-agent recv --topic`."}
+        text: {type: string, maxLength: 65536}
+    Delivered:
+      type: object
+      required: [agent]
+      properties:
+        agent: {type: string}
+        answer: {type: string}
     DecisionState:
       enum: [Scheduled, Open, Provisional, Closed]
       description: Scheduled while voters work on what they vote about; Provisional while it may be vetoed.

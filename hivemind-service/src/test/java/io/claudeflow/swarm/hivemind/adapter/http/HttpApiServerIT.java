@@ -165,9 +165,11 @@ class HttpApiServerIT {
     private HttpServer start(int replica, RequestLimits bounds) throws Exception {
         var door = new HttpApiServer(vertx, n -> SocketAddress.inetSocketAddress(port(n), "127.0.0.1"),
                 (route, status, _) -> measured.add(route + " " + status), Certificates.NONE, bounds);
-        var services = replica == 0 ? null : new LeaderServices(service, new NoDecisions(), () -> {
-            throw new AssertionError("nobody asks");
-        });
+        var services = replica == 0
+                ? null
+                : new LeaderServices(service, new NoDecisions(), (_, _, _) -> Future.failedFuture("unused"), () -> {
+                    throw new AssertionError("nobody asks");
+                });
         door.leader(() -> leader == replica ? services : null, () -> leader);
         var server = vertx.createHttpServer();
         door.serve(server, request -> request.response()

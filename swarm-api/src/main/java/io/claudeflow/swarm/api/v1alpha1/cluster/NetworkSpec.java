@@ -20,7 +20,15 @@ public record NetworkSpec(
                 + " DNS), or whom beside these: egress rules as in a NetworkPolicy.") //
         @Nullable EgressSpec egress,
         @JsonPropertyDescription("Who may reach the APIs for users: the gateway and the memory API.") //
-        @Nullable IngressSpec ingress) {
+        @Nullable IngressSpec ingress,
+        @JsonPropertyDescription("Whether event-bus clients may also connect over TCP, on port 7449 of the hive-mind."
+                + " Default false.") //
+        @Nullable Boolean tcpBridge) {
+    /** Without the TCP bridge. */
+    public NetworkSpec(@Nullable EgressSpec egress, @Nullable IngressSpec ingress) {
+        this(egress, ingress, null);
+    }
+
     /** The clients that may reach the swarm. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -1,0 +1,164 @@
+package io.claudeflow.swarm.hivemind.events;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The recent events of one replica. The thread that applies the Raft log appends them. Readers keep their own positions, so a slow reader
+ * costs no memory and delays nobody. Any thread.
+ */
+public final class EventLog {
+    /** An event is dropped when there are that many newer ones, or when it is that old. */
+    public static final int MOST = 100_000;
+    public static final Duration LONGEST = Duration.ofHours(1);
+
+    private static final long UNKNOWN = Long.MAX_VALUE;
+
+    private final @Nullable SwarmEvent[] ring = new SwarmEvent[MOST];
+    /** The running numbers of the oldest event and of the next one. */
+    private long first;
+    private long end;
+    private EventId floor = new EventId(0, 0);
+    private long floorMillis;
+    private long nextIndex;
+    private volatile Runnable listener = () -> {};
+
+    /**
+     * All that a log holds.
+     *
+     * @param floor       events up to this place are missing
+     * @param floorMillis events up to this time may be missing
+     * @param nextIndex   the entry that follows the last one that was appended
+     */
+    public record Content(EventId floor, long floorMillis, long nextIndex, List<SwarmEvent> events) {
+        public Content {
+            events = List.copyOf(events);
+        }
+    }
+
+    /**
+     * Consecutive events.
+     *
+     * @param next the place from which to continue
+     * @param more whether further events follow already
+     */
+    public record Page(List<SwarmEvent> events, EventId next, boolean more) {}
+
+    /**
+     * The place before the events of a time span.
+     *
+     * @param complete false: the first of them were dropped
+     */
+    public record Start(EventId after, boolean complete) {}
+
+    /** Sets what is called after events were appended, on the appending thread. It has to be fast. */
+    public void onAppend(Runnable called) {
+        listener = called;
+    }
+
+    /** Appends the events of an entry. An entry that is applied again after a restart is ignored. */
+    public void append(long index, long millis, List<SwarmEvent> events) {
+        synchronized (this) {
+            if (index < nextIndex) {
+                return;
+            }
+            nextIndex = index + 1;
+            floorMillis = floorMillis == UNKNOWN ? millis : floorMillis;
+            while (first < end && at(first).millis() < millis - LONGEST.toMillis()) {
+                dropOldest();
+            }
+            events.forEach(this::add);
+        }
+        if (!events.isEmpty()) {
+            listener.run();
+        }
+    }
+
+    /** Passes an entry that is not one of the ledger's. */
+    public synchronized void pass(long index) {
+        nextIndex = Math.max(nextIndex, index + 1);
+    }
+
+    private void add(SwarmEvent event) {
+        if (end - first == MOST) {
+            dropOldest();
+        }
+        ring[(int) (end++ % MOST)] = event;
+    }
+
+    private void dropOldest() {
+        var oldest = at(first);
+        floor = oldest.id();
+        floorMillis = oldest.millis();
+        ring[(int) (first++ % MOST)] = null;
+    }
+
+    private SwarmEvent at(long number) {
+        return Objects.requireNonNull(ring[(int) (number % MOST)]);
+    }
+
+    /** The ledger continues at that entry, after a snapshot. If this skips entries, all older events are dropped: there is never a gap. */
+    public synchronized void continueAt(long index) {
+        if (index > nextIndex) {
+            restore(new Content(new EventId(index, 0), UNKNOWN, index, List.of()));
+        }
+    }
+
+    /** The place after all events so far. */
+    public synchronized EventId head() {
+        return new EventId(nextIndex, 0);
+    }
+
+    public synchronized Start since(long millis) {
+        var after = floor;
+        for (long number = first; number < end && at(number).millis() < millis; number++) {
+            after = at(number).id();
+        }
+        return new Start(after, floorMillis < millis);
+    }
+
+    /** The next events after that place; null: some of them were dropped. */
+    public synchronized @Nullable Page after(EventId last, int most) {
+        if (floor.isAfter(last)) {
+            return null;
+        }
+        long from = firstAfter(last);
+        long to = Math.min(end, from + most);
+        var events = LongStream.range(from, to).mapToObj(this::at).toList();
+        return to < end
+                ? new Page(events, events.getLast().id(), true)
+                : new Page(events, last.isAfter(head()) ? last : head(), false);
+    }
+
+    private long firstAfter(EventId last) {
+        long low = first;
+        long high = end;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (at(middle).id().isAfter(last)) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    public synchronized Content content() {
+        return new Content(floor, floorMillis, nextIndex, LongStream.range(first, end).mapToObj(this::at).toList());
+    }
+
+    /** Replaces all that this log holds. */
+    public synchronized void restore(Content content) {
+        while (first < end) {
+            dropOldest();
+        }
+        floor = content.floor();
+        floorMillis = content.floorMillis();
+        nextIndex = content.nextIndex();
+        content.events().forEach(this::add);
+    }
+}
