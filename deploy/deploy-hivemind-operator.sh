@@ -5,18 +5,19 @@
 #
 #   --namespace NAME   serve this namespace alone, with rights in it alone; by default the operator serves all, from swarm-system
 #   --ha               three operators, of which one works and another takes over within seconds, with the requests of production
+#   --with-monitoring  also a small Prometheus and Grafana in the namespace monitoring, with the alerts and dashboards of all swarms
 #   --image IMAGE      the operator's own image; the release's by default
 #   --set NAME=VALUE   a variable of the operator, for example OPERATOR_REDIS_IMAGE=registry.example.com/redis:7.2; may be repeated
 #   --dry-run          let the cluster check every object, and change nothing
 #   --timeout TIME     how long to wait until it runs; 120s by default
-#   --uninstall        remove the operator; definitions, SwarmClusters and what they run stay
+#   --uninstall        remove the operator and its monitoring; definitions, SwarmClusters and what they run stay
 #   --purge            with --uninstall: delete all SwarmClusters and their data first, then the operator, then the definitions
 #   -h, --help         this text
 set -eo pipefail # and no -u: the bash of macOS takes an empty array for none
 
 manifests=$(cd "$(dirname "${BASH_SOURCE[0]}")/../k8s" && pwd -P)
 namespace=swarm-system deployment=deployment/swarm-operator
-dry=() variables=() components=() image='' timeout=120s action=install purge='' alone=''
+dry=() variables=() components=() image='' timeout=120s action=install purge='' alone='' monitoring=''
 
 die() {
   printf 'deploy: %s\n' "$*" >&2
@@ -27,6 +28,7 @@ while [ $# -gt 0 ]; do
   case $1 in
     --namespace) value "$@"; namespace=$2 alone=yes; shift ;;
     --ha) components+=(high-availability) ;;
+    --with-monitoring) monitoring=yes ;;
     --image) value "$@"; image=$2; shift ;;
     --set) value "$@"; [[ $2 == OPERATOR_*=* ]] || die "--set: '$2' has to be OPERATOR_<NAME>=VALUE"; variables+=("$2"); shift ;;
     --dry-run) dry=(--dry-run=server) ;;
@@ -84,11 +86,30 @@ END
   rm -r "$folder"
 }
 
-there() { kubectl get namespace "$namespace" >/dev/null 2>&1; }
+there() { kubectl get namespace "${1:-$namespace}" >/dev/null 2>&1; }
+
+monitoring_objects() { sed "s/\"swarm-system\"/\"$namespace\"/" "$manifests/monitoring/stack.yaml"; }
+
+install_monitoring() {
+  if ! there monitoring; then
+    [ ${#dry[@]} -eq 0 ] || { echo "Prometheus and Grafana can be checked when there is a namespace monitoring."; return; }
+    kubectl create namespace monitoring
+  fi
+  [ -z "$(kubectl -n monitoring get services --field-selector metadata.name=grafana -l 'app.kubernetes.io/part-of!=swarm-monitoring' -o name)" ] ||
+    die "the namespace monitoring has another Grafana already: leave out --with-monitoring, and see docs/observability.md"
+  monitoring_objects | kubectl apply --server-side --force-conflicts "${dry[@]}" -f -
+}
+
+# Only if it serves this operator: another one may serve another namespace.
+uninstall_monitoring() {
+  [ "$(kubectl -n monitoring get rolebinding swarm-monitoring-files -o 'jsonpath={.subjects[0].namespace}' 2>/dev/null)" != "$namespace" ] ||
+    monitoring_objects | kubectl delete --ignore-not-found "${dry[@]}" -f -
+}
 
 install() {
   # Server-side: the definitions are longer than what kubectl notes of an object that it applies itself.
   local apply=(kubectl apply --server-side --force-conflicts "${dry[@]}")
+  [ -z "$monitoring" ] || install_monitoring
   "${apply[@]}" -f "$manifests/crds"
   if [ ${#dry[@]} -gt 0 ]; then
     if there; then objects | "${apply[@]}" -f -; else echo "The operator's objects can be checked when there is a namespace $namespace."; fi
@@ -111,6 +132,7 @@ The operator runs. Next:
   kubectl apply$where -f examples/hivemind-cluster.yaml
   kubectl get$where swarmclusters,swarmagents
 END
+  [ -z "$monitoring" ] || echo "  kubectl port-forward -n monitoring svc/grafana 3000:3000"
 }
 
 # KIND SCOPE...: with one request for each namespace; `kubectl delete --all` deletes five objects a second.
@@ -139,6 +161,7 @@ uninstall() {
     [ ${#dry[@]} -gt 0 ] || kubectl wait --for=delete pods,jobs,deployments,statefulsets "${scope[@]}" \
       -l swarm.claudeflow.io/cluster --timeout="$timeout" >/dev/null || true
   fi
+  uninstall_monitoring
   objects | kubectl delete --ignore-not-found "${dry[@]}" -f -
   if [ -n "$purge" ] && [ -z "$alone" ]; then
     kubectl delete --ignore-not-found "${dry[@]}" -f "$manifests/crds"

@@ -39,6 +39,7 @@
     <resources>
       <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
       <resource><directory>${project.basedir}/../k8s/kustomize/base</directory><excludes><exclude>kustomization.yaml</exclude></excludes><targetPath>META-INF/swarm/operator</targetPath></resource>
+      <resource><directory>${project.basedir}/../k8s/monitoring</directory><targetPath>META-INF/swarm/monitoring</targetPath></resource>
     </resources>
     <plugins>
       <!-- The classes in picocli's jar are of Java 5, and Java's AOT cache takes none that old: they are compiled here. -->

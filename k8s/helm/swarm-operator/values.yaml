@@ -11,3 +11,6 @@ resources:
 nodeSelector: {}
 tolerations: []
 podMonitor: true
+monitoring:
+  install: false
+  labels: {}

@@ -42,6 +42,13 @@ rules:
 - apiGroups: [""]
   resources: [configmaps, serviceaccounts, services]
   verbs: [get, list, watch, create, patch]
+# Dashboards and alert rules, which go when the spec no longer asks for them.
+- apiGroups: [""]
+  resources: [configmaps]
+  verbs: [delete]
+- apiGroups: [monitoring.coreos.com]
+  resources: [prometheusrules]
+  verbs: [get, create, patch, delete]
 # No list and no watch: passwords and certificates are looked up by name.
 - apiGroups: [""]
   resources: [secrets]

@@ -73,6 +73,11 @@ spec:
         {{- if ne .Values.pullPolicy "IfNotPresent" }}
         - {name: OPERATOR_IMAGE_PULL_POLICY, value: {{ .Values.pullPolicy }}}
         {{- end }}
+        {{- with (.Values.monitoring).labels }}
+        {{- $pairs := list }}
+        {{- range $name, $value := . }}{{ $pairs = append $pairs (printf "%s=%s" $name $value) }}{{ end }}
+        - {name: OPERATOR_MONITORING_LABELS, value: {{ join "," $pairs | quote }}}
+        {{- end }}
         {{- range $name, $image := .Values.images }}
         - name: OPERATOR_{{ if ne $name "operator" }}{{ $name | snakecase | upper }}_{{ end }}IMAGE
           value: {{ $image | quote }}

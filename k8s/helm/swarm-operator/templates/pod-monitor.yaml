@@ -4,13 +4,16 @@ kind: PodMonitor
 metadata:
   name: swarm
   namespace: {{ .Release.Namespace }}
-  labels: {app.kubernetes.io/name: swarm-operator, app.kubernetes.io/part-of: swarm, component: operator}
+  labels: {{ merge (dict "app.kubernetes.io/name" "swarm-operator" "app.kubernetes.io/part-of" "swarm" "component" "operator") (default dict (.Values.monitoring).labels) | toJson }}
 spec:
   {{- if not .Values.oneNamespace }}
   namespaceSelector: {any: true}
   {{- end }}
   selector:
     matchLabels: {app.kubernetes.io/part-of: swarm}
+  podTargetLabels: [component]
   podMetricsEndpoints:
-  - {port: metrics}
+  - port: metrics
+    relabelings:
+    - {sourceLabels: [__meta_kubernetes_pod_label_swarm_claudeflow_io_cluster], targetLabel: swarm}
 {{- end }}

@@ -8,5 +8,8 @@ spec:
   namespaceSelector: {any: true}
   selector:
     matchLabels: {app.kubernetes.io/part-of: swarm}
+  podTargetLabels: [component]
   podMetricsEndpoints:
-  - {port: metrics}
+  - port: metrics
+    relabelings:
+    - {sourceLabels: [__meta_kubernetes_pod_label_swarm_claudeflow_io_cluster], targetLabel: swarm}

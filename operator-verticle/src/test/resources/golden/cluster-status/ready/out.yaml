@@ -45,14 +45,6 @@ conditions:
   status: "True"
   type: "AutoscalingReady"
 - lastTransitionTime: "2026-01-02T03:04:05Z"
-  message: "spec.monitoring: the pods serve metrics and send traces to tracing.endpoint,\
-    \ but this release makes no dashboards or alert rules and does not change the\
-    \ metrics' port."
-  observedGeneration: 1
-  reason: "NotAvailable"
-  status: "False"
-  type: "MonitoringReady"
-- lastTransitionTime: "2026-01-02T03:04:05Z"
   message: "spec.hiveMind: the ledger of tasks and agents runs, and models are synchronised,\
     \ but no other knowledge (enabled, syncInterval)."
   observedGeneration: 1

@@ -643,6 +643,10 @@ spec:
           value: "/etc/hivemind/group"
         - name: "HIVEMIND_PEER_SECRET"
           value: "/etc/hivemind/peer"
+        - name: "SWARM_MEMORY_HOST"
+          value: "research-swarm-memory-gateway.lab.svc"
+        - name: "SWARM_NEURAL_HOST"
+          value: "research-swarm-neural.lab.svc"
         image: "hivemind:1"
         imagePullPolicy: "IfNotPresent"
         livenessProbe:
@@ -987,6 +991,10 @@ spec:
           periodSeconds: 10
           timeoutSeconds: 10
         name: "supervisor"
+        ports:
+        - containerPort: 9090
+          name: "metrics"
+          protocol: "TCP"
         readinessProbe:
           failureThreshold: 3
           httpGet:
@@ -1617,6 +1625,8 @@ spec:
       protocol: "TCP"
     - port: 7444
       protocol: "TCP"
+    - port: 7443
+      protocol: "TCP"
   - from:
     - podSelector:
         matchLabels:
@@ -1798,6 +1808,14 @@ spec:
     - port: 7446
       protocol: "TCP"
   - from:
+    - podSelector:
+        matchLabels:
+          component: "hivemind"
+          swarm.claudeflow.io/cluster: "research-swarm"
+    ports:
+    - port: 7446
+      protocol: "TCP"
+  - from:
     - namespaceSelector: {}
     ports:
     - port: 9090
@@ -1917,6 +1935,14 @@ spec:
           component: "job"
           swarm.claudeflow.io/cluster: "research-swarm"
     - podSelector: {}
+    ports:
+    - port: 7447
+      protocol: "TCP"
+  - from:
+    - podSelector:
+        matchLabels:
+          component: "hivemind"
+          swarm.claudeflow.io/cluster: "research-swarm"
     ports:
     - port: 7447
       protocol: "TCP"

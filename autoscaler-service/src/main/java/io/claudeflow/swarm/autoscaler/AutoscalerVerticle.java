@@ -38,6 +38,7 @@ public final class AutoscalerVerticle extends ServiceVerticle {
         var clusterUid = settings.text(MeshVariables.CLUSTER_UID);
         var host = settings.text(MeshVariables.POD_IP);
         var certificates = Certificates.from(settings, environment);
+        int monitoringPort = settings.port(MeshVariables.MONITORING_PORT, MeshPorts.MONITORING);
         settings.check();
 
         var clock = InstantSource.system();
@@ -54,7 +55,7 @@ public final class AutoscalerVerticle extends ServiceVerticle {
         var callers = new CallerAuthenticator(cluster, new JwtVerifier(clock), clock);
         var credentials = new CredentialsFeed(bus, clusterUid, callers);
         var http = new HttpApiServer(vertx, callers, autoscaler, log, trace);
-        var monitoring = new MonitoringServer(vertx, host, MeshPorts.MONITORING, this::health,
+        var monitoring = new MonitoringServer(vertx, host, monitoringPort, this::health,
                 AutoscalerMetrics.of(log));
 
         steps.step("monitoring", monitoring::start, _ -> monitoring.stop())

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.operator;
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.operator.cluster.SwarmClusterReconciler;
+import io.claudeflow.swarm.operator.cluster.adapter.monitoring.MonitoringSync;
 import io.claudeflow.swarm.operator.cluster.unresolved.UnresolvedAgents;
 import io.claudeflow.swarm.operator.cluster.unresolved.UnresolvedMemories;
 import io.claudeflow.swarm.operator.cluster.unresolved.UnresolvedTasks;
@@ -12,7 +13,6 @@ import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
 import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
 import java.time.Clock;
-import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 
@@ -30,7 +30,7 @@ final class ClusterOperator {
         this.controllers = new Controllers(api.client(), Labels.CLUSTER_OPERATOR, settings.namespace(), threads, lost)
                 .add(new SwarmClusterReconciler(settings.images(), settings.meshOperators(), settings.issuance(),
                         settings.podNamespace(),
-                        clusters, agents, eventRecorder, clock))
+                        clusters, agents, new MonitoringSync(settings.monitoring(), clock), eventRecorder, clock))
                 .add(new UnresolvedAgents(clusters, agents, clock))
                 .add(new UnresolvedTasks(clusters, clock))
                 .add(new UnresolvedMemories(clusters, clock));
@@ -49,9 +49,5 @@ final class ClusterOperator {
 
     boolean healthy() {
         return controllers.healthy();
-    }
-
-    List<SwarmAgent> agents() {
-        return agents.complete() ? agents.list() : List.of();
     }
 }

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.kit.trace.OtlpTracer;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
+import io.claudeflow.swarm.operator.cluster.adapter.monitoring.MonitoringSettings;
 import io.claudeflow.swarm.operator.cluster.certificate.Issuance;
 import io.claudeflow.swarm.operator.cluster.certificate.Issuer;
 import io.claudeflow.swarm.operator.cluster.resources.MeshOperators;
@@ -30,12 +31,13 @@ import org.jspecify.annotations.Nullable;
  * @param issuance cluster operator: how the pods of swarms get certificates
  * @param swarm mesh operator: the swarm that it works for, else null
  * @param tracer exports the spans of its work on tasks
+ * @param monitoring cluster operator: settings for the alert rules and dashboards of all swarms
  * @param leaseTimes how patient its leader election is
  */
 record OperatorSettings(String podName, String podNamespace, String address, int monitoringPort, String lease,
         Images images, @Nullable String namespace, MeshOperators meshOperators, Issuance issuance,
         @Nullable SwarmId swarm, LeaseTimes leaseTimes,
-        Tracer tracer) {
+        Tracer tracer, MonitoringSettings monitoring) {
     private static final String ANY_ADDRESS = "0.0.0.0";
 
     enum Role {
@@ -80,10 +82,11 @@ record OperatorSettings(String podName, String podNamespace, String address, int
                 swarm == null ? "swarm-operator" : swarm.names().operatorAccount());
         var tracer = OtlpTracer.from(settings, "swarm-operator");
         var leaseTimes = settings.optional(OperatorVariables.LEASE_DURATION, LeaseTimes.ALONE, LeaseTimes::parse);
+        var monitoring = MonitoringSettings.from(settings);
         settings.check();
         return new OperatorSettings(pod, podNamespace, address, port, lease, images,
                 namespace.isEmpty() ? null : namespace, meshOperators, issuance, swarm, leaseTimes,
-                tracer);
+                tracer, monitoring);
     }
 
     private static Role role(String word) {

@@ -100,9 +100,7 @@ public final class OperatorVerticle extends ServiceVerticle {
             OperatorMetrics.leading(metrics, heldLease()::holding);
             var swarm = settings.swarm();
             if (swarm == null) {
-                var operator = new ClusterOperator(settings, opened, threads(), this::fail);
-                OperatorMetrics.agents(metrics, operator::agents);
-                clusterOperator = operator;
+                clusterOperator = new ClusterOperator(settings, opened, threads(), this::fail);
             } else {
                 meshOperator = new MeshOperator(settings, swarm, opened, vertx, threads(), this::fail);
             }

@@ -19,6 +19,7 @@ import io.claudeflow.swarm.cli.command.DeleteCommand;
 import io.claudeflow.swarm.cli.command.DescribeCommand;
 import io.claudeflow.swarm.cli.command.DownCommand;
 import io.claudeflow.swarm.cli.command.EndpointCommand;
+import io.claudeflow.swarm.cli.command.EventsCommand;
 import io.claudeflow.swarm.cli.command.GetCommand;
 import io.claudeflow.swarm.cli.command.LogsCommand;
 import io.claudeflow.swarm.cli.command.MemoryCommand;
@@ -37,6 +38,9 @@ import io.claudeflow.swarm.cli.command.ModelRollbackCommand;
 import io.claudeflow.swarm.cli.command.ModelRoundsCommand;
 import io.claudeflow.swarm.cli.command.ModelShowCommand;
 import io.claudeflow.swarm.cli.command.ModelTrainCommand;
+import io.claudeflow.swarm.cli.command.MonitoringCommand;
+import io.claudeflow.swarm.cli.command.MonitoringDashboardsCommand;
+import io.claudeflow.swarm.cli.command.MonitoringRulesCommand;
 import io.claudeflow.swarm.cli.command.ScaleCommand;
 import io.claudeflow.swarm.cli.command.StatusCommand;
 import io.claudeflow.swarm.cli.command.TaskCancelCommand;
@@ -99,6 +103,7 @@ final class SwarmCommand implements Callable<Integer> {
                 .addSubcommand(new AutoscaleTraceCommand(context))
                 .addSubcommand(new AutoscaleSimulateCommand(context)));
         commands.put("logs", () -> new LogsCommand(context));
+        commands.put("events", () -> new EventsCommand(context));
         commands.put("task", () -> new CommandLine(new TaskCommand())
                 .addSubcommand(new TaskSubmitCommand(context))
                 .addSubcommand(new TaskListCommand(context))
@@ -130,6 +135,9 @@ final class SwarmCommand implements Callable<Integer> {
                 .addSubcommand(new ModelRollbackCommand(context))
                 .addSubcommand(new ModelDeleteCommand(context)));
         commands.put("topology", () -> new TopologyCommand(context));
+        commands.put("monitoring", () -> new CommandLine(new MonitoringCommand())
+                .addSubcommand(new MonitoringRulesCommand(context))
+                .addSubcommand(new MonitoringDashboardsCommand(context)));
         commands.put("token", () -> new TokenCommand(context));
         commands.put("endpoint", () -> new EndpointCommand(context));
         commands.put("completion", () -> new CompletionCommand(context, () -> Cli.commandLine(context)));

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.operator.cluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus;
+import io.claudeflow.swarm.operator.cluster.adapter.monitoring.MonitoringSync;
 import io.claudeflow.swarm.operator.cluster.certificate.Issuance;
 import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
 import io.claudeflow.swarm.operator.cluster.resources.MeshOperators;
@@ -67,6 +68,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
     private final String ownNamespace;
     private final PrimaryResourceCache<SwarmCluster> clusters;
     private final PrimaryResourceCache<SwarmAgent> agents;
+    private final MonitoringSync monitoring;
     private final EventRecorder eventRecorder;
     private final Clock clock;
     private final DesiredStateCache settled = new DesiredStateCache();
@@ -91,12 +93,13 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
      */
     public SwarmClusterReconciler(Images images, MeshOperators meshOperators, Issuance issuance, String ownNamespace,
             PrimaryResourceCache<SwarmCluster> clusters, PrimaryResourceCache<SwarmAgent> agents,
-            EventRecorder eventRecorder, Clock clock) {
+            MonitoringSync monitoring, EventRecorder eventRecorder, Clock clock) {
         this.images = images;
         this.meshOperators = meshOperators;
         this.ownNamespace = ownNamespace;
         this.clusters = clusters;
         this.agents = agents;
+        this.monitoring = monitoring;
         this.eventRecorder = eventRecorder;
         this.clock = clock;
         this.certificates = new SwarmCertificates(issuance, clock);
@@ -136,6 +139,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
             settled.forget(cached);
             volumes.forget(cached);
             pauses.end(cached.getMetadata().getUid());
+            monitoring.forget(cached, context.getClient());
             return UpdateControl.noUpdate();
         }
         var cluster = latest.of(cached);
@@ -176,9 +180,11 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
             Context<SwarmCluster> context) {
         var control = apply(cluster, SwarmCertificates.podCertificate(secret), cache, context);
         var renewal = Duration.between(clock.instant(), SwarmCertificates.renewal(secret));
-        return control.getScheduleDelay().isPresent()
-                ? control
-                : control.rescheduleAfter(renewal.isPositive() ? renewal : RetryDelay.SHORTEST);
+        return control.getScheduleDelay()
+                .filter(delay -> !renewal.isPositive() || delay < renewal.toMillis())
+                .isPresent()
+                        ? control
+                        : control.rescheduleAfter(renewal.isPositive() ? renewal : RetryDelay.SHORTEST);
     }
 
     private UpdateControl<SwarmCluster> apply(SwarmCluster held, @Nullable PodCertificate certificate,
@@ -202,7 +208,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
             return control.rescheduleAfter(pauses.next(uid));
         }
         pauses.end(uid);
-        return awaitsPods(held, after, cache) ? control.rescheduleAfter(PODS) : control;
+        return control.rescheduleAfter(awaitsPods(held, after, cache) ? PODS : MonitoringSync.INTERVAL);
     }
 
     private ObservedResources observe(SwarmCluster cluster, @Nullable PodCertificate certificate, ClusterCaches cache,
@@ -254,7 +260,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
             List<ApplyFailure> failures, Context<SwarmCluster> context) {
         var before = cluster.getStatus() == null ? SwarmClusterStatus.builder().build() : cluster.getStatus();
         var now = ClusterStatus.of(cluster, observed, objects, failures, problems(cluster, observed, context),
-                clock.instant());
+                monitoring.sync(cluster, context.getClient()).stream().toList(), clock.instant());
         if (!now.equals(ClusterStatus.ownPart(before)) && status.write(cluster, now, context)) {
             record(cluster, before, now);
         }

@@ -64,7 +64,8 @@ class SourcesTest {
 
     @Test
     void everyPackageSaysWhatItIs() {
-        assertEquals(List.of(), breaking((file, _) -> !Files.exists(file.resolveSibling("package-info.java"))));
+        assertEquals(List.of(), breaking((file, _) -> !file.startsWith(ROOT.resolve("examples"))
+                && !Files.exists(file.resolveSibling("package-info.java"))));
     }
 
     /** Reads sources, because the use of a constant leaves no dependency in a class file. */

@@ -28,7 +28,7 @@ final class DocumentationBlocks {
 
     /** By the numbers of the blocks that have resources of ours: what this release does not have of them, as their conditions say. */
     private static final String LACKING = """
-            1 BackupReady KnowledgeReady MonitoringReady
+            1 BackupReady KnowledgeReady
             2
             3
             4 KnowledgeReady
@@ -40,7 +40,7 @@ final class DocumentationBlocks {
             10
             11 KnowledgeReady
             12 VolumesReady
-            13 MonitoringReady
+            13
             15
             16
             19

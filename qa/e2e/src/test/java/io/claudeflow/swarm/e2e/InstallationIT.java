@@ -92,6 +92,24 @@ class InstallationIT {
         assertTrue(found.size() > 3 && found.stream().allMatch(names -> names.contains(port)), found::toString);
     }
 
+    /** The images cannot be pulled here, so only the API server checks Prometheus and Grafana. */
+    @Test
+    void theMonitoringIsTheSameByChartAndScript() throws IOException {
+        var made = objects(chart(List.of("--set", "monitoring.install=true")));
+        made.keySet().removeAll(objects(chart(List.of())).keySet());
+        assertEquals(objects(Files.readString(LocalSwarm.REPOSITORY.resolve("k8s/monitoring/stack.yaml"))), made);
+        assertTrue(made.containsKey("Service/grafana"));
+
+        swarm.bash("""
+                kubectl create namespace monitoring
+                kubectl label namespace monitoring pod-security.kubernetes.io/warn=restricted
+                """).ok();
+        var taken = swarm.kubectl("apply", "--server-side", "--dry-run=server", "--validate=strict", "-f",
+                "k8s/monitoring/stack.yaml").ok();
+        assertFalse(taken.err().contains("Warning"), taken::toString);
+        assertTrue(chart(List.of("--set", "monitoring.labels.release=stack")).contains("\"release=stack\""));
+    }
+
     private static String chart(List<String> options) {
         var helm = Place.realBinaries().map(folder -> folder.resolve("helm")).filter(Files::isExecutable);
         Assumptions.assumeTrue(helm.isPresent(), "KUBEBUILDER_ASSETS holds no helm");

@@ -32,8 +32,14 @@ final class LocalSwarm implements AutoCloseable {
 
     /** {@code swarm up -f FILES}; returns once it says that the swarm is ready. */
     LocalSwarm up(String... files) {
+        return up(List.of(), files);
+    }
+
+    /** The same with further options. */
+    LocalSwarm up(List<String> options, String... files) {
         var words = new ArrayList<>(List.of("up", "--data-dir", dataDirectory.toString(), "--isolation",
                 place.isolation(), "--api-server", place.apiServer()));
+        words.addAll(options);
         for (var file : files) {
             words.add("-f");
             words.add(file);

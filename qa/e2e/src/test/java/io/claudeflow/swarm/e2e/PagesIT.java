@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -95,6 +97,45 @@ class PagesIT {
                 .ok()
                 .out();
         assertTrue(said.matches("(?s).*task-predictor +prediction +Ready +1 +ml-optimizer.*"), said);
+    }
+
+    @Test
+    void theExampleClientInJavaRuns() {
+        var said = swarm.bash("""
+                SWARM_TOKEN=$(swarm token) "${java[0]}" examples/clients/Client.java "$(swarm endpoint hivemind)"
+                """).ok().out();
+        assertTrue(said.contains("swarm.task.submitted") && said.contains("\"result\":\"42"), said);
+    }
+
+    /** {@code need_clients} of .ci/programs installs the official clients. */
+    @Test
+    @EnabledIfEnvironmentVariable(named = "SWARM_TEST_CLIENTS", matches = ".+")
+    void theOfficialBusClientsWork() {
+        var said = swarm
+                .bash("""
+                        export SWARM_TOKEN=$(swarm token) AGENT_TOKEN=$(swarm token --agent research-swarm-coder-0)
+                        url=$(swarm endpoint hivemind) memory=$(swarm endpoint memory)
+                        run() { (cd "$SWARM_TEST_CLIENTS" && node --input-type=module - "${@:2}") <"$1"; }
+                        run examples/clients/client.mjs "$url"
+                        run qa/e2e/src/test/resources/every-address.mjs "$url" "$memory"
+
+                        kubectl patch swarmcluster research-swarm --type merge -p '{"spec": {"network": {"tcpBridge": true}}}'
+                        until kubectl get statefulset research-swarm-hivemind -o yaml | grep -q TCP_BRIDGE; do sleep 1; done
+                        until [ "$(kubectl get pods -l component=hivemind -o yaml | grep -c 'name: HIVEMIND_TCP_BRIDGE')" = 3 ]; do sleep 1; done
+                        kubectl wait --for=condition=Ready pods -l component=hivemind --timeout=2m
+                        kubectl wait --for=condition=Ready swarmcluster/research-swarm --timeout=2m
+                        host=$(swarm endpoint hivemind | sed 's|.*//||; s|:.*||')
+                        curl -sSf --retry 30 -o /dev/null -H "Authorization: Bearer $SWARM_TOKEN" "http://$host:7443/v1/events?follow=false"
+                        python3 examples/clients/client.py "$host"
+                        swarm events --type task.completed
+                        """)
+                .ok()
+                .out();
+        for (var line : List.of("swarm.task.submitted from-javascript\n", "result: 42\n", "every address works\n",
+                "swarm.task.submitted from-python\n", "task.completed        from-javascript")) {
+            assertTrue(said.contains(line), () -> line + " is missing in\n" + said);
+        }
+        assertEquals(2, said.lines().filter("result: 42"::equals).count(), said);
     }
 
     private static void type(ShellBlock block) {

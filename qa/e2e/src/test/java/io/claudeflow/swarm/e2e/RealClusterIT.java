@@ -67,7 +67,7 @@ class RealClusterIT {
         answers.put("kubectl -n swarm-system logs deployment/swarm-operator -f", "service started");
         answers.put("kubectl port-forward -n swarm-system svc/swarm-operator 8080:8080", "Forwarding from");
         answers.put("curl http://localhost:8080/metrics", "swarm_");
-        // There are no dashboards yet.
+        // It needs --with-monitoring, and an image of Grafana.
         answers.put("kubectl port-forward -n monitoring svc/grafana 3000:3000", "\"monitoring\" not found");
         return answers;
     }
@@ -181,6 +181,7 @@ class RealClusterIT {
         assertEquals("kept", RealCluster.swarm("memory", "get", "team/note").ok().out());
         assertTrue(RealCluster.swarm("model", "show", "pattern-recognition-v1").ok().out().contains("FP32[-1, 48]"));
         assertTrue(RealCluster.swarm("topology").ok().out().contains("research-swarm-coder-0"));
+        assertTrue(RealCluster.swarm("events", "--type", "task.completed").ok().out().contains("remembers"));
     }
 
     /** Each pod tries all ports of all others; an answer is one too when nobody listens there. */

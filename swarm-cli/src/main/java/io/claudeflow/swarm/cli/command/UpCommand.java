@@ -45,6 +45,9 @@ public final class UpCommand implements Callable<Integer> {
     @Option(names = "--timeout", paramLabel = "TIME", converter = DurationConverter.class, description = "How long to wait until all is Ready; it goes on afterwards. Default: 5m with --detach, else as long as "
             + "it takes.")
     private @Nullable Duration timeout;
+    @Option(names = "--monitoring", description = "Also run the prometheus from the PATH, with the swarms' alert rules.")
+    private boolean monitoring;
+
     @Option(names = "--serve", hidden = true)
     private boolean serve;
 
@@ -57,7 +60,7 @@ public final class UpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var limit = timeout == null && detach ? Duration.ofMinutes(5) : timeout;
-        var request = new UpRequest(files, swarm.data(context), isolation, apiServer, limit);
+        var request = new UpRequest(files, swarm.data(context), isolation, apiServer, limit, monitoring);
         if (serve) {
             return new Foreground(context, request).serve();
         }

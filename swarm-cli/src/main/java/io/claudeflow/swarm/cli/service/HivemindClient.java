@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.http.Json;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import java.util.Map;
 
 /** Client of the hive-mind's HTTP API: requests by path, answers as JSON. */
@@ -21,6 +22,11 @@ public final class HivemindClient implements AutoCloseable {
 
     public JsonNode post(String path, JsonNode body) throws InterruptedException {
         return send("POST", path, Json.bytes(body));
+    }
+
+    /** Reads {@code /v1/events} after the reader's last event; false: the connection was lost. */
+    public boolean events(Map<String, String> query, EventReader reader) {
+        return reader.read(service, "/v1/events" + KubeApi.query(query));
     }
 
     private JsonNode send(String method, String path, byte[] body) throws InterruptedException {

@@ -3,8 +3,6 @@ package io.claudeflow.swarm.cli.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -80,24 +78,9 @@ public final class MemoryClient implements AutoCloseable {
             throws InterruptedException {
         var watch = new LinkedHashMap<>(query);
         watch.put("watch", "");
-        var position = last;
-        var kind = "";
-        try (var lines = service.lines(path(namespace) + KubeApi.query(watch), Map.of("Last-Event-ID", last))) {
-            for (var line : (Iterable<String>) lines::iterator) {
-                if (line.startsWith("id: ")) {
-                    position = line.substring(4);
-                } else if (line.startsWith("event: ")) {
-                    kind = line.substring(7);
-                } else if (line.startsWith("data: ")
-                        && !each.test(new Event(kind, json(line.substring(6).getBytes(StandardCharsets.UTF_8))))) {
-                    return position;
-                }
-            }
-        } catch (UncheckedIOException e) {
-            // The connection was lost, for example because the memory's pod has ended.
-            return position;
-        }
-        return position;
+        var reader = new EventReader(last, (kind, entry) -> each.test(new Event(kind, entry)));
+        var _ = reader.read(service, path(namespace) + KubeApi.query(watch));
+        return reader.last();
     }
 
     private static JsonNode json(byte[] text) {

@@ -81,7 +81,7 @@ public final class AotTraining {
 
     private int start(IntSupplier user) throws InterruptedException {
         long begin = System.nanoTime();
-        var request = new UpRequest(List.of(), data, Isolation.THREAD, ApiServerKind.EMBEDDED, READY);
+        var request = new UpRequest(List.of(), data, Isolation.THREAD, ApiServerKind.EMBEDDED, READY, false);
         try (var serving = LocalSwarmServer.start(context, request)) {
             int exit = new SwarmStartup(context, data, serving.api(), begin).run(
                     ManifestReader.parse("training", SWARM),

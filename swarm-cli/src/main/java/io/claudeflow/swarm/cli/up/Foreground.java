@@ -55,6 +55,9 @@ public final class Foreground {
     /** Reads the files before anything is started, so that mistakes are reported at once. */
     static List<Manifest> files(CommandContext context, UpRequest request) {
         DataFolder.requireFree(request.data());
+        if (request.monitoring()) {
+            var _ = LocalPrometheus.program(context);
+        }
         return request.files().isEmpty() ? List.of() : new ManifestReader(context::resolve).read(request.files());
     }
 

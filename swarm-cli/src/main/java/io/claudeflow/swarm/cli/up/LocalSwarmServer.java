@@ -13,6 +13,7 @@ import io.claudeflow.swarm.local.LocalCluster;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,10 +32,12 @@ final class LocalSwarmServer implements AutoCloseable {
     private final LocalCluster cluster;
     private final KubeApi api;
     private final Map<String, Long> terms;
+    private final @Nullable LocalPrometheus prometheus;
     private volatile boolean closed;
 
     private LocalSwarmServer(Terminal terminal, DataDirectory data, LocalCluster cluster, KubeApi api,
-            Map<String, Long> terms) {
+            Map<String, Long> terms, @Nullable LocalPrometheus prometheus) {
+        this.prometheus = prometheus;
         this.terminal = terminal;
         this.data = data;
         this.cluster = cluster;
@@ -50,15 +53,25 @@ final class LocalSwarmServer implements AutoCloseable {
         long begin = System.nanoTime();
         var cluster = LocalCluster.start(ClusterConfigs.of(context, request));
         took("cluster started", begin);
+        LocalPrometheus prometheus = null;
         try {
             var api = KubeApi.open(new KubeTarget(data.kubeconfig(), "the API server of this swarm does not answer"));
             var terms = terms(api);
             took("API server read", begin);
+            // First, so that the operator finds the ConfigMap for the rules at once.
+            if (request.monitoring()) {
+                prometheus = LocalPrometheus.start(context, data, api);
+            } else {
+                LocalPrometheus.remove(api, data);
+            }
             new Installation(api, new OperatorManifests()).run();
             took("definitions and operator installed", begin);
             DataFolder.record(data, terms);
-            return new LocalSwarmServer(context.terminal(), data, cluster, api, terms);
+            return new LocalSwarmServer(context.terminal(), data, cluster, api, terms, prometheus);
         } catch (RuntimeException | InterruptedException e) {
+            if (prometheus != null) {
+                prometheus.close();
+            }
             cluster.stop(STOP);
             throw e;
         }
@@ -107,6 +120,9 @@ final class LocalSwarmServer implements AutoCloseable {
     public synchronized void close() {
         if (!closed) {
             closed = true;
+            if (prometheus != null) {
+                prometheus.close();
+            }
             api.close();
             stop();
             DataFolder.forget(data);

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 final class OperatorManifests {
     private static final String FOLDER = "/META-INF/swarm/operator";
     private static final SortedMap<String, String> VARIABLES = new TreeMap<>(
-            Map.of("OPERATOR_MESH_REPLICAS", "1", "OPERATOR_CERTIFICATE_LIFE", "0s"));
+            Map.of("OPERATOR_MESH_REPLICAS", "1", "OPERATOR_CERTIFICATE_LIFE", "0s", "OPERATOR_LOCAL", "true"));
 
     /** The manifests' text by file name, in the order in which they are applied. */
     SortedMap<String, String> texts() {

@@ -84,6 +84,7 @@ final class SwarmStartup {
         }
         terminal.line("  " + swarm + " task submit --wait -- wc -w README.md");
         terminal.line("");
+        LocalPrometheus.url(data).ifPresent(url -> terminal.line("Prometheus: " + url + "/alerts"));
         terminal.line(how);
     }
 

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param files as given on the command line
  * @param limit how long to wait until everything is ready; null: no limit
+ * @param monitoring whether to run a Prometheus
  */
 public record UpRequest(List<String> files, DataDirectory data, Isolation isolation, ApiServerKind apiServer,
-        @Nullable Duration limit) {
+        @Nullable Duration limit, boolean monitoring) {
     public UpRequest {
         files = List.copyOf(files);
     }
@@ -23,7 +24,7 @@ public record UpRequest(List<String> files, DataDirectory data, Isolation isolat
     /** Options with which a separate process runs the same cluster. */
     List<String> options() {
         return List.of("--data-dir", data.path().toString(), "--isolation", word(isolation), "--api-server",
-                word(apiServer));
+                word(apiServer), "--monitoring=" + monitoring);
     }
 
     /** The option's value for an enum constant. */

@@ -116,6 +116,7 @@ class MemoryClientTest {
                 id: 9-1
                 event: deleted
                 data: {"key": "b"}
+
                 """;
         var seen = new ArrayList<String>();
         assertEquals("9-1", memory.watch("n", Map.of("prefix", "a b"), MemoryClient.BEGINNING,

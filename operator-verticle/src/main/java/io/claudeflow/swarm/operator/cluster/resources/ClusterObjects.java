@@ -8,6 +8,7 @@ import io.claudeflow.swarm.operator.shared.identity.AgentKind;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.spec.AgentPlan;
 import io.claudeflow.swarm.operator.shared.spec.AgentTypeAllocation;
@@ -19,9 +20,12 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategyBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
@@ -66,6 +70,11 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
         mesh.addAll(new NeuralObjects(cluster, names, images).desired(observed));
         mesh.addAll(AutoscalerObjects.desired(cluster, names, images, observed));
         mesh.addAll(new NetworkObjects(cluster, names).desired(observed));
+        var metrics = MetricsPort.of(cluster.getSpec());
+        mesh.stream()
+                .flatMap(ClusterObjects::template)
+                .filter(pod -> !Labels.OPERATOR.equals(pod.getMetadata().getLabels().get(Labels.COMPONENT)))
+                .forEach(pod -> pod.setSpec(metrics.on(pod.getSpec())));
         var certificate = observed.certificate();
         int wanted = wanted(cluster);
         var taken = observed.agents()
@@ -83,6 +92,14 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
                 Stream.concat(counted.keep().stream().map(agent -> AgentObjects.desired(cluster, agent)),
                         warm.keep().stream().map(agent -> AgentObjects.warm(cluster, agent, pool.types()))).toList(),
                 Stream.concat(counted.remove().stream(), warm.remove().stream()).toList(), wanted);
+    }
+
+    private static Stream<PodTemplateSpec> template(HasMetadata object) {
+        return switch (object) {
+            case StatefulSet set -> Stream.of(set.getSpec().getTemplate());
+            case Deployment deployment -> Stream.of(deployment.getSpec().getTemplate());
+            default -> Stream.empty();
+        };
     }
 
     /** Whether an agent belongs to an earlier cluster of the same name: its name is free once it is deleted. */

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindVariables;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
 import io.claudeflow.swarm.operator.shared.spec.ResourceRequests;
@@ -90,7 +91,9 @@ public final class HivemindObjects {
                 .withClusterIP("None")
                 .withPublishNotReadyAddresses(true)
                 .withSelector(Labels.selector(names.cluster(), Labels.HIVEMIND))
-                .withPorts(port("gateway", MeshPorts.GATEWAY), port("metrics", MeshPorts.MONITORING))
+                .withPorts(port("gateway", MeshPorts.GATEWAY),
+                        port("metrics", MetricsPort.of(cluster.getSpec()).number()))
+                .addAllToPorts(tcpBridge(cluster) ? List.of(port("tcp-bridge", MeshPorts.TCP_BRIDGE)) : List.of())
                 .endSpec()
                 .build();
     }
@@ -203,9 +206,19 @@ public final class HivemindObjects {
         env.add(PodParts.env(HivemindVariables.DATA, DATA));
         env.add(PodParts.env(HivemindVariables.GROUP, GROUP));
         env.add(PodParts.env(HivemindVariables.PEER_SECRET, PEER_SECRET));
+        env.add(PodParts.env(MeshVariables.MEMORY_HOST, names.host(names.memoryGateway())));
+        env.add(PodParts.env(MeshVariables.NEURAL_HOST, names.host(names.neural())));
+        if (tcpBridge(cluster)) {
+            env.add(PodParts.env(HivemindVariables.TCP_BRIDGE, "true"));
+        }
         env.addAll(lease());
         env.addAll(PodParts.tracing(cluster.getSpec()));
         return env;
+    }
+
+    static boolean tcpBridge(SwarmCluster cluster) {
+        var network = cluster.getSpec().network();
+        return network != null && Boolean.TRUE.equals(network.tcpBridge());
     }
 
     private List<EnvVar> lease() {

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
@@ -56,6 +57,7 @@ final class NetworkObjects {
         if (NeuralSpec.served(cluster.getSpec().neural()) || observed.neural() != null) {
             bus(Labels.NEURAL);
             openToClients(Labels.NEURAL, MeshPorts.NEURAL);
+            open(Labels.NEURAL, MeshPorts.NEURAL, Labels.HIVEMIND);
             components.add(Labels.NEURAL);
         }
         if (AutoscalingSpec.served(cluster.getSpec().autoscaling()) || observed.autoscaler() != null) {
@@ -73,11 +75,17 @@ final class NetworkObjects {
         open(Labels.HIVEMIND, MeshPorts.RAFT, Labels.HIVEMIND);
         open(Labels.HIVEMIND, MeshPorts.PEER, Labels.HIVEMIND);
         openToClients(Labels.HIVEMIND, MeshPorts.GATEWAY);
+        if (HivemindObjects.tcpBridge(cluster)) {
+            openToClients(Labels.HIVEMIND, MeshPorts.TCP_BRIDGE);
+        }
+        // A replica passes requests to the leader, and those of bus clients to the other services.
+        open(Labels.HIVEMIND, MeshPorts.GATEWAY, Labels.HIVEMIND);
     }
 
     private void memory(MemoryBackend backend) {
         bus(Labels.MEMORY_GATEWAY);
         openToClients(Labels.MEMORY_GATEWAY, MeshPorts.MEMORY);
+        open(Labels.MEMORY_GATEWAY, MeshPorts.MEMORY, Labels.HIVEMIND);
         int server = backend.port();
         switch (backend) {
             case REDIS -> {
@@ -101,10 +109,11 @@ final class NetworkObjects {
             return;
         }
         var readers = monitoring == null || monitoring.from() == null ? List.of(anybody()) : monitoring.from();
+        int port = MetricsPort.of(cluster.getSpec()).number();
         // A rule without peers would allow everybody.
         for (var component : readers.isEmpty() ? List.<String>of() : components) {
             boolean operator = component.equals(Labels.OPERATOR);
-            allowed.add(new AllowedTraffic(component, operator ? MeshPorts.OPERATOR_MONITORING : MeshPorts.MONITORING,
+            allowed.add(new AllowedTraffic(component, operator ? MeshPorts.OPERATOR_MONITORING : port,
                     readers));
         }
     }

@@ -65,10 +65,11 @@ public final class ClusterStatus {
      *
      * @param failures objects that could not be created
      * @param problems problems of the pods of the swarm's own services
+     * @param others   conditions that do not affect Ready
      */
     public static SwarmClusterStatus of(SwarmCluster cluster, ObservedResources observed, ClusterObjects objects,
-            List<ApplyFailure> failures, List<PodProblem> problems, Instant now) {
-        return new ClusterStatus(cluster, observed, failures, problems).status(objects, now);
+            List<ApplyFailure> failures, List<PodProblem> problems, List<ConditionState> others, Instant now) {
+        return new ClusterStatus(cluster, observed, failures, problems).status(objects, others, now);
     }
 
     /** The fields and conditions that the cluster operator owns, for comparison with the new status. */
@@ -83,7 +84,7 @@ public final class ClusterStatus {
                 .build();
     }
 
-    private SwarmClusterStatus status(ClusterObjects objects, Instant now) {
+    private SwarmClusterStatus status(ClusterObjects objects, List<ConditionState> others, Instant now) {
         var names = new ClusterNames(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
         var ready = ready();
         var degraded = degraded();
@@ -91,6 +92,7 @@ public final class ClusterStatus {
         facts.addAll(memory);
         neural().ifPresent(facts::add);
         autoscaling().ifPresent(facts::add);
+        facts.addAll(others);
         facts.addAll(UnsupportedSection.notAvailable(cluster.getSpec()));
         facts.addAll(unchangeable());
         if (!cluster.isMarkedForDeletion()) {

@@ -14,9 +14,6 @@ import java.util.function.Predicate;
  * not affect Ready. A section that is absent or disabled has no condition.
  */
 enum UnsupportedSection {
-    MONITORING(ConditionCatalog.MONITORING_READY, spec -> spec.monitoring() != null && spec.monitoring().on(),
-            "spec.monitoring: the pods serve metrics and send traces to tracing.endpoint, but this release makes no"
-                    + " dashboards or alert rules and does not change the metrics' port."), //
     KNOWLEDGE(ConditionCatalog.KNOWLEDGE_READY, spec -> spec.hiveMind() != null && synchronises(spec.hiveMind()),
             "spec.hiveMind: the ledger of tasks and agents runs, and models are synchronised, but no other knowledge"
                     + " (enabled, syncInterval)."), //

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.operator.shared.identity.AgentKind;
 import io.claudeflow.swarm.operator.shared.identity.AgentPodParts;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -31,8 +32,8 @@ final class AgentPod {
     private AgentPod() {}
 
     /** @param shared the variables of {@link AgentPodParts#shared} */
-    static Pod desired(SwarmAgent agent, SwarmId swarm, Images images, List<EnvVar> shared) {
-        var plain = pod(agent, swarm, images, shared);
+    static Pod desired(SwarmAgent agent, SwarmId swarm, Images images, List<EnvVar> shared, MetricsPort metrics) {
+        var plain = metrics.on(pod(agent, swarm, images, shared));
         var spec = swarm.secured() ? AgentPodParts.trusting(plain, swarm.names()) : plain;
         var labels = Labels.of(swarm.cluster(), Labels.AGENT, Labels.MESH_OPERATOR);
         labels.put(Labels.TYPE, agent.getSpec().type());

@@ -23,6 +23,7 @@ import io.claudeflow.swarm.operator.shared.identity.AgentKind;
 import io.claudeflow.swarm.operator.shared.identity.AgentPodParts;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.reference.AgentBinding;
 import io.claudeflow.swarm.operator.shared.reference.ClusterIdentity;
@@ -126,7 +127,8 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
             return UpdateControl.noUpdate();
         }
         var desired = AgentPod.desired(agent, parts.swarm(), parts.images(),
-                AgentPodParts.shared(parts.swarm().names(), cluster.get().getSpec(), parts.swarm().secured()));
+                AgentPodParts.shared(parts.swarm().names(), cluster.get().getSpec(), parts.swarm().secured()),
+                MetricsPort.of(cluster.get().getSpec()));
         var step = PodAction.of(agent, desired, pod(agent));
         String refusal = null;
         boolean held = false;

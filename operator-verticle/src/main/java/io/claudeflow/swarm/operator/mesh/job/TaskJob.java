@@ -10,6 +10,7 @@ import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
 import io.claudeflow.swarm.operator.shared.identity.AgentPodParts;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
 import io.fabric8.kubernetes.api.model.Container;
@@ -100,7 +101,7 @@ final class TaskJob {
                 .withContainers(ours(container, swarm, mounts.paths(),
                         AgentPodParts.shared(swarm.names(), cluster, swarm.secured())))
                 .build();
-        return swarm.secured() ? AgentPodParts.trusting(own, swarm.names()) : own;
+        return MetricsPort.of(cluster).on(swarm.secured() ? AgentPodParts.trusting(own, swarm.names()) : own);
     }
 
     private static Container ours(Container container, SwarmId swarm, List<String> paths, List<EnvVar> shared) {

@@ -92,6 +92,11 @@ public final class ConditionCatalog {
     public static final String DEADLINE_EXCEEDED = "DeadlineExceeded";
     public static final String POD_GONE = "PodGone";
     public static final String SUBTASK_FAILED = "SubtaskFailed";
+    public static final String RULES_WRITTEN = "RulesWritten";
+    public static final String METRICS_ONLY = "MetricsOnly";
+    public static final String NO_PROMETHEUS = "NoPrometheus";
+    public static final String INVALID_MONITORING = "InvalidMonitoring";
+    public static final String NOT_WRITTEN = "NotWritten";
     public static final String CYCLE = "Cycle";
     public static final String UNDECIDED = "Undecided";
     public static final String TOO_FEW_CANDIDATES = "TooFewCandidates";
@@ -185,7 +190,16 @@ public final class ConditionCatalog {
             row(CLUSTER, AUTOSCALING_READY, "False", WAITING_FOR_AUTOSCALER, "The autoscaler has no ready pod."),
             row(CLUSTER, AUTOSCALING_READY, "False", SCALING_IMPAIRED,
                     "A metric is missing, a setting is wrong, or no decision arrives; the message says which."),
-            row(CLUSTER, MONITORING_READY, "False", NOT_AVAILABLE, SECTION),
+            row(CLUSTER, MONITORING_READY, "True", RULES_WRITTEN,
+                    "The alert rules, and the dashboards if the spec asks for them, are in the objects that the message names."),
+            row(CLUSTER, MONITORING_READY, "True", METRICS_ONLY,
+                    "A local swarm runs without a Prometheus. Its pods serve metrics."),
+            row(CLUSTER, MONITORING_READY, "False", NO_PROMETHEUS,
+                    "Neither the Prometheus operator nor the bundled Prometheus is installed. It does not hold Ready back."),
+            row(CLUSTER, MONITORING_READY, "False", INVALID_MONITORING,
+                    "An alert rule or the metrics port cannot be used; the message says why. All other rules apply."),
+            row(CLUSTER, MONITORING_READY, "False", NOT_WRITTEN,
+                    "The API server has refused the alert rules or the dashboards; the message says why."),
             row(CLUSTER, KNOWLEDGE_READY, "False", NOT_AVAILABLE, SECTION),
             row(CLUSTER, BACKUP_READY, "False", NOT_AVAILABLE, SECTION),
             row(CLUSTER, MEMBERSHIP_READY, "True", SETTLED, "Exactly the wanted replicas vote."),

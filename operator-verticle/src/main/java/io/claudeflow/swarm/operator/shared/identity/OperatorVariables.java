@@ -36,5 +36,14 @@ public final class OperatorVariables {
     /** How long that Lease lasts without a renewal, 60s by default. Operators with several replicas are installed with 15s. */
     public static final String LEASE_DURATION = "OPERATOR_LEASE_DURATION";
 
+    /** Further labels of PrometheusRules and dashboards, as {@code release=prometheus,team=ai}. */
+    public static final String MONITORING_LABELS = "OPERATOR_MONITORING_LABELS";
+
+    /** Where the people on call can read docs/alerts.md; each alert links to its section there. */
+    public static final String RUNBOOK_URL = "OPERATOR_RUNBOOK_URL";
+
+    /** {@code true} in a local swarm. */
+    public static final String LOCAL = "OPERATOR_LOCAL";
+
     private OperatorVariables() {}
 }

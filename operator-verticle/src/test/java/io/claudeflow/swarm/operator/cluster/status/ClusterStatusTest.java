@@ -27,7 +27,7 @@ class ClusterStatusTest {
                     .stream()
                     .flatMap(pod -> PodProblem.of(pod, List.of(), List.of()).stream())
                     .toList();
-            return List.of(ClusterStatus.of(cluster, observed, objects, List.of(), problems, NOW));
+            return List.of(ClusterStatus.of(cluster, observed, objects, List.of(), problems, List.of(), NOW));
         });
     }
 }

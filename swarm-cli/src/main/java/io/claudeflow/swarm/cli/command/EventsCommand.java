@@ -1,0 +1,136 @@
+package io.claudeflow.swarm.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.cli.adapter.http.Json;
+import io.claudeflow.swarm.cli.console.Phrases;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.service.EventReader;
+import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code swarm events}. */
+@Command(name = "events", description = {
+    "Print what has happened to the tasks, steps, agents, decisions and topology of a swarm.",
+    "With --follow it continues when the connection is lost, without missing or repeating an event.",
+    "For example: swarm events -f --type task.failed,agent"})
+public final class EventsCommand implements Callable<Integer> {
+    private static final long PAUSE_MILLIS = 1_000;
+    private static final Duration KEPT = Duration.ofHours(1);
+
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+
+    @Option(names = {"-f", "--follow"}, description = "Go on printing new events.")
+    private boolean follow;
+
+    @Option(names = "--since", paramLabel = "TIME", converter = DurationConverter.class, description = "How far to go back, up to 1h. Default: 1h, and 0s with --follow.")
+    private @Nullable Duration since;
+
+    @Option(names = "--type", paramLabel = "TYPES", description = "Only these, for example task or task.failed,agent.")
+    private @Nullable String types;
+
+    @Option(names = "--subject", paramLabel = "NAME", description = "Only those of the task, agent or decision with this name or UID.")
+    private @Nullable String subject;
+
+    @Option(names = {"-o",
+        "--output"}, paramLabel = "FORMAT", description = "text, or json for a CloudEvent on each line. Default: text.")
+    private Format output = Format.text;
+
+    @Option(names = "--agent", paramLabel = "NAME", description = "Show what this agent may see. Default: what a person may see.")
+    private @Nullable String agent;
+
+    /** Output formats, spelled as on the command line. */
+    enum Format {
+        text, json
+    }
+
+    public EventsCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var stream = new EventReader(this::print);
+        var query = query();
+        boolean told = false;
+        while (true) {
+            try (var hivemind = where.hivemind(context, agent)) {
+                boolean complete = hivemind.events(query, stream);
+                if (context.terminal().closed() || complete && !follow) {
+                    return ExitCode.OK;
+                }
+                told = false;
+            } catch (SwarmException e) {
+                if (!follow || !e.code().equals(ErrorCode.UNAVAILABLE)) {
+                    throw e;
+                }
+                if (!told) {
+                    context.terminal().say(e.getMessage() + "; trying again");
+                }
+                told = true;
+            }
+            Thread.sleep(PAUSE_MILLIS);
+        }
+    }
+
+    private Map<String, String> query() {
+        var query = new LinkedHashMap<String, String>();
+        query.put("follow", String.valueOf(follow));
+        if (since != null || !follow) {
+            query.put("since", Durations.format(since == null ? KEPT : since));
+        }
+        if (types != null) {
+            query.put("type", types);
+        }
+        if (subject != null) {
+            query.put("subject", subject);
+        }
+        return query;
+    }
+
+    /** Returns whether to continue. */
+    private boolean print(String kind, JsonNode event) {
+        var terminal = context.terminal();
+        if (kind.equals("resync")) {
+            terminal.say("swarm: " + event.path("reason").asText());
+        } else {
+            terminal.line(output == Format.json ? new String(Json.bytes(event), StandardCharsets.UTF_8) : line(event));
+        }
+        return !terminal.closed();
+    }
+
+    private static String line(JsonNode event) {
+        var details = event.path("data")
+                .properties()
+                .stream()
+                .filter(field -> !field.getKey().equals("uid"))
+                .map(field -> field.getKey() + "=" + Phrases.quoted(field.getValue().asText()))
+                .collect(Collectors.joining(" "));
+        var time = Instant.parse(event.path("time").asText()).truncatedTo(ChronoUnit.SECONDS);
+        // Names and messages come from users and scripts, so they must not reach the terminal as control characters.
+        return "%s  %-20s  %s  %s"
+                .formatted(time, event.path("type").asText().substring("swarm.".length()),
+                        event.path("subject").asText(), details)
+                .replaceAll("\\p{Cc}", " ")
+                .stripTrailing();
+    }
+}

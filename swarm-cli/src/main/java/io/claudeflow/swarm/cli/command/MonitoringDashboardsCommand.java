@@ -1,0 +1,57 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.operator.cluster.adapter.monitoring.Dashboards;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code swarm monitoring dashboards}. */
+@Command(name = "dashboards", description = {
+    "Print the Grafana dashboards, one JSON document after the other. They show any swarm, and need none to be running.",
+    "For example: swarm monitoring dashboards --to grafana/dashboards"})
+public final class MonitoringDashboardsCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Option(names = "--to", paramLabel = "DIR", description = "Write a file for each dashboard into this folder instead.")
+    private @Nullable Path to;
+
+    public MonitoringDashboardsCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        var folder = to;
+        Dashboards.general().forEach((name, json) -> {
+            if (folder == null) {
+                context.terminal().text(json);
+            } else {
+                write(folder.resolve(name), json);
+            }
+        });
+        return ExitCode.OK;
+    }
+
+    private void write(Path file, String json) {
+        try {
+            var absolute = context.resolve(file);
+            Files.createDirectories(absolute.getParent());
+            Files.writeString(absolute, json);
+            context.terminal().line(file.toString());
+        } catch (IOException e) {
+            throw new SwarmException(ErrorCode.INVALID, "--to: " + file + " cannot be written (" + e + ")", e);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.adapter.yaml.Documents;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.task.Clusters;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.operator.cluster.adapter.monitoring.MonitoringSettings;
+import io.claudeflow.swarm.operator.cluster.adapter.monitoring.SwarmRules;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code swarm monitoring rules}. */
+@Command(name = "rules", description = {
+    "Print a Prometheus rule file with the default alerts of a swarm and those of its spec.monitoring.alertRules.",
+    "A rule that is not valid is left out and named, and the exit code is 1."})
+public final class MonitoringRulesCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Mixin
+    private NamespaceOptions where = new NamespaceOptions();
+
+    @Option(names = "--cluster", paramLabel = "NAME", description = "SwarmCluster. Default: the namespace's only one.")
+    private @Nullable String cluster;
+
+    @Option(names = "--runbook-url", paramLabel = "URL", description = "Where docs/alerts.md can be read; each alert links to it.")
+    private String runbooks = MonitoringSettings.RUNBOOKS;
+
+    public MonitoringRulesCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        if (runbooks.contains("{{")) {
+            throw new SwarmException(ErrorCode.INVALID, "--runbook-url cannot contain {{");
+        }
+        try (var api = where.server.open(context)) {
+            var chosen = new Clusters(api, where.of(api)).choose(cluster);
+            var rules = SwarmRules.of(chosen.json(), runbooks);
+            context.terminal().text(Documents.yaml(rules.file()));
+            rules.problems().forEach(problem -> context.terminal().say("swarm: " + problem));
+            return rules.problems().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+        }
+    }
+}
