@@ -59,6 +59,7 @@ class MetricsIT {
             await().until(() -> agents.stream().allMatch(agent -> agent.welcomes > 0));
 
             load(swarm, 0);
+            await().until(() -> swarm.sum("swarm_tasks_ended_total", "cause=\"script\"") > 0);
             int old = swarm.leader();
             swarm.stop(old);
             load(swarm, 1);
@@ -117,7 +118,10 @@ class MetricsIT {
         assertEquals(failed, swarm.sum("swarm_task_failures_total", ""));
         // A name is shown as 0 for its first minute.
         assertTrue(swarm.sum("swarm_task_failures", "") <= failed);
-        assertEquals(failed, swarm.sum("swarm_tasks_ended_total", "cause=\"script\""));
+        // Each replica counts these while it leads, so the count of a stopped leader is gone.
+        double byScripts = swarm.sum("swarm_tasks_ended_total", "cause=\"script\"");
+        assertTrue(byScripts <= failed);
+        assertEquals(byScripts, swarm.sum("swarm_tasks_ended_total", "outcome=\"failed\""));
 
         var ran = tasks.stream().filter(task -> task.startedAt() != null).toList();
         double seconds = ran.stream().mapToLong(MetricsIT::millis).sum() / 1_000.0;
