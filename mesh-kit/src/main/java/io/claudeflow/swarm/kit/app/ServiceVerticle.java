@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 public abstract class ServiceVerticle extends VerticleBase {
     /** The time to stop, unless {@link #shutdown} names another. */
     static final Duration STOP = Duration.ofSeconds(20);
+    /**
+     * How long a shutdown waits for abandoned steps to release their ports. Vert.x lets a new server share the socket of one that is still
+     * closing, so a service that was deployed again too early would be ready without listening.
+     */
+    private static final Duration RELEASE = Duration.ofSeconds(1);
 
     private final String name;
     private final Environment environment;
@@ -73,9 +78,10 @@ public abstract class ServiceVerticle extends VerticleBase {
      */
     public final Future<Void> shutdown(Duration deadline) {
         if (shuttingDown.compareAndSet(false, true)) {
-            wired.future()
-                    .onComplete(steps -> context.runOnContext(
-                            _ -> stop(steps.result(), deadline).compose(_ -> undeploy()).onComplete(undeployed)));
+            var _ = wired.future()
+                    .onSuccess(steps -> context.runOnContext(_ -> stop(steps, deadline).compose(_ -> undeploy())
+                            .eventually(() -> steps.released(RELEASE))
+                            .onComplete(undeployed)));
         }
         return undeployed.future();
     }

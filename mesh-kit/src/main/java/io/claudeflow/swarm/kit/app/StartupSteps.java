@@ -36,6 +36,8 @@ public final class StartupSteps {
     private final List<Step> steps = new CopyOnWriteArrayList<>();
     /** Guarded by this: the steps to stop, in start order; the last one may still be starting. */
     private final List<Step> begun = new ArrayList<>();
+    /** The stops that did not complete at once. They go on after their deadline. */
+    private final List<Future<Void>> stops = new CopyOnWriteArrayList<>();
     private volatile State state = State.NEW;
     private volatile int reached;
     private volatile @Nullable Throwable failure;
@@ -147,11 +149,11 @@ public final class StartupSteps {
         return done.future();
     }
 
-    /** Completes when the step has started, or after the limit. */
-    private static Future<Void> settled(Future<Void> starting, Duration limit) {
-        return starting.isComplete() || limit.isZero()
+    /** Succeeds when the work has ended in any way, or after the limit. */
+    private static Future<Void> settled(Future<Void> work, Duration limit) {
+        return work.isComplete() || limit.isZero()
                 ? Future.succeededFuture()
-                : starting.timeout(limit.toNanos(), TimeUnit.NANOSECONDS).otherwiseEmpty();
+                : work.timeout(limit.toNanos(), TimeUnit.NANOSECONDS).otherwiseEmpty();
     }
 
     private Future<Void> stopBegun(long end, boolean kill) {
@@ -171,6 +173,7 @@ public final class StartupSteps {
         var remaining = Duration.ofNanos(Math.max(0, end - System.nanoTime()));
         Future<Void> stopped = attempt(() -> step.stop().apply(remaining));
         if (!stopped.isComplete()) {
+            stops.add(stopped);
             stopped = remaining.isZero()
                     ? Future.failedFuture(new TimeoutException("the deadline was over"))
                     : stopped.timeout(remaining.toNanos(), TimeUnit.NANOSECONDS);
@@ -185,6 +188,11 @@ public final class StartupSteps {
             }
             return Future.succeededFuture();
         });
+    }
+
+    /** Completes when the stops that were abandoned at their deadline have ended too, or after the limit. */
+    Future<Void> released(Duration limit) {
+        return settled(Future.join(stops).mapEmpty(), limit);
     }
 
     private static Future<Void> attempt(Supplier<Future<Void>> action) {

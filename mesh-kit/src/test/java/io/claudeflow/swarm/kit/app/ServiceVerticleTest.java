@@ -10,6 +10,7 @@ import io.claudeflow.swarm.kit.config.ConfigException;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.time.Duration;
@@ -62,6 +63,31 @@ class ServiceVerticleTest {
         assertEquals("test was stopped while it started",
                 assertThrows(IllegalStateException.class, deployment::await).getMessage());
         assertEquals(List.of("-a"), calls);
+    }
+
+    @Test
+    void theServerOfAKilledServiceIsClosedBeforeItCanBeDeployedAgain(Vertx vertx) {
+        for (int round = 0; round < 200; round++) {
+            var closed = Promise.<Void>promise();
+            var service = service(steps -> {
+                var server = vertx.createNetServer().connectHandler(_ -> {});
+                steps.step("server", () -> server.listen(0, "127.0.0.1").mapEmpty(),
+                        _ -> server.close().andThen(closed));
+            });
+            vertx.deployVerticle(service).await();
+
+            assertTrue(service.shutdown(Duration.ZERO).map(_ -> closed.future().isComplete()).await());
+        }
+    }
+
+    @Test
+    void aStepThatNeverStopsDoesNotHoldUpAKill(Vertx vertx) {
+        var service = service(steps -> steps.step("a", () -> called("+a"), _ -> Future.future(_ -> {})));
+        vertx.deployVerticle(service).await();
+
+        service.shutdown(Duration.ZERO).await();
+
+        assertEquals(Set.of(), vertx.deploymentIDs());
     }
 
     @Test
