@@ -210,6 +210,7 @@
           <configuration>
             <argLine>${jvm.opens} ${jvm.short}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <runOrder>alphabetical</runOrder>
             <forkedProcessTimeoutInSeconds>${tests.jvm.seconds}</forkedProcessTimeoutInSeconds>
             <systemPropertyVariables>
               <sim.seeds>${sim.seeds}</sim.seeds>
@@ -226,6 +227,7 @@
           <configuration>
             <argLine>${jvm.opens} ${jvm.short}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <runOrder>alphabetical</runOrder>
             <forkedProcessTimeoutInSeconds>${tests.jvm.seconds}</forkedProcessTimeoutInSeconds>
             <systemPropertyVariables>
               <sim.seeds>${sim.seeds}</sim.seeds>

@@ -134,7 +134,7 @@ interface JobsContract {
 
         change("slow", "{\"spec\":{\"ttlSecondsAfterFinished\":0}}");
         await().until(() -> get("slow") == null);
-        assertTrue(reasons("slow").containsAll(List.of("SuccessfulDelete", "DeadlineExceeded")));
+        await().until(() -> reasons("slow").containsAll(List.of("SuccessfulDelete", "DeadlineExceeded")));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.local.kubelet;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.claudeflow.swarm.kit.names.HostsFileResolverProvider;
 import io.claudeflow.swarm.local.LocalClusterConfig.ApiServerKind;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -14,8 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Data directories that were copied or moved. */
+@ResourceLock(HostsFileResolverProvider.PROPERTY)
 class CopiedDataIT {
     private static final String NOTE = "/var/data/note";
 

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.local.kubelet;
 
+import io.claudeflow.swarm.kit.names.HostsFileResolverProvider;
 import io.claudeflow.swarm.local.LocalClusterConfig.ApiServerKind;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -8,8 +9,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ResourceLock(HostsFileResolverProvider.PROPERTY)
 class EmbeddedThreadIT implements PodContract, WorkloadContract, JobPodContract {
     @TempDir
     static Path folder;
