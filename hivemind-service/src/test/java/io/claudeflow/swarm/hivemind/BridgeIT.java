@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.hivemind;
 
+import static io.claudeflow.swarm.hivemind.BusClient.assertError;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.mesh.agent.v1.Outcome;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -49,11 +49,6 @@ class BridgeIT {
 
     private static BusClient person(int replica) throws IOException {
         return new BusClient(swarm.address(replica)).as(swarm.tokens().ofUser());
-    }
-
-    private static void assertError(int status, String text, JsonNode frame) {
-        assertEquals(status, frame.path("failureCode").asInt(), frame::toString);
-        assertTrue(frame.path("message").asText().contains(text), frame::toString);
     }
 
     @Test

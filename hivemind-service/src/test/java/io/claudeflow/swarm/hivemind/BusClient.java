@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -73,6 +74,11 @@ final class BusClient implements AutoCloseable {
         } catch (EOFException | SocketException e) {
             return Json.MAPPER.missingNode();
         }
+    }
+
+    static void assertError(int status, String text, JsonNode frame) {
+        assertEquals(status, frame.path("failureCode").asInt(), frame::toString);
+        assertTrue(frame.path("message").asText().contains(text), frame::toString);
     }
 
     @Override
