@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -68,6 +69,14 @@ public final class Routes {
             }
         }
         return methods;
+    }
+
+    /** For a server without a router, such as gRPC's: these paths are routes in metrics. Others get no label, because a client chooses them. */
+    public static Handler<HttpServerRequest> named(Set<String> paths, Handler<HttpServerRequest> server) {
+        return request -> {
+            var path = String.valueOf(request.path());
+            server.handle(paths.contains(path) ? request.routed(path) : request);
+        };
     }
 
     /** The status of a request that has ended; 499 if its client left before the response began. */

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.adapter.grpc;
 
+import io.claudeflow.swarm.kit.http.Routes;
 import io.claudeflow.swarm.mesh.agent.v1.AgentGatewayGrpcService;
 import io.claudeflow.swarm.mesh.peer.v1.PeerGatewayGrpcService;
 import io.claudeflow.swarm.mesh.task.v1.TasksGrpcService;
@@ -10,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The gRPC methods of a replica, as routes in Vert.x' metrics. Other paths get no label, because a client chooses them. */
+/** The gRPC methods of a replica, as routes in Vert.x' metrics. */
 public final class GrpcMethods {
     private static final Set<String> PATHS = Stream
             .of(AgentGatewayGrpcService.Session, TasksGrpcService.Work, PeerGatewayGrpcService.Relay,
@@ -22,9 +23,6 @@ public final class GrpcMethods {
 
     /** Names the route of each call, and passes it to that server. */
     public static Handler<HttpServerRequest> routed(GrpcServer server) {
-        return request -> {
-            var path = String.valueOf(request.path());
-            server.handle(PATHS.contains(path) ? request.routed(path) : request);
-        };
+        return Routes.named(PATHS, server);
     }
 }

@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.BearerToken;
+import io.claudeflow.swarm.kit.http.Routes;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.neural.DataType;
 import io.claudeflow.swarm.mesh.neural.NeuralCommand;
@@ -89,9 +90,7 @@ public final class GrpcApiServer implements Handler<HttpServerRequest> {
 
     @Override
     public void handle(HttpServerRequest request) {
-        // The route is a label of metrics, so a path that a client makes up does not become one.
-        var path = String.valueOf(request.path());
-        server.handle(paths.contains(path) ? request.routed(path) : request);
+        Routes.named(paths, server).handle(request);
     }
 
     private <Q extends Message> void serve(String name, Q kind, Method<Q> method) {
