@@ -158,6 +158,23 @@ class BridgeIT {
     }
 
     @Test
+    void aPingIsAnsweredOnlyOverTcp() throws IOException {
+        var ping = "{\"type\":\"ping\"}";
+        try (var client = person(0)) {
+            client.write(ping.getBytes(StandardCharsets.UTF_8));
+            assertEquals("pong", client.read().path("type").asText());
+        }
+        var first = new CompletableFuture<String>();
+        var sockets = swarm.vertx.createWebSocketClient();
+        var socket = sockets.connect(MeshPorts.GATEWAY, swarm.address(0), "/eventbus/websocket").await();
+        socket.textMessageHandler(first::complete);
+        var _ = socket.writeFinalTextFrame(ping);
+        var _ = socket.writeFinalTextFrame("{");
+        assertTrue(first.join().contains("\"type\":\"err\""), first::join);
+        sockets.close().await();
+    }
+
+    @Test
     void aWebSocketIsToldWhyItsFrameIsTooLarge() {
         var told = new CompletableFuture<String>();
         var sockets = swarm.vertx.createWebSocketClient(new WebSocketClientOptions().setMaxFrameSize(4 << 20));

@@ -26,6 +26,7 @@ final class BusClient implements AutoCloseable {
     BusClient(String host) throws IOException {
         socket = new Socket(host, MeshPorts.TCP_BRIDGE);
         socket.setSoTimeout(60_000);
+        socket.setTcpNoDelay(true);
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
         out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     }

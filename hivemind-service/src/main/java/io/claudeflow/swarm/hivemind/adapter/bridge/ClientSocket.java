@@ -23,6 +23,9 @@ final class ClientSocket {
         /** The type of a frame with a message, which differs between WebSockets and TCP. */
         String messageType();
 
+        /** As in Vert.x' own bridges: the clients for TCP wait for a pong, and the one for JavaScript warns of it. */
+        boolean answersPings();
+
         /** Completes when the connection has taken the frame. */
         Future<Void> write(String frame);
 
@@ -51,7 +54,9 @@ final class ClientSocket {
     }
 
     void pong() {
-        push(frame("pong"));
+        if (transport.answersPings()) {
+            push(frame("pong"));
+        }
     }
 
     /** @param address null: the failure concerns the connection */

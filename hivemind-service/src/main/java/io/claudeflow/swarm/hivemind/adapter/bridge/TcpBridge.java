@@ -47,6 +47,11 @@ public final class TcpBridge {
             }
 
             @Override
+            public boolean answersPings() {
+                return true;
+            }
+
+            @Override
             public Future<Void> write(String frame) {
                 var bytes = frame.getBytes(StandardCharsets.UTF_8);
                 return socket

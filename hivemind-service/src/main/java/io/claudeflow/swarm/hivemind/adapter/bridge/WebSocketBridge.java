@@ -59,6 +59,11 @@ public final class WebSocketBridge {
             }
 
             @Override
+            public boolean answersPings() {
+                return false;
+            }
+
+            @Override
             public Future<Void> write(String frame) {
                 return socket.write(frame);
             }
