@@ -184,9 +184,33 @@ class RealClusterIT {
         assertTrue(RealCluster.swarm("events", "--type", "task.completed").ok().out().contains("remembers"));
     }
 
-    /** Each pod tries all ports of all others; an answer is one too when nobody listens there. */
+    /** {@code need_clients} of .ci/programs installs the official clients. */
     @Test
     @Order(6)
+    @EnabledIfEnvironmentVariable(named = "SWARM_TEST_CLIENTS", matches = ".+")
+    void busClientsConnectByTls() {
+        bash("""
+                kubectl patch swarmcluster research-swarm --type merge -p '{"spec": {"network": {"tcpBridge": true}}}'
+                until [ "$(kubectl get pods -l component=hivemind -o yaml | grep -c 'name: HIVEMIND_TCP_BRIDGE')" = 3 ]; do sleep 1; done
+                $KUBECTL wait --for=condition=Ready pods -l component=hivemind --timeout=2m
+                $KUBECTL wait --for=condition=Ready swarmcluster/research-swarm --timeout=2m
+                """)
+                .ok();
+        var typed = ShellBlock.under("docs/events.md", "From outside a cluster")
+                .replace("kubectl port", "$KUBECTL port");
+        var said = bash("""
+                folder=$(mktemp -d)
+                trap 'kill %%1; rm -r "$folder"' EXIT
+                cp examples/clients/*.* "$folder" && cd "$folder" && ln -s "$SWARM_TEST_CLIENTS/node_modules" .
+                PATH=%s/bin:$PATH
+                """.formatted(System.getProperty("java.home")) + typed).ok().out();
+        assertEquals(2, said.lines().filter("result: 42"::equals).count(), said);
+        assertTrue(said.contains("\"result\":\"42"), said);
+    }
+
+    /** Each pod tries all ports of all others; an answer is one too when nobody listens there. */
+    @Test
+    @Order(7)
     void everyDoorIsOpenToThoseAloneForWhomItIs() {
         var anybody = "agent:9090 hivemind:9090 memory:9090 memory-gateway:9090 neural:9090 autoscaler:9090 operator:8080 ";
         var neighbour = anybody + "hivemind:7443 memory-gateway:7446 neural:7447 autoscaler:7448 ";
@@ -242,7 +266,7 @@ class RealClusterIT {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void theSwarmFollowsItsLoad() {
         var wave = new LoadWave(RealCluster::bash);
         // More JVMs that start at once would starve the running agents of a node with two cores.
@@ -253,7 +277,7 @@ class RealClusterIT {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void everythingGoesThatWasInstalled() {
         var list = "kubectl get swarmtasks -o custom-columns=:metadata.name,:metadata.deletionTimestamp";
         var tasks = bash(list).ok().out();
@@ -269,7 +293,7 @@ class RealClusterIT {
 
     /** As when a node is drained. */
     @Test
-    @Order(9)
+    @Order(10)
     void anotherOfThreeOperatorsTakesOverWithinSeconds() {
         bash("./deploy/deploy-hivemind-operator.sh --ha").ok();
         assertEquals("3",
@@ -291,7 +315,7 @@ class RealClusterIT {
 
     /** It has no right anywhere else. */
     @Test
-    @Order(10)
+    @Order(11)
     void anOperatorOfOneNamespaceLeavesSwarmsThatGoOnWithoutIt() {
         bash("./deploy/deploy-hivemind-operator.sh --namespace team").ok();
         var checked = bash("./deploy/deploy-hivemind-operator.sh --namespace team --dry-run").ok();
