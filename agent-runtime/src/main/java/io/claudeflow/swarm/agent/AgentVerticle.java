@@ -44,10 +44,10 @@ public final class AgentVerticle extends ServiceVerticle {
         var monitoring = new MonitoringServer(vertx, config.monitoringHost(), config.monitoringPort(),
                 this::health, AgentMetrics.of(session));
         steps.step("tracing", Future::succeededFuture, _ -> config.tracer().close())
-                .step("monitoring", monitoring::start, _ -> monitoring.stop())
+                .server("monitoring", monitoring::listen)
                 .step("authorities", () -> writeAuthorities(config), _ -> Future.succeededFuture())
                 .step("workspace", shell::prepare, _ -> Future.succeededFuture())
-                .step("script-api", scriptApi::start, _ -> scriptApi.stop())
+                .server("script-api", scriptApi::listen)
                 .step("session", session::start, session::stop, session::connected);
         session.refused().onFailure(this::fail);
         session.done().onSuccess(_ -> complete()).onFailure(this::fail);

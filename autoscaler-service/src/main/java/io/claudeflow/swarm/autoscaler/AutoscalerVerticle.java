@@ -58,7 +58,7 @@ public final class AutoscalerVerticle extends ServiceVerticle {
         var monitoring = new MonitoringServer(vertx, host, monitoringPort, this::health,
                 AutoscalerMetrics.of(log));
 
-        steps.step("monitoring", monitoring::start, _ -> monitoring.stop())
+        steps.server("monitoring", monitoring::listen)
                 .step("credentials", credentials::start, _ -> credentials.stop(), callers::known)
                 .step("bus", busApi::start, _ -> busApi.stop())
                 .step("prometheus", Future::succeededFuture, _ -> prometheus.close())
@@ -66,6 +66,6 @@ public final class AutoscalerVerticle extends ServiceVerticle {
                     prometheus.poll(policy);
                     neural.poll(policy);
                 }))
-                .step("http", () -> http.start(host, certificates), _ -> http.stop());
+                .server("http", () -> http.listen(host, certificates));
     }
 }

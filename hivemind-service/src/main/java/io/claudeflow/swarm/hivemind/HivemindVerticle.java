@@ -74,7 +74,7 @@ public final class HivemindVerticle extends ServiceVerticle {
         var monitoring = new MonitoringServer(vertx, config.host(), config.monitoringPort(), this::health,
                 metrics.metrics());
         steps.step("tracing", Future::succeededFuture, _ -> config.tracer().close())
-                .step("monitoring", monitoring::start, _ -> monitoring.stop())
+                .server("monitoring", monitoring::listen)
                 .step("http", Future::succeededFuture, _ -> http.stop())
                 .step("agent gateway", transport::start, transport::stop)
                 .step("ledger", () -> raft.start(coordinator),

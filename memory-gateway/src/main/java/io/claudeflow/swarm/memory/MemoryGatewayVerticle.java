@@ -87,7 +87,7 @@ public final class MemoryGatewayVerticle extends ServiceVerticle {
         var monitoring = new MonitoringServer(vertx, config.host(), config.monitoringPort(), this::health,
                 metrics.metrics());
         steps.step("tracing", Future::succeededFuture, _ -> config.tracer().close())
-                .step("monitoring", monitoring::start, _ -> monitoring.stop())
+                .server("monitoring", monitoring::listen)
                 .step("keys", keys::start, _ -> keys.stop())
                 .step("ledger", hivemind::start, _ -> hivemind.stop())
                 .step("store", store::start, _ -> store.stop(), store::connected)

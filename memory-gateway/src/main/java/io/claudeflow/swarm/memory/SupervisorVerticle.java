@@ -25,7 +25,7 @@ final class SupervisorVerticle extends ServiceVerticle {
         var supervision = new RedisSupervision(vertx, config, ledger);
         var monitoring = new MonitoringServer(vertx, config.address(), config.monitoringPort(), this::health,
                 new Metrics(List.of()));
-        steps.step("monitoring", monitoring::start, _ -> monitoring.stop())
+        steps.server("monitoring", monitoring::listen)
                 .step("ledger", hivemind::start, _ -> hivemind.stop())
                 .step("copy", supervision::start, _ -> supervision.stop(), supervision::ready);
     }

@@ -119,7 +119,7 @@ public final class NeuralVerticle extends ServiceVerticle {
         var monitoring = new MonitoringServer(vertx, config.host(), config.monitoringPort(),
                 this::health, metrics.metrics());
         steps.step("tracing", Future::succeededFuture, _ -> config.tracer().close())
-                .step("monitoring", monitoring::start, _ -> monitoring.stop())
+                .server("monitoring", monitoring::listen)
                 .step("volume", () -> vertx.<Boolean>executeBlocking(() -> {
                     engine.check();
                     versions.open();
@@ -144,8 +144,7 @@ public final class NeuralVerticle extends ServiceVerticle {
                     }
                 })
                 .every("synchronisation", config.primary() ? config.syncInterval() : Duration.ZERO, sync::tick)
-                .step("http", () -> http.start(config.host(), MeshPorts.NEURAL, config.certificates()),
-                        _ -> http.stop())
+                .server("http", () -> http.listen(config.host(), MeshPorts.NEURAL, config.certificates()))
                 .step("warm-up", () -> {
                     // If it fails, so does the first model, whose condition says why.
                     var _ = vertx.timer(config.timeoutScale().of(WARMUP_MILLIS))

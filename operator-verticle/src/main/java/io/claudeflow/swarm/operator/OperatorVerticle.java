@@ -43,7 +43,7 @@ public final class OperatorVerticle extends ServiceVerticle {
                 metrics);
         steps.step("tracing", Future::succeededFuture, _ -> settings.tracer().close())
                 .step("threads", this::openThreads, _ -> closeThreads())
-                .step("monitoring", monitoring::start, _ -> monitoring.stop())
+                .server("monitoring", monitoring::listen)
                 .step("api-server", () -> openApi(environment, settings), _ -> closeApi());
         if (settings.swarm() != null) {
             steps.step("bus", () -> mesh().listen(), _ -> mesh().silence());

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.kit.http.ProblemHandler;
 import io.claudeflow.swarm.kit.http.ProblemMapper;
 import io.claudeflow.swarm.kit.http.QueryParameters;
 import io.claudeflow.swarm.kit.http.Routes;
+import io.claudeflow.swarm.kit.http.Servers;
 import io.claudeflow.swarm.kit.http.TokenHandler;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.kit.tls.Certificates;
@@ -33,7 +34,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Takes custom metrics, and shows decisions and the trace, to the swarm's agents and people. */
 public final class HttpApiServer {
@@ -43,7 +43,6 @@ public final class HttpApiServer {
 
     private final Vertx vertx;
     private final Router router;
-    private @Nullable HttpServer server;
 
     private record Call(Map<String, String> path, MultiMap query, String body) {}
 
@@ -64,16 +63,9 @@ public final class HttpApiServer {
         ProblemHandler.install(router, (_, cause) -> HttpReply.problem(PROBLEMS.of(cause)));
     }
 
-    public Future<Void> start(String pod, Certificates certificates) {
-        var options = new HttpServerOptions().setHost(ServerAddress.of(pod))
-                .setPort(MeshPorts.AUTOSCALER)
-                .setIdleTimeout(60);
-        server = vertx.createHttpServer(certificates.shownOn(options));
-        return server.requestHandler(router).listen().mapEmpty();
-    }
-
-    public Future<Void> stop() {
-        return server == null ? Future.succeededFuture() : server.close();
+    public Future<HttpServer> listen(String pod, Certificates certificates) {
+        var server = vertx.createHttpServer(certificates.shownOn(new HttpServerOptions().setIdleTimeout(60)));
+        return Servers.listen(server.requestHandler(router), ServerAddress.of(pod), MeshPorts.AUTOSCALER, "the API");
     }
 
     private Future<?> answer(RoutingContext routing, Buffer body, Function<Call, HttpReply> endpoint) {

@@ -56,11 +56,12 @@ class ApiServerIT {
             options.addHeader("Authorization", "Bearer " + token);
         }
         // The body is requested before the response can arrive, because it would be lost if this thread was late.
-        return TestServer.await(http.request(options)
+        return http.request(options)
                 .compose(request -> request.send()
                         .compose(response -> response.body()
                                 .map(body -> new Answer(response.statusCode(), body.toString(),
-                                        response.headers())))));
+                                        response.headers()))))
+                .await();
     }
 
     @Test
@@ -89,8 +90,8 @@ class ApiServerIT {
     @Test
     void aPortInUseIsASentence() {
         try (var server = TestServer.start(folder)) {
-            var refused = assertThrows(SwarmException.class, () -> TestServer.await(ApiServer.start(server.vertx(),
-                    ApiServerConfig.local(server.api().port(), null, server.credentials()))));
+            var refused = assertThrows(SwarmException.class, () -> ApiServer.start(server.vertx(),
+                    ApiServerConfig.local(server.api().port(), null, server.credentials())).await());
             assertEquals("port " + server.api().port()
                     + " on 127.0.0.1 is in use: stop what listens there, or choose another port", refused.getMessage());
         }
@@ -99,8 +100,8 @@ class ApiServerIT {
     @Test
     void aSecondServerOnTheSameStateIsRefused() {
         try (var server = TestServer.start(folder)) {
-            var refused = assertThrows(SwarmException.class, () -> TestServer.await(ApiServer.start(server.vertx(),
-                    ApiServerConfig.local(0, folder.resolve("journal"), server.credentials()))));
+            var refused = assertThrows(SwarmException.class, () -> ApiServer.start(server.vertx(),
+                    ApiServerConfig.local(0, folder.resolve("journal"), server.credentials())).await());
             assertTrue(String.valueOf(refused.getMessage()).contains("is in use by another local cluster"));
         }
     }
@@ -234,7 +235,7 @@ class ApiServerIT {
                     .create();
             assertEquals("CN=kube-apiserver-kubelet-client,O=system:masters asks for "
                     + "/containerLogs/default/p/c?tailLines=5\n", client.pods().withName("p").tailingLines(5).getLog());
-            TestServer.await(kubelet.close());
+            kubelet.close().await();
             var answer = get(http(server, false), server, "/api/v1/namespaces/default/pods/p/log",
                     server.credentials().adminToken());
             assertEquals(502, answer.code());
@@ -248,7 +249,7 @@ class ApiServerIT {
                 .setKeyCertOptions(authority.server("n", List.of("127.0.0.1")).options())
                 .setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(authority.certificatePem())))
                 .setClientAuth(ClientAuth.REQUIRED);
-        return TestServer.await(server.vertx().createHttpServer(options).requestHandler(request -> {
+        return server.vertx().createHttpServer(options).requestHandler(request -> {
             try {
                 request.response()
                         .end(request.connection().sslSession().getPeerPrincipal().getName() + " asks for "
@@ -257,7 +258,7 @@ class ApiServerIT {
             } catch (SSLPeerUnverifiedException e) {
                 request.response().setStatusCode(401).end().onFailure(_ -> {});
             }
-        }).listen(0, "127.0.0.1"));
+        }).listen(0, "127.0.0.1").await();
     }
 
     @Test
@@ -269,11 +270,12 @@ class ApiServerIT {
                     .setURI("/api/v1/namespaces/default/configmaps")
                     .addHeader("Authorization", "Bearer " + server.credentials().adminToken());
             var http = http(server, false);
-            var code = TestServer.await(http.request(options)
+            var code = http.request(options)
                     .compose(request -> request.send(Buffer.buffer(new byte[4 << 20])))
-                    .map(HttpClientResponse::statusCode));
+                    .map(HttpClientResponse::statusCode)
+                    .await();
             assertEquals(413, code);
-            TestServer.await(http.close());
+            http.close().await();
         }
     }
 }

@@ -52,9 +52,9 @@ class ManyStreamsIT {
                 var answers = IntStream.range(0, AT_ONCE)
                         .mapToObj(i -> get(http, server, i % 2 == 0 ? LARGE : SMALL))
                         .toList();
-                answers.forEach(TestServer::await);
+                Future.all(answers).<Void>mapEmpty().await();
             }
-            TestServer.await(http.close());
+            http.close().await();
         }
     }
 

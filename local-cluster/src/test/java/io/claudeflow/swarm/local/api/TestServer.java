@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,9 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** An API server on a free port, with all its files in one folder: pki, journal, kubeconfig. */
 final class TestServer implements AutoCloseable {
@@ -35,22 +31,11 @@ final class TestServer implements AutoCloseable {
         try {
             var credentials = Credentials.loadOrCreate(folder.resolve("pki"), List.of());
             var config = ApiServerConfig.local(0, folder.resolve("journal"), credentials);
-            var server = await(ApiServer.start(vertx, config));
+            var server = ApiServer.start(vertx, config).await();
             server.kubeconfig("test").write(folder.resolve("kubeconfig"));
             return new TestServer(vertx, server, credentials, folder);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    /** The result of a future, within ten seconds; its failure is thrown. */
-    static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e.getCause());
-        } catch (InterruptedException | TimeoutException e) {
-            throw new IllegalStateException(e);
         }
     }
 
@@ -89,7 +74,7 @@ final class TestServer implements AutoCloseable {
 
     @Override
     public void close() {
-        await(server.close());
-        await(vertx.close());
+        server.close().await();
+        vertx.close().await();
     }
 }

@@ -14,12 +14,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Runs a service as a process, from its start to the exit code. A {@code Main} is
@@ -48,7 +47,7 @@ public final class ServiceRunner {
 
     private final String service;
     private final ServiceVerticle verticle;
-    private final CompletableFuture<Ending> ending = new CompletableFuture<>();
+    private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
     private volatile @Nullable Vertx vertx;
 
     private ServiceRunner(ServiceVerticle verticle) {
@@ -75,59 +74,55 @@ public final class ServiceRunner {
     }
 
     private int run() {
-        try (var _ = Signals.on(signal -> ending.complete(new Ending.Asked(signal)))) {
+        try (var _ = Signals.on(signal -> end(OK, () -> info().addKeyValue("signal", signal).log("stopping")))) {
             var config = Config.of(verticle.environment());
             Logging.start(config.levels());
             long begin = System.nanoTime();
-            start(config).onSuccess(_ -> LOG.atInfo()
-                    .addKeyValue("service", service)
-                    .addKeyValue("ms", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin))
-                    .log("service started"))
-                    .onFailure(cause -> ending.complete(new Ending.Refused(cause)));
-            int code = report(ending.join());
+            start(config)
+                    .onComplete(_ -> info().addKeyValue("ms", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin))
+                            .log("service started"), this::notStarted);
+            exitCode.join();
             stop(config.stopDeadline());
-            return code;
         } catch (ConfigException e) {
-            return report(new Ending.Refused(e));
+            notStarted(e);
         }
+        return exitCode.join();
     }
 
     private Future<String> start(Config config) {
         var opened = config.cluster().map(cluster -> MeshVertx.clustered(cluster).map(mesh -> {
-            mesh.lost().onFailure(cause -> ending.complete(new Ending.Lost(cause)));
+            mesh.lost().onFailure(this::failed);
             return mesh.vertx();
         })).orElseGet(() -> Future.succeededFuture(MeshVertx.alone()));
-        verticle.ended()
-                .onComplete(_ -> ending.complete(new Ending.Done()), cause -> ending.complete(new Ending.Lost(cause)));
+        verticle.ended().onComplete(_ -> end(OK, () -> info().log("work is done")), this::failed);
         return opened.compose(made -> {
             vertx = made;
             return made.deployVerticle(verticle);
         });
     }
 
-    private int report(Ending end) {
-        return switch (end) {
-            case Ending.Asked asked -> {
-                LOG.atInfo().addKeyValue("service", service).addKeyValue("signal", asked.signal()).log("stopping");
-                yield OK;
-            }
-            case Ending.Done _ -> {
-                LOG.atInfo().addKeyValue("service", service).log("work is done");
-                yield OK;
-            }
-            case Ending.Refused(ConfigException problems) -> {
-                problems.problems().forEach(problem -> System.err.println(service + ": " + problem));
-                yield MISCONFIGURED;
-            }
-            case Ending.Refused(Throwable cause) -> {
-                System.err.println(service + ": could not start: " + sentence(cause));
-                yield NOT_STARTED;
-            }
-            case Ending.Lost(Throwable cause) -> {
-                System.err.println(service + ": cannot go on: " + sentence(cause));
-                yield FAILED;
-            }
-        };
+    private void notStarted(Throwable cause) {
+        if (cause instanceof ConfigException wrong) {
+            end(MISCONFIGURED, () -> wrong.problems().forEach(problem -> System.err.println(service + ": " + problem)));
+        } else {
+            end(NOT_STARTED, () -> System.err.println(service + ": could not start: " + sentence(cause)));
+        }
+    }
+
+    private void failed(Throwable cause) {
+        end(FAILED, () -> System.err.println(service + ": cannot go on: " + sentence(cause)));
+    }
+
+    /** The first reason to end is reported and determines the exit code. Any thread. */
+    private synchronized void end(int code, Runnable report) {
+        if (!exitCode.isDone()) {
+            report.run();
+            exitCode.complete(code);
+        }
+    }
+
+    private LoggingEventBuilder info() {
+        return LOG.atInfo().addKeyValue("service", service);
     }
 
     /** The error message for users. Causes other than SwarmException are internal errors, so their stack trace is logged as an error. */
@@ -156,13 +151,9 @@ public final class ServiceRunner {
 
     private void await(Future<Void> future, Duration limit, String complaint) {
         try {
-            future.toCompletionStage().toCompletableFuture().get(limit.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            LOG.atWarn().addKeyValue("service", service).addKeyValue("limit", limit).log(complaint);
-        } catch (ExecutionException e) {
-            LOG.atWarn().addKeyValue("service", service).setCause(e.getCause()).log(complaint);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            future.await(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (Exception e) {
+            LOG.atWarn().addKeyValue("service", service).addKeyValue("limit", limit).setCause(e).log(complaint);
         }
     }
 
@@ -181,16 +172,5 @@ public final class ServiceRunner {
             settings.check();
             return new Config(cluster, deadline, levels);
         }
-    }
-
-    /** Why the process ends. */
-    private sealed interface Ending {
-        record Asked(String signal) implements Ending {}
-
-        record Done() implements Ending {}
-
-        record Refused(Throwable cause) implements Ending {}
-
-        record Lost(Throwable cause) implements Ending {}
     }
 }

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.kit.app;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -59,6 +60,13 @@ public final class StartupSteps {
             BooleanSupplier ready) {
         steps.add(new Step(name, start, stop, ready));
         return this;
+    }
+
+    /** Adds a step that starts a server, and closes it when the service stops. */
+    public StartupSteps server(String name, Supplier<Future<HttpServer>> listen) {
+        var listening = Promise.<HttpServer>promise();
+        return step(name, () -> listen.get().andThen(listening).mapEmpty(),
+                _ -> listening.future().compose(HttpServer::close));
     }
 
     /** Adds a step that repeats an action; never if the interval is zero. */

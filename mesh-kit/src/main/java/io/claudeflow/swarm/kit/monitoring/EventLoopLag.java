@@ -12,29 +12,25 @@ import java.util.concurrent.atomic.AtomicLong;
  * Measures the lag of an event loop: how late a timer fires. Reports the longest lag of the last 10 to 20 s, so that no peak between two
  * scrapes is missed.
  */
-final class EventLoopLag implements AutoCloseable {
+final class EventLoopLag {
     private static final long PERIOD_MS = 1_000;
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final Vertx vertx;
-    private final long timer;
     private final AtomicLong current = new AtomicLong();
     private final AtomicLong previous = new AtomicLong();
     private long windowStart = System.nanoTime();
     private long expected;
 
-    private EventLoopLag(Vertx vertx) {
-        this.vertx = vertx;
-        long first = AlignedTimers.next(PERIOD_MS);
-        this.expected = windowStart + TimeUnit.MILLISECONDS.toNanos(first);
-        this.timer = vertx.setPeriodic(first, PERIOD_MS, _ -> tick());
+    private EventLoopLag(long firstMillis) {
+        expected = windowStart + TimeUnit.MILLISECONDS.toNanos(firstMillis);
     }
 
-    /** Measures the event loop of the calling context until closed. */
-    static EventLoopLag measure(Vertx vertx, Metrics metrics) {
-        var lag = new EventLoopLag(vertx);
+    /** Measures the event loop of the calling verticle until it is undeployed. */
+    static void measure(Vertx vertx, Metrics metrics) {
+        long first = AlignedTimers.next(PERIOD_MS);
+        var lag = new EventLoopLag(first);
+        vertx.setPeriodic(first, PERIOD_MS, _ -> lag.tick());
         metrics.read(Metrics.EVENT_LOOP_LAG, () -> Map.of(List.of(), lag.seconds()));
-        return lag;
     }
 
     private void tick() {
@@ -48,12 +44,7 @@ final class EventLoopLag implements AutoCloseable {
         }
     }
 
-    double seconds() {
+    private double seconds() {
         return Math.max(current.get(), previous.get()) / 1e9;
-    }
-
-    @Override
-    public void close() {
-        vertx.cancelTimer(timer);
     }
 }

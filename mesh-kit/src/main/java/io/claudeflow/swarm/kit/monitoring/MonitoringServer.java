@@ -2,9 +2,9 @@ package io.claudeflow.swarm.kit.monitoring;
 
 import io.claudeflow.swarm.kit.app.Health;
 import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.ProblemMapper;
+import io.claudeflow.swarm.kit.http.Servers;
 import io.claudeflow.swarm.kit.metrics.Metrics;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.vertx.core.Future;
@@ -17,7 +17,6 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serves {@code /healthz} (200 while the service is live), {@code /readyz} (200 while it is ready), and {@code /metrics}. Otherwise the
@@ -34,8 +33,6 @@ public final class MonitoringServer {
     private final int port;
     private final Supplier<Health> health;
     private final Metrics metrics;
-    private @Nullable HttpServer server;
-    private @Nullable EventLoopLag lag;
 
     /**
      * @param host   the pod's address
@@ -50,35 +47,11 @@ public final class MonitoringServer {
         this.metrics = metrics;
     }
 
-    /** Starts to listen; fails with {@link ErrorCode#UNAVAILABLE} if the port is in use. */
-    public Future<Void> start() {
-        var options = new HttpServerOptions().setHost(host)
-                .setPort(port)
-                .setIdleTimeout(IDLE_SECONDS)
-                .setIdleTimeoutUnit(TimeUnit.SECONDS);
-        return vertx.createHttpServer(options).requestHandler(this::handle).listen().map(listening -> {
-            server = listening;
-            lag = EventLoopLag.measure(vertx, metrics);
-            return (Void) null;
-        })
-                .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
-                        "cannot serve health and"
-                                + " metrics on " + host + ":" + port + ": " + cause.getMessage()
-                                + "; end what holds that port, or choose"
-                                + " another one",
-                        cause)));
-    }
-
-    public Future<Void> stop() {
-        if (lag != null) {
-            lag.close();
-        }
-        return server == null ? Future.succeededFuture() : server.close();
-    }
-
-    /** The port in use; 0 before the start. */
-    public int port() {
-        return server == null ? 0 : server.actualPort();
+    /** Also starts to measure the lag of the calling verticle's event loop. Fails with {@link ErrorCode#UNAVAILABLE} if the port is in use. */
+    public Future<HttpServer> listen() {
+        EventLoopLag.measure(vertx, metrics);
+        var server = vertx.createHttpServer(new HttpServerOptions().setIdleTimeout(IDLE_SECONDS));
+        return Servers.listen(server.requestHandler(this::handle), host, port, "health and metrics");
     }
 
     private void handle(HttpServerRequest request) {

@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -81,7 +80,7 @@ class MeshVertxIT {
             process.destroyForcibly().waitFor();
         }
         for (var member : members) {
-            await(member.close());
+            member.close().await();
         }
     }
 
@@ -132,11 +131,12 @@ class MeshVertxIT {
         var buses = members.stream().map(Vertx::eventBus).toList();
         for (int from = 0; from < 2; from++) {
             // A local consumer fills the cache, and is not registered again after the split, which would refresh it.
-            await(buses.get(from).localConsumer("from" + from, _ -> {}).completion());
-            await(buses.get(from).publisher("from" + from).write("apart"));
-            await(buses.get(1 - from)
+            buses.get(from).localConsumer("from" + from, _ -> {}).completion().await();
+            buses.get(from).publisher("from" + from).write("apart").await();
+            buses.get(1 - from)
                     .consumer("from" + from, message -> heard.add(List.of(message.address(), message.body())))
-                    .completion());
+                    .completion()
+                    .await();
         }
 
         hosts("split-mesh.demo.svc", addresses.subList(0, 2));
@@ -158,7 +158,7 @@ class MeshVertxIT {
         eventually(() -> assertEquals("m2", ask(members.getLast(), "m2", "hello").by()));
         var names = IntStream.range(0, 20).mapToObj(n -> "unused" + n).toList();
         for (var name : names) {
-            await(EchoMember.serve(members.getLast(), name));
+            EchoMember.serve(members.getLast(), name).await();
         }
         // Longer than a member takes to copy the registrations.
         Awaitility.await().during(Duration.ofSeconds(11)).until(() -> size() == 3);
@@ -200,8 +200,8 @@ class MeshVertxIT {
             free.countDown();
         }
 
-        members.add(await(second));
-        await(EchoMember.serve(members.getLast(), "m1"));
+        members.add(second.await());
+        EchoMember.serve(members.getLast(), "m1").await();
         eventually(() -> everyoneHearsEveryone(2));
     }
 
@@ -218,7 +218,7 @@ class MeshVertxIT {
         Awaitility.await("the removal of the frozen member")
                 .atMost(MemberConfig.PATIENCE.multipliedBy(2))
                 .until(() -> refused(members.getFirst(), "m2").code().equals(ErrorCode.UNAVAILABLE));
-        await(registered.mapEmpty());
+        registered.mapEmpty().await();
         signal("CONT", third);
 
         eventually(() -> assertEquals("m2", ask(members.getFirst(), "m2", "hello").by()));
@@ -280,17 +280,17 @@ class MeshVertxIT {
             joining.add(joining(addresses.get(i), seeds, certificates));
         }
         for (int i = 0; i < count; i++) {
-            var vertx = await(joining.get(i));
+            var vertx = joining.get(i).await();
             members.add(vertx);
-            await(EchoMember.serve(vertx, "m" + i));
+            EchoMember.serve(vertx, "m" + i).await();
         }
     }
 
     private Vertx member(String name, String address, ClusterConfig.Seeds seeds, @Nullable Path certificates)
             throws Exception {
-        var vertx = await(joining(address, seeds, certificates));
+        var vertx = joining(address, seeds, certificates).await();
         members.add(vertx);
-        await(EchoMember.serve(vertx, name));
+        EchoMember.serve(vertx, name).await();
         return vertx;
     }
 
@@ -340,7 +340,7 @@ class MeshVertxIT {
     }
 
     private static EchoMember.Told ask(Vertx from, String name, String text) throws Exception {
-        return await(new Bus(from).request(EchoMember.channel(name), new EchoMember.Ask(text), TraceContext.root()));
+        return new Bus(from).request(EchoMember.channel(name), new EchoMember.Ask(text), TraceContext.root()).await();
     }
 
     private static SwarmException refused(Vertx from, String name) {
@@ -349,9 +349,5 @@ class MeshVertxIT {
 
     private static void eventually(org.awaitility.core.ThrowingRunnable assertion) {
         Awaitility.await().atMost(LIMIT).ignoreExceptionsInstanceOf(SwarmException.class).untilAsserted(assertion);
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.await(LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
 }

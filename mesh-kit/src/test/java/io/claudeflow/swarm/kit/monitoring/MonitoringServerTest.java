@@ -8,6 +8,7 @@ import io.claudeflow.swarm.kit.app.Health;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.metrics.Metrics;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
 import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,7 +18,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,19 +29,13 @@ class MonitoringServerTest {
     @AutoClose
     private final HttpClient client = HttpClient.newHttpClient();
     private volatile Health health = new Health(true, false, Map.of("ledger", "starting"));
-    private MonitoringServer server;
+    private HttpServer server;
 
     @BeforeEach
     void start(Vertx vertx) throws Exception {
         this.vertx = vertx;
         server = new MonitoringServer(vertx, "127.0.0.1", 0, () -> health,
-                new Metrics(List.of()));
-        server.start().await();
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        server.stop().await();
+                new Metrics(List.of())).listen().await();
     }
 
     @Test
@@ -84,10 +78,11 @@ class MonitoringServerTest {
 
     @Test
     void aPortInUseIsASentence() {
-        var second = new MonitoringServer(vertx, "127.0.0.1", server.port(), () -> health, new Metrics(List.of()));
+        var second = new MonitoringServer(vertx, "127.0.0.1", server.actualPort(), () -> health,
+                new Metrics(List.of()));
 
-        var refused = assertThrows(SwarmException.class, () -> second.start().await());
-        assertEquals("cannot serve health and metrics on 127.0.0.1:" + server.port()
+        var refused = assertThrows(SwarmException.class, () -> second.listen().await());
+        assertEquals("cannot serve health and metrics on 127.0.0.1:" + server.actualPort()
                 + ": Address already in use; end what holds that port, or choose another one", refused.getMessage());
     }
 
@@ -96,6 +91,6 @@ class MonitoringServerTest {
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path));
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.actualPort() + path));
     }
 }

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.JsonFields;
 import io.claudeflow.swarm.kit.http.ProblemHandler;
 import io.claudeflow.swarm.kit.http.Routes;
+import io.claudeflow.swarm.kit.http.Servers;
 import io.claudeflow.swarm.kit.http.TokenHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -20,7 +21,6 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import java.time.Duration;
 import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP API for scripts: progress, checkpoints, tasks, messages and votes, below {@code /v1}. It listens on 127.0.0.1, on a port that
@@ -44,7 +44,7 @@ public final class ScriptApiServer {
     private final TokenHandler<ScriptCalls> runs;
     private final BodyReader bodies;
     private final Router router;
-    private @Nullable HttpServer server;
+    private int port;
 
     public ScriptApiServer(Vertx vertx, RunTokenRegistry runTokens) {
         this.vertx = vertx;
@@ -84,23 +84,15 @@ public final class ScriptApiServer {
                                 .onSuccess(reply -> reply.acceptedBy(routing.request()).send(routing.request()))));
     }
 
-    public Future<Void> start() {
-        var options = new HttpServerOptions().setHost(HOST).setPort(0).setHttp2ClearTextEnabled(false);
-        return vertx.createHttpServer(options).requestHandler(router).listen().map(listening -> {
-            server = listening;
-            return (Void) null;
-        })
-                .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
-                        "cannot listen for scripts on " + HOST + ": " + cause.getMessage(), cause)));
-    }
-
-    public Future<Void> stop() {
-        return server == null ? Future.succeededFuture() : server.close();
+    public Future<HttpServer> listen() {
+        var server = vertx.createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false));
+        return Servers.listen(server.requestHandler(router), HOST, 0, "scripts")
+                .onSuccess(_ -> port = server.actualPort());
     }
 
     /** The base URL, after the start. */
     public String url() {
-        return "http://" + HOST + ":" + (server == null ? 0 : server.actualPort());
+        return "http://" + HOST + ":" + port;
     }
 
     private static Future<ScriptApiReply> progress(Buffer body, ScriptCalls run) {

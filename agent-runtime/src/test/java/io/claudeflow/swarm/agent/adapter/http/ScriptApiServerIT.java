@@ -52,14 +52,13 @@ class ScriptApiServerIT {
     @BeforeEach
     void start(Vertx vertx) throws Exception {
         server = new ScriptApiServer(vertx, runTokens);
-        server.start().await();
+        server.listen().await();
         token = runTokens.admit(run);
     }
 
     @AfterEach
     void close() throws Exception {
         client.close();
-        server.stop().await();
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.hivemind.port.JoinGroupTransport;
 import io.claudeflow.swarm.hivemind.port.SessionId;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.http.Servers;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrames;
 import io.claudeflow.swarm.mesh.agent.v1.AgentGatewayGrpcService;
@@ -88,10 +89,9 @@ public final class GrpcAgentTransport implements AgentTransport, JoinGroupTransp
         }
         var peers = new PeerStreams(context, config);
         var services = GrpcPorts.service(vertx, AgentGatewayGrpcService.Session, this::accept);
-        var gateway = GrpcPorts.server(vertx, ServerAddress.of(config.host()), config.gatewayPort(),
-                TransportLimits.AGENT_WINDOW, services, config.certificates()::shownOn);
+        var gateway = GrpcPorts.server(vertx, TransportLimits.AGENT_WINDOW, services, config.certificates()::shownOn);
         besides.accept(gateway, services);
-        var peer = GrpcPorts.server(vertx, config.host(), config.peerPort(), TransportLimits.PEER_WINDOW,
+        var peer = GrpcPorts.server(vertx, TransportLimits.PEER_WINDOW,
                 GrpcPorts.service(vertx, PeerGatewayGrpcService.Relay, peers::accept)
                         .callHandler(PeerGatewayGrpcService.JoinGroup,
                                 call -> JoinGroupRpc.accept(call, peers, joinRequests)),
@@ -103,8 +103,9 @@ public final class GrpcAgentTransport implements AgentTransport, JoinGroupTransp
         if (leader >= 0) {
             follow(now, false);
         }
-        return GrpcPorts.listen(gateway, config.host(), config.gatewayPort(), "agents")
-                .compose(_ -> GrpcPorts.listen(peer, config.host(), config.peerPort(), "peers"))
+        return Servers.listen(gateway, ServerAddress.of(config.host()), config.gatewayPort(), "agents")
+                .compose(_ -> Servers.listen(peer, config.host(), config.peerPort(), "peers"))
+                .<Void>mapEmpty()
                 .recover(cause -> stop(Duration.ZERO).transform(_ -> Future.failedFuture(cause)));
     }
 

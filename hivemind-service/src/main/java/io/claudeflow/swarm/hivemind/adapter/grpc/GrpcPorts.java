@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.hivemind.adapter.grpc;
 
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -25,11 +23,9 @@ final class GrpcPorts {
                 .callHandler(method, handler);
     }
 
-    static HttpServer server(Vertx vertx, String host, int port, int window, GrpcServer service,
+    static HttpServer server(Vertx vertx, int window, GrpcServer service,
             UnaryOperator<HttpServerOptions> security) {
-        var options = new HttpServerOptions().setHost(host)
-                .setPort(port)
-                .setTcpKeepAlive(true)
+        var options = new HttpServerOptions().setTcpKeepAlive(true)
                 .setTcpNoDelay(true)
                 .setMaxWebSocketFrameSize(TransportLimits.WEBSOCKET_FRAME)
                 .setMaxWebSocketMessageSize(TransportLimits.WEBSOCKET_FRAME)
@@ -41,15 +37,6 @@ final class GrpcPorts {
                 .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(TransportLimits.STREAMS_PER_CONNECTION)
                         .setInitialWindowSize(window));
         return vertx.createHttpServer(security.apply(options)).requestHandler(GrpcMethods.routed(service));
-    }
-
-    static Future<Void> listen(HttpServer server, String host, int port, String whom) {
-        return server.listen()
-                .<Void>mapEmpty()
-                .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
-                        "the port for " + whom + ", " + host + ":" + port + ", cannot be opened (" + cause.getMessage()
-                                + "); end what holds it or choose another one",
-                        cause)));
     }
 
     /** Closes at once if {@code millis} is zero, else lets everything written so far leave first. */

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.memory.adapter.http;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.http.Servers;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.vertx.core.Deployable;
@@ -14,7 +15,6 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Serves the memory's API on one event loop for each processor. Vert.x gives the connections of the port to them in turn. */
@@ -37,31 +37,21 @@ public final class HttpApiServer {
      * @param certificates the pod's certificates
      */
     public Future<Void> start(String pod, int port, Certificates certificates) {
-        var host = ServerAddress.of(pod);
-        var options = new HttpServerOptions().setHost(host)
-                .setPort(port)
-                .setAlpnVersions(List.of(HttpVersion.HTTP_1_1))
+        var options = certificates.shownOn(new HttpServerOptions().setAlpnVersions(List.of(HttpVersion.HTTP_1_1))
                 .setHandle100ContinueAutomatically(true)
-                .setIdleTimeout(IDLE_SECONDS)
-                .setIdleTimeoutUnit(TimeUnit.SECONDS);
-        var secured = certificates.shownOn(options);
+                .setIdleTimeout(IDLE_SECONDS));
         int more = Runtime.getRuntime().availableProcessors() - 1;
-        Supplier<Deployable> child = () -> _ -> listen(secured);
-        return listen(secured)
-                .compose(_ -> more == 0
-                        ? Future.succeededFuture()
-                        : vertx.deployVerticle(child, new DeploymentOptions().setInstances(more)))
-                .<Void>mapEmpty()
-                .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
-                        "cannot listen on " + host + ":" + port + ": " + cause.getMessage(), cause)));
+        Supplier<Deployable> child = () -> _ -> listen(options, pod, port);
+        return listen(options, pod, port).compose(_ -> more == 0
+                ? Future.succeededFuture()
+                : vertx.deployVerticle(child, new DeploymentOptions().setInstances(more)).mapEmpty());
     }
 
-    private Future<HttpServer> listen(HttpServerOptions options) {
-        return vertx.createHttpServer(options)
+    private Future<HttpServer> listen(HttpServerOptions options, String pod, int port) {
+        var server = vertx.createHttpServer(options)
                 .requestHandler(api.router())
-                .invalidRequestHandler(HttpApiServer::refuse)
-                .listen()
-                .onSuccess(servers::add);
+                .invalidRequestHandler(HttpApiServer::refuse);
+        return Servers.listen(server, ServerAddress.of(pod), port, "the API").onSuccess(servers::add);
     }
 
     /** The child verticles are undeployed with the gateway. */

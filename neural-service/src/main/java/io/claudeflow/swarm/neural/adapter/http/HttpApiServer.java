@@ -12,6 +12,7 @@ import io.claudeflow.swarm.kit.http.ProblemMapper;
 import io.claudeflow.swarm.kit.http.ProblemMapper.Kind;
 import io.claudeflow.swarm.kit.http.QueryParameters;
 import io.claudeflow.swarm.kit.http.Routes;
+import io.claudeflow.swarm.kit.http.Servers;
 import io.claudeflow.swarm.kit.http.TokenHandler;
 import io.claudeflow.swarm.kit.http.TracingHandler;
 import io.claudeflow.swarm.kit.names.ServerAddress;
@@ -36,7 +37,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Authenticates and routes requests, and hands gRPC calls on the same port over. */
 public final class HttpApiServer {
@@ -54,7 +54,6 @@ public final class HttpApiServer {
     private final TokenHandler<Caller> token;
     private final WorkerPool workers;
     private final Calls calls;
-    private @Nullable HttpServer server;
 
     public HttpApiServer(Vertx vertx, Map<String, Endpoint> endpoints, Handler<HttpServerRequest> grpc,
             CallerAuthenticator callers, WorkerPool workers, Calls calls, Tracer tracer) {
@@ -80,20 +79,11 @@ public final class HttpApiServer {
         ProblemHandler.install(router, (_, cause) -> problem(cause));
     }
 
-    public Future<Void> start(String pod, int port, Certificates certificates) {
-        var options = new HttpServerOptions().setHost(ServerAddress.of(pod))
-                .setPort(port)
-                .setHandle100ContinueAutomatically(true)
+    public Future<HttpServer> listen(String pod, int port, Certificates certificates) {
+        var options = new HttpServerOptions().setHandle100ContinueAutomatically(true)
                 .setIdleTimeout((int) Deadline.LONGEST.plusMinutes(1).toSeconds());
-        return vertx.createHttpServer(certificates.shownOn(options))
-                .requestHandler(this::handle)
-                .listen()
-                .onSuccess(listening -> server = listening)
-                .mapEmpty();
-    }
-
-    public Future<Void> stop() {
-        return server == null ? Future.succeededFuture() : server.close();
+        var server = vertx.createHttpServer(certificates.shownOn(options)).requestHandler(this::handle);
+        return Servers.listen(server, ServerAddress.of(pod), port, "the API");
     }
 
     private void handle(HttpServerRequest request) {

@@ -19,7 +19,7 @@ public final class MemberVerticle extends ServiceVerticle {
         var member = new Member(vertx, config, this::fail);
         var monitoring = new MonitoringServer(vertx, config.host(), config.monitoringPort(), this::health,
                 new Metrics(List.of()));
-        steps.step("monitoring", monitoring::start, _ -> monitoring.stop())
+        steps.server("monitoring", monitoring::listen)
                 .step("member", member::start, member::stop, member::safe);
     }
 }
