@@ -19,11 +19,13 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The operators have no permission that the other tests of this module do not use. Runs after all of them, and is meaningless alone. */
 @Order(Integer.MAX_VALUE)
 @EnabledIfEnvironmentVariable(named = KubeFixture.VARIABLE, matches = ".+", disabledReason = KubeFixture.SKIPPED)
 @Tag("kube")
+@Isolated("JUnit runs isolated classes after all others, whatever their order")
 class RightsIT {
     private static final String MESH = "-mesh-operator";
     /** Only needed with real Jobs, volumes and ending pods, as in qa/e2e, or when another writer was faster. */
