@@ -228,8 +228,9 @@ class HttpApiServerIT {
         OpenApi.fits("Tasks", page);
         assertEquals("17", page.path("next").asText());
         assertTrue(page.path("tasks").path(0).path("result").isMissingNode(), page::toString);
-        var places = List.of("POST /v1/tasks 201", "POST /v1/tasks 201", "GET /v1/tasks 200", "GET /v1/tasks 200");
-        assertEquals(places, measured, "both replicas count");
+        // A request is counted after its response has been sent.
+        var places = List.of("GET /v1/tasks 200", "GET /v1/tasks 200", "POST /v1/tasks 201", "POST /v1/tasks 201");
+        await().untilAsserted(() -> assertEquals(places, measured.stream().sorted().toList(), "both replicas count"));
     }
 
     @Test
@@ -300,7 +301,7 @@ class HttpApiServerIT {
                 .GET()));
         service.answer.fail(new SwarmException(ErrorCode.EXHAUSTED, "full"));
         problem(503, "Exhausted", post(0, "/v1/tasks", "{\"task\": \"a\"}"));
-        assertTrue(String.join(" ", measured).contains("none 404"), measured::toString);
+        await().until(() -> measured.contains("none 404"));
     }
 
     @Test
@@ -327,7 +328,7 @@ class HttpApiServerIT {
         assertTrue(slow.startsWith("HTTP/1.1 408 ") && slow.contains("RequestTimeout"), slow);
         var idle = raw(1, "GET /v1/openapi.yaml HTTP/1.1\r\nHost: a\r\n\r\n");
         assertTrue(idle.startsWith("HTTP/1.1 200 "), "answered, then closed");
-        assertEquals(List.of("POST /v1/tasks 408", "GET /v1/openapi.yaml 200"), measured);
+        await().until(() -> measured.equals(List.of("POST /v1/tasks 408", "GET /v1/openapi.yaml 200")));
     }
 
     @Test
