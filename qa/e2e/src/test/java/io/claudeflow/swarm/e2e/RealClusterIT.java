@@ -203,9 +203,9 @@ class RealClusterIT {
                 trap 'kill %%1; rm -r "$folder"' EXIT
                 cp examples/clients/*.* "$folder" && cd "$folder" && ln -s "$SWARM_TEST_CLIENTS/node_modules" .
                 PATH=%s/bin:$PATH
-                """.formatted(System.getProperty("java.home")) + typed).ok().out();
-        assertEquals(2, said.lines().filter("result: 42"::equals).count(), said);
-        assertTrue(said.contains("\"result\":\"42"), said);
+                """.formatted(System.getProperty("java.home")) + typed).ok();
+        assertEquals(2, said.out().lines().filter("result: 42"::equals).count(), said::toString);
+        assertTrue(said.out().contains("\"result\":\"42"), said::toString);
     }
 
     /** Each pod tries all ports of all others; an answer is one too when nobody listens there. */
