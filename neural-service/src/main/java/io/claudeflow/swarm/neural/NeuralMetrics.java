@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.neural;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.metrics.Family;
 import io.claudeflow.swarm.kit.metrics.Metrics;
@@ -24,6 +26,8 @@ final class NeuralMetrics implements InferenceMetrics, SyncMetrics {
     static final List<Family> FAMILIES = List.of(DURATION, FAILURES, SYNC, REFUSED);
 
     private final Metrics metrics = new Metrics(FAMILIES);
+    /** As labels. A new string for each inference would have to be hashed each time. */
+    private final Map<Integer, String> versions = new ConcurrentHashMap<>();
     private final String acceleration;
 
     NeuralMetrics(String acceleration) {
@@ -36,7 +40,7 @@ final class NeuralMetrics implements InferenceMetrics, SyncMetrics {
 
     @Override
     public void inferred(String model, int version, long nanos) {
-        metrics.observe(DURATION, nanos / 1e9, model, String.valueOf(version), acceleration);
+        metrics.observe(DURATION, nanos / 1e9, model, versions.computeIfAbsent(version, String::valueOf), acceleration);
     }
 
     @Override

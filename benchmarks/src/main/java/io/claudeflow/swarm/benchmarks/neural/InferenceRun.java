@@ -102,7 +102,7 @@ public final class InferenceRun {
         ask(Json.MAPPER.readValue(declaration, NeuralCommand.class)).await();
         // The service loads the native library a second after its start.
         vertx.timer(3, TimeUnit.SECONDS).await();
-        System.out.println("model,through,callers,per_second,p50_us,p99_us");
+        System.out.println("model,through,callers,per_second,p50_us,p99_us,cpu_us");
         model("pattern-recognition-v1", List.of(row(48)), "s3://models/pattern-v1");
         model("prediction-v1", List.of(row(192)), null);
         var ones = LongStream.generate(() -> 1).limit(16).toArray();
@@ -129,7 +129,7 @@ public final class InferenceRun {
         var command = new NeuralCommand.Infer(name, null, inputs, List.of());
         long begin = System.nanoTime();
         ask(command).await();
-        System.out.println(name + ",first request with its import,1,," + (System.nanoTime() - begin) / 1_000 + ",");
+        System.out.println(name + ",first request with its import,1,," + (System.nanoTime() - begin) / 1_000 + ",,");
         var ways = new LinkedHashMap<String, Way>();
         ways.put("bus", (callers, time) -> closedLoop(callers, time, () -> ask(command)));
         if (path != null) {
@@ -247,18 +247,27 @@ public final class InferenceRun {
         long turns = Math.max(1, MEASURED.dividedBy(each));
         var times = new LinkedHashMap<String, LongStream.Builder>();
         var nanos = new HashMap<String, Long>();
+        var processor = new HashMap<String, Long>();
         for (int turn = 0; turn < turns; turn++) {
             ways.forEach((name, way) -> {
+                long used = processorNanos();
                 long begin = System.nanoTime();
                 way.call(callers, each).forEach(times.computeIfAbsent(name, _ -> LongStream.builder()));
                 nanos.merge(name, System.nanoTime() - begin, Long::sum);
+                processor.merge(name, processorNanos() - used, Long::sum);
             });
         }
         times.forEach((name, all) -> {
             var sorted = all.build().sorted().toArray();
-            System.out.printf(Locale.ROOT, "%s,%s,%d,%.0f,%.1f,%.1f%n", model, name, callers,
+            System.out.printf(Locale.ROOT, "%s,%s,%d,%.0f,%.1f,%.1f,%.1f%n", model, name, callers,
                     sorted.length * 1e9 / nanos.getOrDefault(name, 1L),
-                    sorted[sorted.length / 2] / 1e3, sorted[(int) (sorted.length * 0.99)] / 1e3);
+                    sorted[sorted.length / 2] / 1e3, sorted[(int) (sorted.length * 0.99)] / 1e3,
+                    processor.getOrDefault(name, 0L) / 1e3 / sorted.length);
         });
+    }
+
+    /** Of the service and its callers together. */
+    private static long processorNanos() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
     }
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.neural.adapter.http;
 
+import java.util.Comparator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -64,7 +65,9 @@ public final class HttpApiServer {
         token = TokenHandler.of(callers::of);
         var bodies = new BodyReader(vertx, ALL_BODIES, Deadline.USUAL);
         router = Router.router(vertx);
-        endpoints.forEach((name, endpoint) -> {
+        // The router tries its routes in order, and most requests are for inference.
+        endpoints.keySet().stream().sorted(Comparator.comparing(name -> !name.endsWith("/infer"))).forEach(name -> {
+            var endpoint = Objects.requireNonNull(endpoints.get(name));
             var route = Routes.add(router, name).handler(new TracingHandler(tracer, _ -> "neural " + name));
             if (endpoint.access() != Endpoint.Access.NONE) {
                 route.handler(token);

@@ -20,10 +20,12 @@ import java.util.regex.Pattern;
 
 /**
  * A model that DJL has loaded, and its predictor. DJL cannot abort a run, so a request that may take long runs on the model's session
- * itself: that of a model with a loop, and one that is larger than all that have been quick.
+ * itself: that of a model with a loop, and one that is larger than all that have been quick. So do the requests of a model that takes
+ * microseconds, because the predictor would add a third to their time.
  */
 final class OnnxSession implements Engine.Session {
     private static final Duration QUICK = Duration.ofSeconds(2);
+    private static final Duration TINY = Duration.ofNanos(100_000);
     private static final int LONGEST_REASON = 400;
     /** A place in the library's source, and the C++ signature of its function. */
     private static final Pattern LOCATION = Pattern.compile("\\S+\\.(?:cc|cpp|h):\\d+ "
@@ -37,6 +39,7 @@ final class OnnxSession implements Engine.Session {
     private final boolean translates;
     /** The size of the largest inputs whose run has been quick. */
     private final AtomicLong quickBytes = new AtomicLong(-1);
+    private volatile boolean tiny;
 
     OnnxSession(Model model, Outline outline) throws OrtException {
         this.model = model;
@@ -85,12 +88,12 @@ final class OnnxSession implements Engine.Session {
         for (var input : inputs) {
             bytes += input.data().length;
         }
-        if (bytes <= quickBytes.get()) {
-            return run(inputs);
-        }
         long begin = System.nanoTime();
-        var outputs = runAbortably(inputs, running);
-        if (translates && !outline.loops() && System.nanoTime() - begin < QUICK.toNanos()) {
+        var outputs = bytes <= quickBytes.get() && !tiny ? run(inputs) : runAbortably(inputs, running);
+        long nanos = System.nanoTime() - begin;
+        if (!tiny && nanos < TINY.toNanos()) {
+            tiny = true;
+        } else if (!tiny && translates && !outline.loops() && nanos < QUICK.toNanos()) {
             quickBytes.accumulateAndGet(bytes, Math::max);
         }
         return outputs;
