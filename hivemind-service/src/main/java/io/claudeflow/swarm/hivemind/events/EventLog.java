@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.events;
 
+import java.util.function.Predicate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -113,11 +114,8 @@ public final class EventLog {
     }
 
     public synchronized Start since(long millis) {
-        var after = floor;
-        for (long number = first; number < end && at(number).millis() < millis; number++) {
-            after = at(number).id();
-        }
-        return new Start(after, floorMillis < millis);
+        long from = firstWith(event -> event.millis() >= millis);
+        return new Start(from == first ? floor : at(from - 1).id(), floorMillis < millis);
     }
 
     /** The next events after that place; null: some of them were dropped. */
@@ -125,7 +123,7 @@ public final class EventLog {
         if (floor.isAfter(last)) {
             return null;
         }
-        long from = firstAfter(last);
+        long from = firstWith(event -> event.id().isAfter(last));
         long to = Math.min(end, from + most);
         var events = LongStream.range(from, to).mapToObj(this::at).toList();
         return to < end
@@ -133,12 +131,13 @@ public final class EventLog {
                 : new Page(events, last.isAfter(head()) ? last : head(), false);
     }
 
-    private long firstAfter(EventId last) {
+    /** A binary search, because the events are in the order of their ids and, but for the clocks of two leaders, of their times. */
+    private long firstWith(Predicate<SwarmEvent> reached) {
         long low = first;
         long high = end;
         while (low < high) {
             long middle = (low + high) >>> 1;
-            if (at(middle).id().isAfter(last)) {
+            if (reached.test(at(middle))) {
                 high = middle;
             } else {
                 low = middle + 1;

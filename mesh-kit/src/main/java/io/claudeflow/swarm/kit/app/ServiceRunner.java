@@ -47,7 +47,7 @@ public final class ServiceRunner {
 
     private final String service;
     private final ServiceVerticle verticle;
-    private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
+    private final CompletableFuture<Ending> ending = new CompletableFuture<>();
     private volatile @Nullable Vertx vertx;
 
     private ServiceRunner(ServiceVerticle verticle) {
@@ -81,12 +81,13 @@ public final class ServiceRunner {
             start(config)
                     .onComplete(_ -> info().addKeyValue("ms", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin))
                             .log("service started"), this::notStarted);
-            exitCode.join();
+            ending.join().report().run();
             stop(config.stopDeadline());
         } catch (ConfigException e) {
             notStarted(e);
+            ending.join().report().run();
         }
-        return exitCode.join();
+        return ending.join().code();
     }
 
     private Future<String> start(Config config) {
@@ -113,13 +114,12 @@ public final class ServiceRunner {
         end(FAILED, () -> System.err.println(service + ": cannot go on: " + sentence(cause)));
     }
 
-    /** The first reason to end is reported and determines the exit code. Any thread. */
-    private synchronized void end(int code, Runnable report) {
-        if (!exitCode.isDone()) {
-            report.run();
-            exitCode.complete(code);
-        }
+    /** The first reason to end determines the exit code, and the main thread reports it. Any thread. */
+    private void end(int code, Runnable report) {
+        ending.complete(new Ending(code, report));
     }
+
+    private record Ending(int code, Runnable report) {}
 
     private LoggingEventBuilder info() {
         return LOG.atInfo().addKeyValue("service", service);

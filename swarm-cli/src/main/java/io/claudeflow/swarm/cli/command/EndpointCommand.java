@@ -3,12 +3,9 @@ package io.claudeflow.swarm.cli.command;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.service.Endpoints;
-import io.claudeflow.swarm.cli.task.Clusters;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm endpoint}. */
@@ -19,11 +16,9 @@ public final class EndpointCommand implements Callable<Integer> {
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
-    private NamespaceOptions where = new NamespaceOptions();
+    private ServiceOptions where = new ServiceOptions();
     @Parameters(index = "0", arity = "0..1", paramLabel = "SERVICE", defaultValue = "hivemind", description = "Which one: hivemind, which serves /v1/tasks, memory, neural or autoscaler. Default: hivemind.")
     private String service = "hivemind";
-    @Option(names = "--cluster", paramLabel = "NAME", description = "SwarmCluster. Default: the namespace's only one.")
-    private @Nullable String cluster;
 
     public EndpointCommand(CommandContext context) {
         this.context = context;
@@ -31,8 +26,8 @@ public final class EndpointCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (var api = where.server.open(context)) {
-            var of = new Clusters(api, where.of(api)).choose(cluster);
+        try (var api = where.api(context)) {
+            var of = where.cluster(api);
             context.terminal().line(new Endpoints(api).url(of, service));
             return ExitCode.OK;
         }

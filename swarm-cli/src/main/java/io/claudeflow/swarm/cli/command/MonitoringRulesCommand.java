@@ -3,13 +3,11 @@ package io.claudeflow.swarm.cli.command;
 import io.claudeflow.swarm.cli.adapter.yaml.Documents;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.Clusters;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.operator.cluster.adapter.monitoring.MonitoringSettings;
 import io.claudeflow.swarm.operator.cluster.adapter.monitoring.SwarmRules;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,10 +23,8 @@ public final class MonitoringRulesCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
 
     @Mixin
-    private NamespaceOptions where = new NamespaceOptions();
+    private ServiceOptions where = new ServiceOptions();
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "SwarmCluster. Default: the namespace's only one.")
-    private @Nullable String cluster;
 
     @Option(names = "--runbook-url", paramLabel = "URL", description = "Where docs/alerts.md can be read; each alert links to it.")
     private String runbooks = MonitoringSettings.RUNBOOKS;
@@ -42,8 +38,8 @@ public final class MonitoringRulesCommand implements Callable<Integer> {
         if (runbooks.contains("{{")) {
             throw new SwarmException(ErrorCode.INVALID, "--runbook-url cannot contain {{");
         }
-        try (var api = where.server.open(context)) {
-            var chosen = new Clusters(api, where.of(api)).choose(cluster);
+        try (var api = where.api(context)) {
+            var chosen = where.cluster(api);
             var rules = SwarmRules.of(chosen.json(), runbooks);
             context.terminal().text(Documents.yaml(rules.file()));
             rules.problems().forEach(problem -> context.terminal().say("swarm: " + problem));

@@ -49,9 +49,18 @@ final class ServiceOptions {
     }
 
     private ServiceClient open(CommandContext context, String service, @Nullable String agent) {
-        try (var api = where.server.open(context)) {
-            return open(api, new Clusters(api, where.of(api)).choose(cluster), service, agent);
+        try (var api = api(context)) {
+            return open(api, cluster(api), service, agent);
         }
+    }
+
+    KubeApi api(CommandContext context) {
+        return where.server.open(context);
+    }
+
+    /** The selected SwarmCluster, as it is now. */
+    KubeObject cluster(KubeApi api) {
+        return new Clusters(api, where.of(api)).choose(cluster);
     }
 
     /** Client for a service of that SwarmCluster. */

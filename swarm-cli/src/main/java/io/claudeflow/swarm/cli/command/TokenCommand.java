@@ -3,7 +3,6 @@ package io.claudeflow.swarm.cli.command;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.service.Tokens;
-import io.claudeflow.swarm.cli.task.Clusters;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +18,7 @@ public final class TokenCommand implements Callable<Integer> {
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
-    private NamespaceOptions where = new NamespaceOptions();
-    @Option(names = "--cluster", paramLabel = "NAME", description = "SwarmCluster. Default: the namespace's only one.")
-    private @Nullable String cluster;
+    private ServiceOptions where = new ServiceOptions();
     @Option(names = "--agent", paramLabel = "NAME", description = "A token bound to this agent's pod. Default: of the person, ServiceAccount CLUSTER-user.")
     private @Nullable String agent;
     @Option(names = "--duration", paramLabel = "TIME", defaultValue = "1h", description = "How long it is good. Default: 1h.", converter = DurationConverter.class)
@@ -33,8 +30,8 @@ public final class TokenCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (var api = where.server.open(context)) {
-            var of = new Clusters(api, where.of(api)).choose(cluster);
+        try (var api = where.api(context)) {
+            var of = where.cluster(api);
             context.terminal().line(new Tokens(api, of).mint(agent, duration));
             return ExitCode.OK;
         }
