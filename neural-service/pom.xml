@@ -18,10 +18,7 @@
     <dependency><groupId>com.microsoft.onnxruntime</groupId><artifactId>onnxruntime</artifactId></dependency>
     <dependency><groupId>org.ejml</groupId><artifactId>ejml-core</artifactId></dependency>
     <dependency><groupId>org.ejml</groupId><artifactId>ejml-ddense</artifactId></dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId></dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-spi</artifactId></dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-client-spi</artifactId></dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>identity-spi</artifactId></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>utils</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
@@ -45,8 +42,14 @@
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <!-- S3Proxy's store, in the version that it brings. -->
-        <configuration><ignoredUsedUndeclaredDependencies><dependency>org.apache.jclouds</dependency></ignoredUsedUndeclaredDependencies></configuration>
+        <configuration>
+          <ignoredUnusedDeclaredDependencies>
+            <!-- It signs the requests of mesh-kit's S3Storage. -->
+            <ignoredUnusedDeclaredDependency>software.amazon.awssdk:http-auth-aws</ignoredUnusedDeclaredDependency>
+          </ignoredUnusedDeclaredDependencies>
+          <!-- S3Proxy's store, in the version that it brings. -->
+          <ignoredUsedUndeclaredDependencies><dependency>org.apache.jclouds</dependency></ignoredUsedUndeclaredDependencies>
+        </configuration>
       </plugin>
     </plugins>
   </build>

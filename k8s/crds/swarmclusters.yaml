@@ -1006,8 +1006,9 @@ spec:
                     description: 'What each ballot weighs. Default: all the same.'
                     properties:
                       by:
-                        description: All the same (equal), learned from verdicts,
-                          or as queen and types say (explicit). Default equal.
+                        description: All the same (equal), or as queen and types say
+                          (explicit). Default equal. learned is not planned, and counts
+                          as equal.
                         enum:
                         - equal
                         - explicit
@@ -1207,6 +1208,60 @@ spec:
                         duration(self.duration)
                     - message: grace must be shorter than duration
                       rule: '!has(self.grace) || duration(self.grace) < duration(self.duration)'
+                  backup:
+                    description: 'Where backups are kept, and how many. Default: on
+                      a volume of 10Gi, the newest 6.'
+                    properties:
+                      keep:
+                        description: How many of the newest scheduled backups are
+                          kept, beside one for each day of the last week. Default
+                          6.
+                        maximum: 1000.0
+                        minimum: 1.0
+                        type: integer
+                      path:
+                        description: Keeps the backups in S3 instead of on the volume,
+                          below s3://bucket/prefix/NAMESPACE/NAME.
+                        maxLength: 512
+                        pattern: ^s3://[a-z0-9][a-z0-9.-]*(/[^\s]*)?$
+                        type: string
+                      size:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: Size of the backup volume, for example 50Gi.
+                          It outlives the SwarmCluster. Default 10Gi.
+                        pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
+                        x-kubernetes-int-or-string: true
+                      storage:
+                        description: 'The S3 service of the path. Default: Amazon
+                          S3 in us-east-1, without credentials.'
+                        properties:
+                          endpoint:
+                            description: 'Address of the service. Default: the provider''s
+                              for the region.'
+                            maxLength: 1024
+                            type: string
+                          region:
+                            description: Region. Default us-east-1.
+                            maxLength: 63
+                            type: string
+                          secretRef:
+                            description: Secret with keys accessKey and secretKey.
+                            properties:
+                              key:
+                                description: 'Key in the Secret; default: the one
+                                  that its reader expects.'
+                                type: string
+                              name:
+                                description: Name of the Secret.
+                                maxLength: 253
+                                type: string
+                            required:
+                            - name
+                            type: object
+                        type: object
+                    type: object
                   backupEnabled:
                     description: Whether backups are made. Default false.
                     type: boolean
@@ -1221,12 +1276,14 @@ spec:
                     - type: integer
                     - type: string
                     description: Size of each replica's volume, for example 10Gi.
-                      Default 1Gi.
+                      It can grow if the storage class allows it. Default 1Gi.
                     pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                     x-kubernetes-int-or-string: true
                   enabled:
-                    description: Whether knowledge is synchronised and backed up.
-                      Default true; the ledger of tasks exists either way.
+                    description: true gives a swarm without spec.memory a persistent
+                      Redis, for the findings of its agents. false turns off backups
+                      and the rounds of models. The ledger of tasks exists either
+                      way.
                     type: boolean
                   replicas:
                     default: 3
@@ -1239,13 +1296,21 @@ spec:
                     - message: replicas must be odd (1, 3, 5, 7 or 9), so that a majority
                         is always clear
                       rule: self % 2 == 1
+                  restoreFrom:
+                    description: 'The backup from which a new swarm starts: latest,
+                      or an id. With backup.path it may begin with NAMESPACE/NAME/
+                      of another swarm. A swarm that has started ignores it.'
+                    maxLength: 256
+                    pattern: ^([a-z0-9-]+/[a-z0-9-]+/)?[A-Za-z0-9][A-Za-z0-9._-]*$
+                    type: string
                   retainVolumes:
                     description: Whether the replicas' volumes outlive the cluster.
-                      Default false.
+                      A new one of the same name goes on with their ledger. Default
+                      false.
                     type: boolean
                   syncInterval:
-                    description: How often knowledge goes to the neighbours that the
-                      topology allows, for example 30s. Default 30s.
+                    description: How often models have a round of training, for example
+                      30s. Default 30s.
                     maxLength: 32
                     pattern: ^([0-9]{1,9}(ms|s|m|h|d)){1,5}$
                     type: string
@@ -1635,8 +1700,8 @@ spec:
                     type: boolean
                 type: object
               persistentVolumes:
-                description: Volumes mounted into every agent; kept when the cluster
-                  is deleted.
+                description: Volumes mounted into every agent and Job; kept when the
+                  cluster is deleted.
                 items:
                   properties:
                     accessMode:
@@ -1799,6 +1864,37 @@ spec:
                     type: object
                   updatedAt:
                     description: When this was written (RFC 3339).
+                    type: string
+                type: object
+              backups:
+                description: The backups.
+                properties:
+                  activity:
+                    description: What the backup pod does now.
+                    type: string
+                  items:
+                    description: The newest 50 backups of this namespace and name,
+                      the newest first.
+                    items:
+                      properties:
+                        bytes:
+                          description: The size of its file.
+                          type: integer
+                        createdAt:
+                          description: When it was begun.
+                          type: string
+                        id:
+                          description: Its name, for spec.hiveMind.restoreFrom.
+                          type: string
+                      type: object
+                    type: array
+                  request:
+                    description: The last value of the annotation swarm.claudeflow.io/backup
+                      that was answered.
+                    type: string
+                  requestedBackup:
+                    description: The backup that was made for that request; absent
+                      if it has failed.
                     type: string
                 type: object
               conditions:

@@ -343,8 +343,9 @@ spec:
                     description: 'What each ballot weighs. Default: all the same.'
                     properties:
                       by:
-                        description: All the same (equal), learned from verdicts,
-                          or as queen and types say (explicit). Default equal.
+                        description: All the same (equal), or as queen and types say
+                          (explicit). Default equal. learned is not planned, and counts
+                          as equal.
                         enum:
                         - equal
                         - explicit
@@ -463,7 +464,8 @@ spec:
                 type: string
               executor:
                 default: shell
-                description: 'What does it: shell, llm, http or plugin. Default shell.'
+                description: What does it. Default shell. This release does not have
+                  llm. http and plugin are not planned, and such a task fails at once.
                 enum:
                 - http
                 - llm
@@ -723,7 +725,9 @@ spec:
                       minimum: 1.0
                       type: integer
                     strategy:
-                      description: 'How this step is done. Default: by one agent.'
+                      description: 'How this step is done. Default: by one agent.
+                        consensus is not planned for a subtask, and such a task fails
+                        at once.'
                       enum:
                       - adaptive
                       - consensus

@@ -83,10 +83,10 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, delete, list, patch, watch, create]
-# The claim that a pod waits for; create only is handed on.
+# The claim that a pod waits for, shared volumes, and the size and the owner of a volume.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
-  verbs: [get, create, delete]
+  verbs: [get, create, patch, delete]
 # Handed on.
 - apiGroups: [swarm.claudeflow.io]
   resources: [swarmtasks]

@@ -39,24 +39,17 @@ conditions:
   status: "True"
   type: "MemoryReady"
 - lastTransitionTime: "2026-01-02T03:04:05Z"
+  message: "Agents can share findings."
+  observedGeneration: 1
+  reason: "Serving"
+  status: "True"
+  type: "KnowledgeReady"
+- lastTransitionTime: "2026-01-02T03:04:05Z"
   message: "The number of agents follows the load."
   observedGeneration: 1
   reason: "Serving"
   status: "True"
   type: "AutoscalingReady"
-- lastTransitionTime: "2026-01-02T03:04:05Z"
-  message: "spec.hiveMind: the ledger of tasks and agents runs, and models are synchronised,\
-    \ but no other knowledge (enabled, syncInterval)."
-  observedGeneration: 1
-  reason: "NotAvailable"
-  status: "False"
-  type: "KnowledgeReady"
-- lastTransitionTime: "2026-01-02T03:04:05Z"
-  message: "spec.hiveMind.backupEnabled: this release makes no backups."
-  observedGeneration: 1
-  reason: "NotAvailable"
-  status: "False"
-  type: "BackupReady"
 - lastTransitionTime: "2026-01-02T03:04:05Z"
   message: "No leader says who the voters are."
   observedGeneration: 1

@@ -1584,6 +1584,145 @@ spec:
       - emptyDir: {}
         name: "tmp"
 ---
+apiVersion: "apps/v1"
+kind: "StatefulSet"
+metadata:
+  labels:
+    app.kubernetes.io/name: "swarm-backup"
+    app.kubernetes.io/instance: "research-swarm"
+    app.kubernetes.io/component: "backup"
+    app.kubernetes.io/part-of: "swarm"
+    app.kubernetes.io/managed-by: "swarm-operator"
+    component: "backup"
+    swarm.claudeflow.io/cluster: "research-swarm"
+  name: "research-swarm-backup"
+  namespace: "lab"
+  ownerReferences:
+  - apiVersion: "swarm.claudeflow.io/v1alpha1"
+    kind: "SwarmCluster"
+    blockOwnerDeletion: true
+    controller: true
+    name: "research-swarm"
+    uid: "11111111-1111-1111-1111-111111111111"
+spec:
+  podManagementPolicy: "Parallel"
+  replicas: 1
+  selector:
+    matchLabels:
+      component: "backup"
+      swarm.claudeflow.io/cluster: "research-swarm"
+  serviceName: "research-swarm-mesh"
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: "swarm-backup"
+        app.kubernetes.io/instance: "research-swarm"
+        app.kubernetes.io/component: "backup"
+        app.kubernetes.io/part-of: "swarm"
+        app.kubernetes.io/managed-by: "swarm-operator"
+        component: "backup"
+        swarm.claudeflow.io/cluster: "research-swarm"
+        swarm.claudeflow.io/mesh: "research-swarm"
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - env:
+        - name: "POD_NAME"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.name"
+        - name: "POD_NAMESPACE"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.namespace"
+        - name: "POD_UID"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.uid"
+        - name: "POD_IP"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "status.podIP"
+        - name: "SWARM_CLUSTER"
+          value: "research-swarm"
+        - name: "SWARM_CLUSTER_UID"
+          value: "11111111-1111-1111-1111-111111111111"
+        - name: "SWARM_MESH"
+          value: "lab/research-swarm"
+        - name: "SWARM_MESH_SERVICE"
+          value: "research-swarm-mesh.lab.svc"
+        - name: "OPERATOR_ROLE"
+          value: "backup"
+        - name: "BACKUP_DATA"
+          value: "/backups"
+        image: "operator:1"
+        imagePullPolicy: "IfNotPresent"
+        livenessProbe:
+          failureThreshold: 12
+          httpGet:
+            path: "/healthz"
+            port: 9090
+          initialDelaySeconds: 300
+          periodSeconds: 10
+          timeoutSeconds: 10
+        name: "backup"
+        ports:
+        - containerPort: 9090
+          name: "metrics"
+          protocol: "TCP"
+        readinessProbe:
+          failureThreshold: 3
+          httpGet:
+            path: "/readyz"
+            port: 9090
+          periodSeconds: 2
+          timeoutSeconds: 2
+        resources:
+          requests:
+            cpu: "20m"
+            memory: "128Mi"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - "ALL"
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - mountPath: "/tmp"
+          name: "tmp"
+        - mountPath: "/backups"
+          name: "data"
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 1000
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: "RuntimeDefault"
+      terminationGracePeriodSeconds: 30
+      volumes:
+      - emptyDir: {}
+        name: "tmp"
+  volumeClaimTemplates:
+  - apiVersion: "v1"
+    kind: "PersistentVolumeClaim"
+    metadata:
+      labels:
+        component: "backup"
+        swarm.claudeflow.io/cluster: "research-swarm"
+      name: "data"
+    spec:
+      accessModes:
+      - "ReadWriteOnce"
+      resources:
+        requests:
+          storage: "10Gi"
+---
 apiVersion: "networking.k8s.io/v1"
 kind: "NetworkPolicy"
 metadata:
@@ -2010,6 +2149,49 @@ spec:
   podSelector:
     matchLabels:
       component: "autoscaler"
+      swarm.claudeflow.io/cluster: "research-swarm"
+  policyTypes:
+  - "Ingress"
+---
+apiVersion: "networking.k8s.io/v1"
+kind: "NetworkPolicy"
+metadata:
+  labels:
+    app.kubernetes.io/name: "swarm-backup"
+    app.kubernetes.io/instance: "research-swarm"
+    app.kubernetes.io/component: "backup"
+    app.kubernetes.io/part-of: "swarm"
+    app.kubernetes.io/managed-by: "swarm-operator"
+    component: "backup"
+    swarm.claudeflow.io/cluster: "research-swarm"
+  name: "research-swarm-backup"
+  namespace: "lab"
+  ownerReferences:
+  - apiVersion: "swarm.claudeflow.io/v1alpha1"
+    kind: "SwarmCluster"
+    blockOwnerDeletion: true
+    controller: true
+    name: "research-swarm"
+    uid: "11111111-1111-1111-1111-111111111111"
+spec:
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          swarm.claudeflow.io/mesh: "research-swarm"
+    ports:
+    - port: 15701
+      protocol: "TCP"
+    - port: 5701
+      protocol: "TCP"
+  - from:
+    - namespaceSelector: {}
+    ports:
+    - port: 9090
+      protocol: "TCP"
+  podSelector:
+    matchLabels:
+      component: "backup"
       swarm.claudeflow.io/cluster: "research-swarm"
   policyTypes:
   - "Ingress"

@@ -2,9 +2,12 @@ package io.claudeflow.swarm.agent;
 
 import io.claudeflow.swarm.agent.adapter.grpc.GrpcGateway;
 import io.claudeflow.swarm.agent.adapter.http.ScriptApiServer;
+import io.claudeflow.swarm.agent.adapter.memory.MemoryClient;
+import io.claudeflow.swarm.agent.adapter.memory.MemoryFindings;
 import io.claudeflow.swarm.agent.adapter.memory.MemoryResults;
 import io.claudeflow.swarm.agent.executor.shell.CaBundle;
 import io.claudeflow.swarm.agent.executor.shell.ShellExecutor;
+import io.claudeflow.swarm.agent.knowledge.FindingStore;
 import io.claudeflow.swarm.agent.result.LongResults;
 import io.claudeflow.swarm.agent.script.RunTokenRegistry;
 import io.claudeflow.swarm.agent.session.AgentSession;
@@ -19,6 +22,7 @@ import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The composition root of an agent: a workspace, the script API and a session. It connects by itself after the start, and is ready while it
@@ -37,9 +41,12 @@ public final class AgentVerticle extends ServiceVerticle {
         var runTokens = new RunTokenRegistry();
         var scriptApi = new ScriptApiServer(vertx, runTokens);
         var shell = new ShellExecutor(vertx, config.shell());
+        var memory = memory(config);
         var tools = new StepDependencies(Map.of(ExecutorType.SHELL, shell), runTokens, scriptApi::url,
                 config.shell().volumes(),
-                results(config), config.tracer());
+                new LongResults(() -> vertx.timer(1, TimeUnit.SECONDS),
+                        memory == null ? null : new MemoryResults(memory)),
+                memory == null ? FindingStore.NONE : new MemoryFindings(memory), config.tracer());
         var session = new AgentSession(vertx, config.session(), gateway, tools);
         var monitoring = new MonitoringServer(vertx, config.monitoringHost(), config.monitoringPort(),
                 this::health, AgentMetrics.of(session));
@@ -61,11 +68,12 @@ public final class AgentVerticle extends ServiceVerticle {
         }).mapEmpty();
     }
 
-    private LongResults results(AgentConfig config) {
-        var memory = config.shell().passedOn().get(AgentVariables.MEMORY_URL);
-        return new LongResults(() -> vertx.timer(1, TimeUnit.SECONDS), memory == null
+    /** Null: the swarm has no memory. */
+    private @Nullable MemoryClient memory(AgentConfig config) {
+        var url = config.shell().passedOn().get(AgentVariables.MEMORY_URL);
+        return url == null
                 ? null
-                : new MemoryResults(vertx, memory, config.certificates(),
-                        new TokenFile(vertx, config.session().tokenFile())));
+                : new MemoryClient(vertx, url, config.certificates(),
+                        new TokenFile(vertx, config.session().tokenFile()));
     }
 }

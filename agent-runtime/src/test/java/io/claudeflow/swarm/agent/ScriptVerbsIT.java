@@ -110,7 +110,7 @@ class ScriptVerbsIT {
                             swarm-agent: progress needs a percent, 0 to 100: swarm-agent progress 40 half way
                             2
                             swarm-agent: 'tell' is not a known verb; known are progress, checkpoint, restore, submit, send, \
-                            broadcast, ask, recv, reply, vote, metric, info and help
+                            broadcast, ask, recv, reply, vote, learn, recall, confirm, dispute, retract, metric, info and help
                             2
                             swarm-agent: checkpoint: has 65537 bytes, allowed are 65536
                             1

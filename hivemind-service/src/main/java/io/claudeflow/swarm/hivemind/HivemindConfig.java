@@ -47,8 +47,9 @@ public record HivemindConfig(String cluster, Group group, String replicas, int o
      * @param id       the SwarmCluster's UID
      * @param founding whether an empty volume may found the group
      * @param founders ordinals
+     * @param origin   see {@link HivemindVariables#ORIGIN}; empty: the group has begun empty
      */
-    public record Group(UUID id, long epoch, boolean founding, List<Integer> founders) {
+    public record Group(UUID id, long epoch, boolean founding, List<Integer> founders, String origin) {
         public Group {
             founders = List.copyOf(founders);
         }
@@ -118,10 +119,13 @@ public record HivemindConfig(String cluster, Group group, String replicas, int o
                         + "' is not allowed: Founding or Established");
             }
             return new Group(UUID.fromString(file(folder, HivemindVariables.GROUP_ID)),
-                    Long.parseLong(file(folder, HivemindVariables.EPOCH)), state.equals("Founding"), founders);
+                    Long.parseLong(file(folder, HivemindVariables.EPOCH)), state.equals("Founding"), founders,
+                    Files.exists(folder.resolve(HivemindVariables.ORIGIN))
+                            ? file(folder, HivemindVariables.ORIGIN)
+                            : "");
         } catch (IllegalArgumentException e) {
             settings.problem(HivemindVariables.GROUP + ": " + e.getMessage());
-            return new Group(NOBODY, 0, false, List.of(0));
+            return new Group(NOBODY, 0, false, List.of(0), "");
         }
     }
 

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.hivemind.adapter.grpc.GrpcClientTransport;
 import io.claudeflow.swarm.hivemind.adapter.grpc.GrpcMethods;
 import io.claudeflow.swarm.hivemind.adapter.http.HttpApiServer;
 import io.claudeflow.swarm.hivemind.adapter.json.CanonicalAnswers;
+import io.claudeflow.swarm.hivemind.adapter.raft.LedgerBackup;
 import io.claudeflow.swarm.hivemind.adapter.raft.RaftConfig;
 import io.claudeflow.swarm.hivemind.adapter.raft.RaftLedgerLog;
 import io.claudeflow.swarm.hivemind.leader.Coordinator;
@@ -21,6 +22,9 @@ import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
+import io.claudeflow.swarm.mesh.backup.BackupPart;
+import io.claudeflow.swarm.mesh.backup.PartServer;
+import io.claudeflow.swarm.mesh.backup.SpooledPages;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.token.JwtVerifier;
 import io.vertx.core.Future;
@@ -39,6 +43,7 @@ public final class HivemindVerticle extends ServiceVerticle {
     /** The timer of time that passes; -1: it does not. */
     private long clock = -1;
     private Runnable tick = () -> {};
+    private Runnable abandonRestore = () -> {};
 
     public HivemindVerticle(Environment environment) {
         super("hivemind", environment);
@@ -65,6 +70,10 @@ public final class HivemindVerticle extends ServiceVerticle {
                 clientTransport, new JwtVerifier(InstantSource.system()), new CelConditions(vertx),
                 new CanonicalAnswers(), metrics, bus::publish, bus::publishLoad, this::clock,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), InstantSource.system()), this::cannotGoOn);
+        var backup = new LedgerBackup(vertx, raft(config), config.group().origin(), raft::image);
+        var backups = new PartServer(new Bus(vertx), uid, BackupPart.LEDGER, config.ordinal(),
+                new SpooledPages(vertx, environment.path("/tmp"), backup));
+        abandonRestore = backup::abandon;
         tick = coordinator::tick;
         transport.joinRequests(request -> coordinator.role().join(request));
         http.leader(() -> coordinator.role().services(), () -> coordinator.role().leader());
@@ -77,6 +86,8 @@ public final class HivemindVerticle extends ServiceVerticle {
                 .server("monitoring", monitoring::listen)
                 .step("http", Future::succeededFuture, _ -> http.stop())
                 .step("agent gateway", transport::start, transport::stop)
+                .step("backups", backups::start, _ -> backups.stop())
+                .step("restore", backup::prepare, _ -> Future.succeededFuture())
                 .step("ledger", () -> raft.start(coordinator),
                         deadline -> raft.stop(deadline).onComplete(_ -> coordinator.stop()),
                         () -> coordinator.ready() && raft.caughtUp())
@@ -98,6 +109,11 @@ public final class HivemindVerticle extends ServiceVerticle {
                 config.group().founders(), config.group().founding(), config.host(), MeshPorts.RAFT,
                 replica -> config.hostOf(replica) + ":" + MeshPorts.RAFT, config.data(), config.certificates(),
                 config.timeoutScale());
+    }
+
+    @Override
+    protected void stopping() {
+        abandonRestore.run();
     }
 
     private void clock(long every) {

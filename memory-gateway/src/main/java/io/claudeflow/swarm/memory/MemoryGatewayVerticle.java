@@ -9,7 +9,10 @@ import io.claudeflow.swarm.memory.access.Quotas;
 import io.claudeflow.swarm.memory.access.RequestRates;
 import io.claudeflow.swarm.memory.adapter.bus.BusEmbeddings;
 import io.claudeflow.swarm.memory.adapter.bus.BusLeadership;
+import io.claudeflow.swarm.memory.adapter.bus.BusVotes;
 import io.claudeflow.swarm.memory.adapter.bus.DeclaredEntriesServer;
+import io.claudeflow.swarm.memory.adapter.bus.TaskResults;
+import io.claudeflow.swarm.memory.adapter.codec.FindingJson;
 import io.claudeflow.swarm.memory.adapter.encoding.EncodedStore;
 import io.claudeflow.swarm.memory.adapter.encoding.KeyFeed;
 import io.claudeflow.swarm.memory.adapter.encoding.Keyring;
@@ -17,12 +20,16 @@ import io.claudeflow.swarm.memory.adapter.encoding.Rotation;
 import io.claudeflow.swarm.memory.adapter.etcd.EtcdStore;
 import io.claudeflow.swarm.memory.adapter.hazelcast.HazelcastStore;
 import io.claudeflow.swarm.memory.adapter.http.HttpApiServer;
+import io.claudeflow.swarm.memory.adapter.http.KnowledgeRequests;
 import io.claudeflow.swarm.memory.adapter.http.MemoryApi;
 import io.claudeflow.swarm.memory.adapter.log.AuditLog;
 import io.claudeflow.swarm.memory.adapter.probe.WriteProbe;
 import io.claudeflow.swarm.memory.adapter.redis.RedisStore;
+import io.claudeflow.swarm.memory.adapter.walk.EntryPages;
 import io.claudeflow.swarm.memory.adapter.walk.UsageSurvey;
 import io.claudeflow.swarm.memory.cache.NearCache;
+import io.claudeflow.swarm.memory.knowledge.Findings;
+import io.claudeflow.swarm.memory.knowledge.Recall;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.LeadershipLedger;
 import io.claudeflow.swarm.memory.port.StoreConfig;
@@ -30,6 +37,9 @@ import io.claudeflow.swarm.memory.store.ChangeFeed;
 import io.claudeflow.swarm.memory.store.DeclaredEntries;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.store.SemanticSearch;
+import io.claudeflow.swarm.mesh.backup.BackupChannels;
+import io.claudeflow.swarm.mesh.backup.BackupPart;
+import io.claudeflow.swarm.mesh.backup.PartServer;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.hivemind.HivemindLeader;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
@@ -78,12 +88,18 @@ public final class MemoryGatewayVerticle extends ServiceVerticle {
         var quotas = new Quotas(config.agentQuota());
         var survey = new UsageSurvey(context, store, quotas);
         var memory = new Memory(cache, quotas, new AuditLog(), clock);
+        var embeddings = new BusEmbeddings(bus, config.clusterUid());
+        var codec = new FindingJson();
+        var findings = new Findings(memory, codec, new BusVotes(vertx, hivemind), clock);
+        var knowledge = new KnowledgeRequests(findings, new Recall(memory, findings, codec, embeddings, clock));
         var http = new HttpApiServer(vertx, new MemoryApi(vertx, memory,
-                new SemanticSearch(new BusEmbeddings(bus, config.clusterUid()), clock), feed, callers,
+                new SemanticSearch(embeddings, clock), knowledge, feed, callers,
                 new RequestRates(config.agentRate(), System::nanoTime), metrics,
                 config.tracer(), clock));
         var operator = new DeclaredEntriesServer(bus, config.clusterUid(), new DeclaredEntries(cache, clock),
+                new TaskResults(memory),
                 memory::takeReads, rotation::progress, clock);
+        var backups = new PartServer(bus, config.clusterUid(), BackupPart.MEMORY, 0, new EntryPages(backend, clock));
         var monitoring = new MonitoringServer(vertx, config.host(), config.monitoringPort(), this::health,
                 metrics.metrics());
         steps.step("tracing", Future::succeededFuture, _ -> config.tracer().close())
@@ -96,6 +112,8 @@ public final class MemoryGatewayVerticle extends ServiceVerticle {
                 .step("http", () -> http.start(config.host(), MeshPorts.MEMORY, config.certificates()),
                         _ -> http.stop())
                 .step("operator", operator::start, _ -> operator.stop())
+                .step("backups", () -> bus.subscribe(BackupChannels.RESTORED, _ -> rotation.again())
+                        .compose(_ -> backups.start()), _ -> backups.stop())
                 .step("survey", survey::start, _ -> survey.stop())
                 .step("rotation", rotation::start, _ -> rotation.stop());
     }

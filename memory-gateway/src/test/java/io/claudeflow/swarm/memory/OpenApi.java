@@ -61,6 +61,9 @@ final class OpenApi {
     }
 
     private static String place(String path, @Nullable String query) {
+        if (path.startsWith("/v1/knowledge")) {
+            return path.replaceFirst("(?<=knowledge/)[^/]+", "{id}");
+        }
         var parts = path.split("/", 5);
         if (parts.length < 5) {
             return NAMESPACE;

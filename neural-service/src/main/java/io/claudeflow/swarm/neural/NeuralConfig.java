@@ -3,13 +3,13 @@ package io.claudeflow.swarm.neural;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.config.TimeoutScale;
+import io.claudeflow.swarm.kit.download.S3Storage;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.OtlpTracer;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.neural.NeuralVariables;
-import io.claudeflow.swarm.neural.adapter.download.S3Storage;
 import io.claudeflow.swarm.neural.replication.Replicas;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,19 +36,10 @@ record NeuralConfig(String cluster, String clusterUid, String host, int monitori
                 settings.optional(MeshVariables.POD_NAME, Replicas.PRIMARY,
                         pod -> Integer.valueOf(pod.substring(pod.lastIndexOf('-') + 1))),
                 settings.duration(NeuralVariables.SYNC_INTERVAL, Duration.ZERO),
-                storage(settings, environment), Certificates.from(settings, environment),
+                S3Storage.from(settings, environment, NeuralVariables.PREFIX), Certificates.from(settings, environment),
                 OtlpTracer.from(settings, "swarm-neural"), TimeoutScale.from(settings));
         settings.check();
         return config;
-    }
-
-    private static @Nullable S3Storage storage(Settings settings, Environment environment) {
-        var region = settings.text(NeuralVariables.S3_REGION, "");
-        var endpoint = settings.text(NeuralVariables.S3_ENDPOINT, "https://s3." + region + ".amazonaws.com");
-        var credentials = settings.text(NeuralVariables.S3_CREDENTIALS, "");
-        return region.isEmpty()
-                ? null
-                : new S3Storage(endpoint, region, credentials.isEmpty() ? null : environment.path(credentials));
     }
 
     boolean primary() {

@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.neural;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.metrics.Family;
 import io.claudeflow.swarm.kit.metrics.Metrics;
@@ -10,6 +8,8 @@ import io.claudeflow.swarm.neural.port.InferenceMetrics;
 import io.claudeflow.swarm.neural.sync.Round;
 import io.claudeflow.swarm.neural.sync.SyncMetrics;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The service's metrics. */
 final class NeuralMetrics implements InferenceMetrics, SyncMetrics {

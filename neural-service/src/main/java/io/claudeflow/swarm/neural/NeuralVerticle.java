@@ -5,6 +5,9 @@ import io.claudeflow.swarm.kit.app.StartupSteps;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
+import io.claudeflow.swarm.mesh.backup.BackupPart;
+import io.claudeflow.swarm.mesh.backup.PartServer;
+import io.claudeflow.swarm.mesh.backup.SpooledPages;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.hivemind.HivemindLeader;
 import io.claudeflow.swarm.mesh.neural.NeuralChannels;
@@ -31,6 +34,7 @@ import io.claudeflow.swarm.neural.adapter.http.PrimaryRoutes;
 import io.claudeflow.swarm.neural.adapter.http.SyncRoutes;
 import io.claudeflow.swarm.neural.adapter.onnx.OnnxEngine;
 import io.claudeflow.swarm.neural.adapter.onnx.ResidualNetwork;
+import io.claudeflow.swarm.neural.adapter.volume.ModelBackup;
 import io.claudeflow.swarm.neural.adapter.volume.VolumeStore;
 import io.claudeflow.swarm.neural.command.CommandHandler;
 import io.claudeflow.swarm.neural.inference.InferenceService;
@@ -98,6 +102,8 @@ public final class NeuralVerticle extends ServiceVerticle {
         var replica = new ReplicaServer(versions, store, new Participant(models, samples, learner, trainer, inference),
                 mirror, peers);
 
+        var backups = new PartServer(bus, config.clusterUid(), BackupPart.MODELS, config.ordinal(),
+                new SpooledPages(vertx, environment.path("/tmp"), new ModelBackup(versions, store)));
         var history = new LoadHistory();
         var commands = new CommandHandler(models, inference, history, workers, embedders, replicas);
         var monitor = new LoadMonitor(bus, config.clusterUid(), history, commands, models, trainings, workers, clock);
@@ -134,6 +140,7 @@ public final class NeuralVerticle extends ServiceVerticle {
                 .step("credentials", credentials::start, _ -> credentials.stop(), callers::known)
                 .step("hive-mind", hivemind::start, _ -> hivemind.stop())
                 .step("replica", () -> replica.start(replicas, config.ordinal(), primary::answer), _ -> replica.stop())
+                .step("backups", backups::start, _ -> backups.stop())
                 .step("models", () -> busApi.start(replica.caughtUp()), _ -> busApi.stop(), models::declared)
                 .step("load", monitor::start, _ -> monitor.stop())
                 .every("history", LoadHistory.STEP, () -> {

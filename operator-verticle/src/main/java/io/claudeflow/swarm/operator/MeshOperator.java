@@ -7,6 +7,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.TrustUpdate;
+import io.claudeflow.swarm.operator.mesh.adapter.bus.BackupSync;
 import io.claudeflow.swarm.operator.mesh.adapter.bus.BusHivemind;
 import io.claudeflow.swarm.operator.mesh.adapter.bus.BusMemoryGateway;
 import io.claudeflow.swarm.operator.mesh.adapter.bus.ModelSync;
@@ -35,8 +36,8 @@ import io.claudeflow.swarm.operator.mesh.memory.SwarmMemoryReconciler;
 import io.claudeflow.swarm.operator.mesh.memory.SwarmMemoryReconciler.SwarmMemoryParts;
 import io.claudeflow.swarm.operator.mesh.report.MeshReportReconciler;
 import io.claudeflow.swarm.operator.mesh.report.MeshReportReconciler.MeshReportParts;
+import io.claudeflow.swarm.operator.mesh.task.SwarmTaskParts;
 import io.claudeflow.swarm.operator.mesh.task.SwarmTaskReconciler;
-import io.claudeflow.swarm.operator.mesh.task.SwarmTaskReconciler.SwarmTaskParts;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ApiServer;
 import io.claudeflow.swarm.operator.shared.adapter.kube.Controllers;
 import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
@@ -84,6 +85,7 @@ final class MeshOperator {
     private final EventRecorder eventRecorder;
     private final MemoryEntrySync entrySync;
     private final ModelSync modelSync;
+    private final BackupSync backups;
     private final ScalingLoop scaling;
     private final Controllers controllers;
     private final SwarmAgentReconciler agentReconciler;
@@ -109,6 +111,10 @@ final class MeshOperator {
         this.scaling = new ScalingLoop(bus, swarm, clusters, agents, hivemind, ledgerState,
                 new AgentUsage(api.client(), swarm),
                 new ScaleWriter(api.client(), swarm, eventRecorder));
+        this.backups = new BackupSync(bus, swarm, settings.restores(),
+                () -> clusters.get(swarm.namespace(), swarm.cluster()).filter(swarm::is), drain,
+                () -> clusterSignals.one(swarm.namespace(), swarm.cluster()), clock);
+        var memory = new BusMemoryGateway(bus, swarm.clusterUid());
         var declarations = new DeclaredAgents(hivemind);
         var counters = new StatusWriteThrottle(Duration.ZERO, COUNTERS, System::nanoTime);
         var ends = new PodTerminations(declarations, gate, threads);
@@ -119,16 +125,17 @@ final class MeshOperator {
                 new TaskJobsParts(swarm, settings.images(), hivemind, declarations, gate, ends, eventRecorder));
         this.taskReconciler = new SwarmTaskReconciler(new SwarmTaskParts(swarm, settings.images(), jobs, clusters,
                 agents, tasks, taskSignals,
-                hivemind, states, acknowledgements, gate, drain,
+                hivemind, memory, states, acknowledgements, gate, drain,
                 new StatusWriteThrottle(SETTLING, PROGRESS, System::nanoTime),
                 eventRecorder, settings.tracer(), clock));
         this.ledgerSync = new LedgerSync(hivemind, ledgerState, declarations, states, this::trust, new Caches(), gate,
                 this::heard);
-        this.entrySync = new MemoryEntrySync(new BusMemoryGateway(bus, swarm.clusterUid()),
+        this.entrySync = new MemoryEntrySync(memory,
                 () -> memories.list(swarm.namespace()), () -> clusterSignals.one(swarm.namespace(), swarm.cluster()));
         this.controllers = new Controllers(api.client(), Labels.MESH_OPERATOR, swarm.namespace(), threads, lost)
                 .add(new MeshReportReconciler(new MeshReportParts(swarm, clusters, agents, tasks, clusterSignals,
-                        hivemind, ledgerState, entrySync::encryption, modelSync::report, gate, drain, counters,
+                        hivemind, ledgerState, entrySync::encryption, modelSync::report, backups::view, gate, drain,
+                        counters,
                         eventRecorder, clock)))
                 .add(agentReconciler)
                 .add(taskReconciler)
@@ -149,15 +156,19 @@ final class MeshOperator {
     /** Blocks until all caches are synced, then starts to synchronise the ledger. */
     void start() {
         controllers.start();
-        ledgerSync.start(threads);
         tail.start(threads);
         entrySync.start(threads);
-        modelSync.start();
+        // Without its keys and its models the swarm lets nobody in, so a restore has it to itself.
+        backups.start(threads, () -> {
+            ledgerSync.start(threads);
+            modelSync.start();
+        });
         scaling.start(threads);
     }
 
     /** Blocks until the running reconciliations are done. */
     void stop() {
+        backups.close();
         scaling.close();
         modelSync.close();
         entrySync.close();
@@ -166,6 +177,10 @@ final class MeshOperator {
         controllers.stop();
         acknowledgements.close();
         eventRecorder.close();
+    }
+
+    BackupSync backups() {
+        return backups;
     }
 
     boolean healthy() {

@@ -32,12 +32,13 @@ import org.jspecify.annotations.Nullable;
  * @param swarm mesh operator: the swarm that it works for, else null
  * @param tracer exports the spans of its work on tasks
  * @param monitoring cluster operator: settings for the alert rules and dashboards of all swarms
+ * @param restores mesh operator: whether its swarm was founded from a backup
  * @param leaseTimes how patient its leader election is
  */
 record OperatorSettings(String podName, String podNamespace, String address, int monitoringPort, String lease,
         Images images, @Nullable String namespace, MeshOperators meshOperators, Issuance issuance,
         @Nullable SwarmId swarm, LeaseTimes leaseTimes,
-        Tracer tracer, MonitoringSettings monitoring) {
+        Tracer tracer, MonitoringSettings monitoring, boolean restores) {
     private static final String ANY_ADDRESS = "0.0.0.0";
 
     enum Role {
@@ -83,17 +84,18 @@ record OperatorSettings(String podName, String podNamespace, String address, int
         var tracer = OtlpTracer.from(settings, "swarm-operator");
         var leaseTimes = settings.optional(OperatorVariables.LEASE_DURATION, LeaseTimes.ALONE, LeaseTimes::parse);
         var monitoring = MonitoringSettings.from(settings);
+        boolean restores = settings.flag(OperatorVariables.RESTORES, false);
         settings.check();
         return new OperatorSettings(pod, podNamespace, address, port, lease, images,
                 namespace.isEmpty() ? null : namespace, meshOperators, issuance, swarm, leaseTimes,
-                tracer, monitoring);
+                tracer, monitoring, restores);
     }
 
     private static Role role(String word) {
         return switch (word) {
             case "cluster" -> Role.CLUSTER;
             case "mesh" -> Role.MESH;
-            default -> throw new IllegalArgumentException("allowed are cluster and mesh");
+            default -> throw new IllegalArgumentException("allowed are cluster, mesh and backup");
         };
     }
 }

@@ -28,6 +28,7 @@ final class FakeMemory {
                 entries.put(keep.uid(), keep);
                 yield new MemoryReply.Kept(keep.entry().value().length(), 100, 1, 2);
             }
+            case MemoryCommand.KeepResult _ -> new MemoryReply.Kept(0, 0, 1, 0);
             case MemoryCommand.SweepEntries(var uids) -> {
                 int before = entries.size();
                 entries.keySet().retainAll(uids);

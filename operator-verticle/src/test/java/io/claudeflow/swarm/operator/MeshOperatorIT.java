@@ -248,7 +248,8 @@ class MeshOperatorIT {
     void whatThisReleaseCannotRunSaysSo() {
         swarm.ready();
         kube.example("deploy-infrastructure-task.yaml", namespace);
-        apply(task("kept", "task: echo hi", "result: {memoryKey: findings}"));
+        apply(task("kept", "task: echo hi",
+                "environment: [{name: KEY, valueFrom: {secretKeyRef: {name: a, key: b}}}]"));
         await()
                 .until(() -> status("kept") != null
                         && said(status("kept").conditions(), "Accepted").equals("False/NotAvailable"));

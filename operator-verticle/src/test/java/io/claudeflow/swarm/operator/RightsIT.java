@@ -31,7 +31,8 @@ class RightsIT {
     /** Only needed with real Jobs, volumes and ending pods, as in qa/e2e, or when another writer was faster. */
     private static final Set<String> ELSEWHERE = Set.of("create batch/jobs", "delete batch/jobs", "get batch/jobs",
             "create /persistentvolumeclaims", "delete /persistentvolumeclaims", "get /persistentvolumeclaims",
-            "delete /pods", "get /pods", "delete swarm.claudeflow.io/swarmtasks", "get /events",
+            "patch /persistentvolumeclaims", "delete /pods", "get /pods", "delete swarm.claudeflow.io/swarmtasks",
+            "get /events",
             "get swarm.claudeflow.io/swarmclusters");
     private final KubeFixture kube = KubeFixture.get();
 

@@ -6,6 +6,9 @@ import io.claudeflow.swarm.cli.command.AutoscaleCommand;
 import io.claudeflow.swarm.cli.command.AutoscaleExplainCommand;
 import io.claudeflow.swarm.cli.command.AutoscaleSimulateCommand;
 import io.claudeflow.swarm.cli.command.AutoscaleTraceCommand;
+import io.claudeflow.swarm.cli.command.BackupCommand;
+import io.claudeflow.swarm.cli.command.BackupCreateCommand;
+import io.claudeflow.swarm.cli.command.BackupListCommand;
 import io.claudeflow.swarm.cli.command.CompletionCommand;
 import io.claudeflow.swarm.cli.command.DecisionCommand;
 import io.claudeflow.swarm.cli.command.DecisionExplainCommand;
@@ -21,6 +24,12 @@ import io.claudeflow.swarm.cli.command.DownCommand;
 import io.claudeflow.swarm.cli.command.EndpointCommand;
 import io.claudeflow.swarm.cli.command.EventsCommand;
 import io.claudeflow.swarm.cli.command.GetCommand;
+import io.claudeflow.swarm.cli.command.KnowledgeAddCommand;
+import io.claudeflow.swarm.cli.command.KnowledgeCommand;
+import io.claudeflow.swarm.cli.command.KnowledgeReviewCommand;
+import io.claudeflow.swarm.cli.command.KnowledgeSearchCommand;
+import io.claudeflow.swarm.cli.command.KnowledgeShowCommand;
+import io.claudeflow.swarm.cli.command.KnowledgeVoteCommand;
 import io.claudeflow.swarm.cli.command.LogsCommand;
 import io.claudeflow.swarm.cli.command.MemoryCommand;
 import io.claudeflow.swarm.cli.command.MemoryDeleteCommand;
@@ -125,6 +134,17 @@ final class SwarmCommand implements Callable<Integer> {
                 .addSubcommand(new MemorySearchCommand(context))
                 .addSubcommand(new MemoryWatchCommand(context))
                 .addSubcommand(new MemoryDeleteCommand(context)));
+        commands.put("knowledge", () -> new CommandLine(new KnowledgeCommand())
+                .addSubcommand(new KnowledgeAddCommand(context))
+                .addSubcommand(new KnowledgeSearchCommand(context))
+                .addSubcommand(new KnowledgeShowCommand(context))
+                .addSubcommand(new KnowledgeReviewCommand.Confirm(context))
+                .addSubcommand(new KnowledgeReviewCommand.Dispute(context))
+                .addSubcommand(new KnowledgeReviewCommand.Retract(context))
+                .addSubcommand(new KnowledgeVoteCommand(context)));
+        commands.put("backup", () -> new CommandLine(new BackupCommand())
+                .addSubcommand(new BackupCreateCommand(context))
+                .addSubcommand(new BackupListCommand(context)));
         commands.put("model", () -> new CommandLine(new ModelCommand())
                 .addSubcommand(new ModelListCommand(context))
                 .addSubcommand(new ModelShowCommand(context))

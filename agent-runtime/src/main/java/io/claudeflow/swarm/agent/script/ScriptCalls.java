@@ -1,11 +1,13 @@
 package io.claudeflow.swarm.agent.script;
 
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
+import io.claudeflow.swarm.agent.knowledge.RunKnowledge;
 import io.claudeflow.swarm.agent.message.IncomingMessage;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Everything that a running script can request from its agent. Called on the agent's context. Failures are SwarmExceptions. */
@@ -54,6 +56,9 @@ public interface ScriptCalls {
      * when no answer came within 10 s.
      */
     Future<Integer> vote(String decision, String choice, String reason);
+
+    /** Asks the swarm's findings; the script's heartbeat timeout does not run meanwhile. */
+    <T> Future<T> knowing(Function<RunKnowledge, Future<T>> question);
 
     StepInfo facts();
 }

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepLog;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRun;
+import io.claudeflow.swarm.agent.knowledge.RunKnowledge;
 import io.claudeflow.swarm.agent.message.Inbox;
 import io.claudeflow.swarm.agent.message.IncomingMessage;
 import io.claudeflow.swarm.agent.script.OutgoingMessage;
@@ -22,6 +23,7 @@ import io.claudeflow.swarm.agent.script.Submission;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
+import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.BallotAnswer;
@@ -41,6 +43,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +58,7 @@ final class RunningStep implements ScriptCalls {
     private final PendingBallots ballots;
     private final ResultPages pages;
     private final Messages messages;
+    private final RunKnowledge knowledge;
     private final Set<Inbox.Reader> readers = new HashSet<>();
     private @Nullable IncomingMessage question;
     private final String token;
@@ -80,6 +84,8 @@ final class RunningStep implements ScriptCalls {
         this.ballots = new PendingBallots(context, step,
                 () -> tools.tracer().start("cast ballot", trace, Map.of("swarm.agent", agent)), out);
         this.messages = messages;
+        this.knowledge = new RunKnowledge(tools.findings(), assign.getName(), step.getAttempt(), assign.getScript(),
+                assign.getEnvironmentMap().get(AgentVariables.LAST_FAILURE));
         this.token = tools.runTokens().admit(this);
         var scriptApi = new ScriptApiAccess(tools.url().get(), token);
         this.pages = new ResultPages(context, step, out);
@@ -97,7 +103,7 @@ final class RunningStep implements ScriptCalls {
                         return earlier.await();
                     }
                 }), reports);
-        this.outcome = run.outcome().compose(this::shown);
+        this.outcome = run.outcome().compose(this::learned).compose(this::shown);
     }
 
     private static CheckpointFolders folders(StepDependencies tools, Assign assign) {
@@ -112,6 +118,13 @@ final class RunningStep implements ScriptCalls {
 
     private void say(String sentence) {
         reports.lines(List.of(StepLog.said(sentence)));
+    }
+
+    /** Before the result is reported, so that whoever sees the success can recall its lessons. */
+    private Future<StepOutcome> learned(StepOutcome ended) {
+        return ended.end() == StepOutcome.End.SUCCEEDED && !hurried
+                ? knowledge.succeeded(this::say).map(ended)
+                : Future.succeededFuture(ended);
     }
 
     private Future<StepOutcome> shown(StepOutcome ended) {
@@ -270,6 +283,11 @@ final class RunningStep implements ScriptCalls {
         }
         question = null;
         return asked(() -> messages.say(new OutgoingMessage(asked.from(), asked.topic(), text), asked));
+    }
+
+    @Override
+    public <T> Future<T> knowing(Function<RunKnowledge, Future<T>> call) {
+        return asked(() -> Future.succeededFuture(knowledge).compose(call));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.session;
 
 import io.claudeflow.swarm.agent.executor.StepExecutor;
+import io.claudeflow.swarm.agent.knowledge.FindingStore;
 import io.claudeflow.swarm.agent.result.LongResults;
 import io.claudeflow.swarm.agent.script.RunTokenRegistry;
 import io.claudeflow.swarm.agent.volume.Volumes;
@@ -23,7 +24,7 @@ import java.util.function.Supplier;
 public record StepDependencies(Map<ExecutorType, StepExecutor> executors, RunTokenRegistry runTokens,
         Supplier<String> url,
         Volumes volumes,
-        LongResults results, Tracer tracer) {
+        LongResults results, FindingStore findings, Tracer tracer) {
     StepExecutor executor(ExecutorType kind) {
         return Objects.requireNonNull(executors.get(kind), () -> "no implementation of executor " + kind.word());
     }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.claudeflow.swarm.agent.adapter.grpc.GrpcGateway;
 import io.claudeflow.swarm.agent.executor.shell.ShellConfig;
 import io.claudeflow.swarm.agent.executor.shell.ShellExecutor;
+import io.claudeflow.swarm.agent.knowledge.FindingStore;
 import io.claudeflow.swarm.agent.result.LongResults;
 import io.claudeflow.swarm.agent.script.RunTokenRegistry;
 import io.claudeflow.swarm.agent.volume.Volumes;
@@ -67,7 +68,8 @@ class AgentSessionIT {
                 new StepDependencies(Map.of(ExecutorType.SHELL, new ShellExecutor(vertx, config)),
                         new RunTokenRegistry(),
                         () -> "http://127.0.0.1:1",
-                        Volumes.none(), new LongResults(Future::succeededFuture, null), Tracer.none()));
+                        Volumes.none(), new LongResults(Future::succeededFuture, null), FindingStore.NONE,
+                        Tracer.none()));
     }
 
     @AfterEach

@@ -143,6 +143,15 @@ public final class SnapshotCodec {
      * @throws UnreadableException when the bytes are damaged or cut, or of a feature level that this release does not know
      */
     public static LedgerImage read(InputStream source) throws IOException {
+        return read(source, true);
+    }
+
+    /** Fails as {@link #read} does, but holds only one task in memory at a time. */
+    public static void check(InputStream source) throws IOException {
+        read(source, false);
+    }
+
+    private static LedgerImage read(InputStream source, boolean withTasks) throws IOException {
         var checksum = new CRC32C();
         var in = new CheckedInputStream(source, checksum);
         LedgerImage.@Nullable Header header = null;
@@ -167,6 +176,9 @@ public final class SnapshotCodec {
                     case TASK -> {
                         tasks.add(TaskRecords.read(record.getTask().toBuilder().addAllSteps(steps).build()));
                         steps.clear();
+                        if (!withTasks) {
+                            tasks.clear();
+                        }
                     }
                     case TOMBSTONE -> tombstones.add(ClientRecords.read(record.getTombstone()));
                     case CLIENT -> clients.add(ClientRecords.read(record.getClient()));

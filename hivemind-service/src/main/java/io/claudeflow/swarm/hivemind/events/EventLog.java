@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.hivemind.events;
 
-import java.util.function.Predicate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 

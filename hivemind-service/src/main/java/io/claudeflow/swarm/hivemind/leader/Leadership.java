@@ -70,6 +70,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
     private final ProgressThrottle progress = new ProgressThrottle();
     private final Dispatcher dispatch;
     private final LearnedCosts costs;
+    private final ExperienceStore experience;
     private final AgentSessionHandler agentSessions;
     private final AgentMessageRouter messages;
     private final SubtaskConditions subtasks;
@@ -124,8 +125,10 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
                         messages, new BallotHandler(decisions, sessions), candidates::digest),
                 frames, voters);
         states = new StatePublisher(needs, view, term, sessions, stepsByAgent, dispatch, decisions);
+        var registers = new RegisterService(view, log, releases);
+        experience = new ExperienceStore(scheduler.experience(), view, registers);
         commands = new BusCommandHandler(view, log, submissions, taskChanges, decisions,
-                new RegisterService(view, log, releases), placements, costs, dispatch, voters, states::presence,
+                registers, placements, costs, dispatch, voters, states::presence,
                 ledger::certain);
         clients = new ClientSessionHandler(config, view, log, needs.clientTransport(), callers, submissions);
         requests = new TaskService(view, log, callers, submissions, placements, now);
@@ -141,6 +144,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
 
     /** Takes over: queues or tracks every step in the ledger, and writes the lease into the log. */
     void begin() {
+        experience.tick(log.now());
         view.tasks().forEach(task -> {
             dispatch.changed(null, task);
             load.changed(null, task);
@@ -316,6 +320,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         members.tick(now);
         log.tick(now);
         progress.due(now).forEach(log::note);
+        experience.tick(log.now());
         dispatch.retry();
         dispatch.uncordon(now);
         costs.expire(now);

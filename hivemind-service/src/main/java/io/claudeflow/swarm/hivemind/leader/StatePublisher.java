@@ -81,7 +81,7 @@ final class StatePublisher {
         var config = needs.config();
         return new SwarmState(config.clusterUid(), view.epoch(), term, config.ordinal(), needs.log().voters(),
                 dispatch.queen(), sessions.presence(), byType, dispatch.waiting(), stepsByAgent.steps(),
-                drain(view.drain()), decisions.news(), view.credentials(), view.seq());
+                drain(view.drain()), decisions.news(), view.credentials(), view.seq(), dispatch.outcomes().avoided());
     }
 
     private static SwarmState.Drain drain(@Nullable Drain drain) {

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The registers by name, and their limits. None is ever deleted. */
 public final class Registers {
+    /** The register in which the leader saves which agents it avoids. */
+    public static final String EXPERIENCE = "experience";
     public static final int MAX = 100;
     public static final int MAX_NAME = 63;
     public static final int MAX_VALUE_BYTES = 4 * 1024;

@@ -27,11 +27,13 @@ final class AgentGroup {
      * The properties of an agent that steps can select, and its role.
      *
      * @param reserve whether it mainly gets steps that gather results, and others only if no other agent matches them
+     * @param avoidedPod the pod of its only member, if some steps avoid that agent; else empty
      */
     record Profile(String type, List<String> capabilities, List<String> specialization, Map<String, String> labels,
-            boolean reserve) {
-        static Profile of(AgentDeclaration agent, boolean reserve) {
-            return new Profile(agent.type(), agent.capabilities(), agent.specialization(), agent.labels(), reserve);
+            boolean reserve, String avoidedPod) {
+        static Profile of(AgentDeclaration agent, boolean reserve, boolean avoided) {
+            return new Profile(agent.type(), agent.capabilities(), agent.specialization(), agent.labels(), reserve,
+                    avoided ? agent.podUid() : "");
         }
     }
 

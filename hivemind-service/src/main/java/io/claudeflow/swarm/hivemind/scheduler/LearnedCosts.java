@@ -64,6 +64,6 @@ public final class LearnedCosts {
         var two = other.agent.declaration();
         return other.free() && other.place.rank() == plain.place.rank() && one.priority() == two.priority()
                 && queue.requirements.fitness(one) == queue.requirements.fitness(two)
-                && other.groups.stream().anyMatch(member -> queue.groups.contains(member.freeAgents().group));
+                && queue.serves(other);
     }
 }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.scheduler;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -122,4 +123,50 @@ final class ReadyGroups {
             ready.add(group);
         }
     }
+
+    /** Lets a queue use a group that it admits, unless it has groups of a better tier. */
+    void link(StepQueue queue, AgentGroup group) {
+        if (!queue.requirements.admits(group.like)) {
+            return;
+        }
+        queue.matching.add(group);
+        if (queue.tier(group) < queue.tier()) {
+            List.copyOf(queue.groups).forEach(other -> dismiss(queue, other));
+        }
+        if (queue.tier(group) <= queue.tier()) {
+            engage(queue, group);
+        }
+    }
+
+    void unlink(StepQueue queue, AgentGroup group) {
+        queue.matching.remove(group);
+        if (dismiss(queue, group) && queue.groups.isEmpty()) {
+            int best = queue.matching.stream().mapToInt(queue::tier).min().orElse(0);
+            queue.matching.stream().filter(other -> queue.tier(other) == best).forEach(other -> engage(queue, other));
+        }
+    }
+
+    private void engage(StepQueue queue, AgentGroup group) {
+        queue.groups.add(group);
+        if (!queue.turns.isEmpty()) {
+            update(group, () -> {
+                group.wanting.add(queue);
+                group.first = group.wanting.first();
+            });
+        }
+    }
+
+    private boolean dismiss(StepQueue queue, AgentGroup group) {
+        if (!queue.groups.remove(group)) {
+            return false;
+        }
+        if (!queue.turns.isEmpty()) {
+            update(group, () -> {
+                group.wanting.remove(queue);
+                group.first = SortedSets.of(group.wanting);
+            });
+        }
+        return true;
+    }
+
 }

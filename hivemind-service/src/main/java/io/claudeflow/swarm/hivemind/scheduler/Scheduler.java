@@ -5,9 +5,11 @@ import io.claudeflow.swarm.hivemind.ledger.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.Step;
 import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.hivemind.scheduler.AgentGroup.Profile;
+import io.claudeflow.swarm.hivemind.scheduler.DeferredRetries.Deferred;
 import io.claudeflow.swarm.hivemind.scheduler.SubmitterQueue.Submitter;
 import io.claudeflow.swarm.hivemind.scheduler.Worker.Membership;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,7 +17,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +40,18 @@ public final class Scheduler {
     private final Map<String, Submitter> submitters = new HashMap<>();
     private final Map<String, Worker> workers = new HashMap<>();
     private final Map<String, Worker> byName = new HashMap<>();
+    private final Map<String, Worker> byPod = new HashMap<>();
+    private final Experience experience = new Experience();
+    private final DeferredRetries deferred = new DeferredRetries();
     private final LearnedCosts costs = new LearnedCosts();
     private final Map<String, TeamLoad> teams = new HashMap<>();
     /** The team of agents without one, and of all agents in pools of a selected name. */
     private final TeamLoad alone = TeamLoad.none();
     private final Map<Key, Entry> waiting = new HashMap<>();
+    /** What {@link #experience} said at that revision. */
+    private Map<String, Set<String>> avoided = Map.of();
+    private Set<String> avoidedPods = Set.of();
+    private long revision;
     private long uses;
     private long groups;
     /** Passes of the submitter that was served last: a submitter that begins to wait starts with them, without debt or credit. */
@@ -64,8 +75,10 @@ public final class Scheduler {
         var worker = new Worker(agent, assignment, place, team, used);
         workers.put(agent.uid(), worker);
         byName.put(agent.name(), worker);
+        byPod.put(assignment.podUid(), worker);
+        var profile = Profile.of(agent.declaration(), place.reserve(), avoidedPods.contains(assignment.podUid()));
         for (var name : AgentRequirements.names(agent.name(), cluster, place)) {
-            var group = group(name, Profile.of(agent.declaration(), place.reserve()), agent.declaration());
+            var group = group(name, profile, agent.declaration());
             group.members++;
             worker.groups
                     .add(new Membership(name, group.freeAgents(name.equals(AgentRequirements.NO_NAME) ? team : alone)));
@@ -90,55 +103,8 @@ public final class Scheduler {
         }
         var group = new AgentGroup(profile, like, groups++);
         pool.groups.put(profile, group);
-        pool.queues.forEach(queue -> link(queue, group));
+        pool.queues.forEach(queue -> ready.link(queue, group));
         return group;
-    }
-
-    private void link(StepQueue queue, AgentGroup group) {
-        if (!queue.requirements.admits(group.like)) {
-            return;
-        }
-        if (queue.prefers(group)) {
-            if (!queue.hasPreferred()) {
-                List.copyOf(queue.groups).forEach(other -> dismiss(queue, other));
-            }
-            engage(queue, group);
-        } else {
-            queue.others.add(group);
-            if (!queue.hasPreferred()) {
-                engage(queue, group);
-            }
-        }
-    }
-
-    private void unlink(StepQueue queue, AgentGroup group) {
-        queue.others.remove(group);
-        if (dismiss(queue, group) && queue.groups.isEmpty()) {
-            queue.others.forEach(other -> engage(queue, other));
-        }
-    }
-
-    private void engage(StepQueue queue, AgentGroup group) {
-        queue.groups.add(group);
-        if (!queue.turns.isEmpty()) {
-            ready.update(group, () -> {
-                group.wanting.add(queue);
-                group.first = group.wanting.first();
-            });
-        }
-    }
-
-    private boolean dismiss(StepQueue queue, AgentGroup group) {
-        if (!queue.groups.remove(group)) {
-            return false;
-        }
-        if (!queue.turns.isEmpty()) {
-            ready.update(group, () -> {
-                group.wanting.remove(queue);
-                group.first = SortedSets.of(group.wanting);
-            });
-        }
-        return true;
     }
 
     /** Removes an agent: it gets no more steps. */
@@ -147,6 +113,7 @@ public final class Scheduler {
         if (worker != null) {
             ready.extract(worker);
             byName.remove(worker.agent.name(), worker);
+            byPod.remove(worker.assignment.podUid(), worker);
             boolean last = worker.team.change(-worker.used, -worker.agent.declaration().maxConcurrentTasks(), -1);
             worker.groups.forEach(member -> part(member, last));
             if (last) {
@@ -164,7 +131,7 @@ public final class Scheduler {
         }
         if (--group.members == 0 && pool != null) {
             pool.groups.remove(group.profile);
-            pool.queues.forEach(queue -> unlink(queue, group));
+            pool.queues.forEach(queue -> ready.unlink(queue, group));
             forget(left.name(), pool);
         }
     }
@@ -221,20 +188,56 @@ public final class Scheduler {
     }
 
     private void add(Task task, Step step, AgentRequirements requirements) {
-        remove(task.uid(), step.path());
-        var queue = queue(requirements);
-        var submitter = submitters.computeIfAbsent(task.about().submitter(), name -> new Submitter(name, passes));
+        add(new WaitingStep(task.spec().priority(), task.birth().time(), task.birth().order(), task.key(step)),
+                task.about().submitter(), task.spec(), requirements);
+    }
+
+    private void add(WaitingStep entry, String account, TaskSpec spec, AgentRequirements requirements) {
+        var step = entry.step();
+        remove(step.taskUid(), step.path());
+        var queue = queue(requirements.avoiding(avoided(spec, step.path())));
+        var submitter = submitters.computeIfAbsent(account, name -> new Submitter(name, passes));
         var submitterQueue = queue.submitterQueues.computeIfAbsent(submitter.name,
                 _ -> new SubmitterQueue(queue, submitter));
         submitter.submitterQueues.add(submitterQueue);
         idle.remove(queue);
-        var entry = new WaitingStep(task.spec().priority(), task.birth().time(), task.birth().order(), task.key(step));
         ready.update(submitterQueue, entry, () -> submitterQueue.waiting.add(entry));
-        waiting.put(new Key(task.uid(), step.path()), new Entry(submitterQueue, entry, task.spec()));
+        waiting.put(new Key(step.taskUid(), step.path()), new Entry(submitterQueue, entry, spec));
+    }
+
+    /** The pods that a step avoids. */
+    private Set<String> avoided(TaskSpec spec, String path) {
+        var all = avoided.getOrDefault(Experience.ALL, Set.of());
+        var own = avoided.isEmpty() ? null : avoided.get(LearnedCosts.kind(spec.at(path)));
+        return own == null ? all : Stream.concat(all.stream(), own.stream()).collect(Collectors.toSet());
+    }
+
+    /** If the avoided agents have changed, gives each of them a group of its own, and moves the waiting steps to their new queues. */
+    private void followExperience() {
+        if (revision == experience.revision()) {
+            return;
+        }
+        revision = experience.revision();
+        var before = avoidedPods;
+        avoided = experience.avoidedPods();
+        avoidedPods = avoided.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+        for (var worker : List.copyOf(workers.values())) {
+            if (before.contains(worker.assignment.podUid()) != avoidedPods.contains(worker.assignment.podUid())) {
+                join(worker.agent, worker.assignment, worker.used, worker.place);
+            }
+        }
+        for (var entry : List.copyOf(waiting.values())) {
+            var requirements = entry.submitterQueue.queue.requirements;
+            if (!requirements.avoided().equals(avoided(entry.spec, entry.waiting.step().path()))) {
+                add(entry.waiting, entry.submitterQueue.submitter.name, entry.spec, requirements);
+            }
+        }
+        deferred.all().forEach(retry -> add(retry.waiting(), retry.submitter(), retry.spec(), retry.requirements()));
     }
 
     /** Removes a step that no longer waits. */
     public void remove(String taskUid, String path) {
+        deferred.remove(taskUid, path);
         var entry = waiting.remove(new Key(taskUid, path));
         if (entry == null) {
             return;
@@ -255,45 +258,26 @@ public final class Scheduler {
 
     /** A step's position in its queue; null: it does not wait, or no connected agent matches it. */
     public @Nullable WaitReport queuePosition(String taskUid, String path) {
+        var retry = deferred.get(taskUid, path);
+        if (retry != null) {
+            int others = others(queue(retry.requirements()), retry.failedAt());
+            return others == 0 ? null : new WaitReport(others, others, 1);
+        }
         var entry = waiting.get(new Key(taskUid, path));
         if (entry == null || entry.submitterQueue.queue.groups.isEmpty()) {
             return null;
         }
-        var groups = entry.submitterQueue.queue.groups;
-        int matching = groups.stream().mapToInt(group -> group.members).sum();
-        int free = groups.stream()
+        var queue = entry.submitterQueue.queue;
+        int free = queue.groups.stream()
                 .flatMap(group -> group.free.stream())
                 .mapToInt(freeAgents -> freeAgents.free.size())
                 .sum();
-        return new WaitReport(matching, matching - free, position(entry, groups));
+        return new WaitReport(queue.members(), queue.members() - free,
+                QueuePosition.of(entry.submitterQueue, entry.waiting));
     }
 
-    /**
-     * Estimates the position from the order in which submitters take turns: all earlier steps of the same submitter, and for each of these
-     * and for the step itself one step of every other submitter, plus or minus the difference in passes.
-     */
-    private static int position(Entry entry, List<AgentGroup> groups) {
-        var submitter = entry.submitterQueue.submitter;
-        var submitterQueues = groups.stream()
-                .flatMap(group -> group.wanting.stream())
-                .distinct()
-                .flatMap(queue -> queue.turns.stream())
-                .collect(Collectors.groupingBy(submitterQueue -> submitterQueue.submitter));
-        long own = submitterQueues.getOrDefault(submitter, List.of())
-                .stream()
-                .flatMap(submitterQueue -> submitterQueue.waiting.headSet(entry.waiting).stream())
-                .limit(WaitReport.LAST)
-                .count();
-        long others = submitterQueues.entrySet()
-                .stream()
-                .filter(other -> other.getKey() != submitter)
-                .mapToLong(other -> {
-                    long turns = own + submitter.passes - other.getKey().passes;
-                    return Math.clamp(turns, 0,
-                            other.getValue().stream().mapToLong(submitterQueue -> submitterQueue.waiting.size()).sum());
-                })
-                .sum();
-        return (int) Math.min(WaitReport.LAST, own + others + 1);
+    public Experience experience() {
+        return experience;
     }
 
     public LearnedCosts costs() {
@@ -302,7 +286,7 @@ public final class Scheduler {
 
     /** Number of waiting steps. */
     public int waiting() {
-        return waiting.size();
+        return waiting.size() + deferred.size();
     }
 
     /**
@@ -312,7 +296,7 @@ public final class Scheduler {
      * @param only the agent or team that may do it; null: any
      */
     public @Nullable Assignment choose(TaskSpec spec, @Nullable String only) {
-        var requirements = AgentRequirements.of(spec, false);
+        var requirements = AgentRequirements.of(spec, false).avoiding(avoided(spec, ""));
         var queue = queue(only == null ? requirements : requirements.by(only));
         var best = queue.idle() ? queue.best() : null;
         if (best == null) {
@@ -325,20 +309,43 @@ public final class Scheduler {
 
     /** Places as many waiting steps as possible, the most urgent first, at most {@code max}. Takes the places and removes the steps. */
     public List<Placement> place(int max) {
+        followExperience();
         var placed = new ArrayList<Placement>();
+        deferred.offer(retry -> placed.size() < max
+                && place(retry.waiting().step(), retry.spec(), queue(retry.requirements()), placed));
         for (var group = ready.first(); group != null && placed.size() < max; group = ready.first()) {
             var queue = group.wanting.first();
-            var submitterQueue = queue.turns.first();
-            var step = submitterQueue.waiting.first().step();
-            var worker = Objects.requireNonNull(queue.best(), "a group that is ready has a free member");
+            var submitter = queue.turns.first().submitter;
+            var first = queue.turns.first().waiting.first();
+            var step = first.step();
             var spec = Objects.requireNonNull(waiting.get(new Key(step.taskUid(), step.path()))).spec;
-            var to = costs.assign(spec.at(step.path()), queue, worker, byName);
-            remove(step.taskUid(), step.path());
-            pass(submitterQueue.submitter);
-            occupy(to.agentUid());
-            placed.add(new Placement(step, to));
+            if (!place(step, spec, queue, placed)) {
+                remove(step.taskUid(), step.path());
+                deferred.add(new Deferred(first, submitter.name, spec, queue.requirements, experience.failedAt(step)));
+            }
+            pass(submitter);
         }
         return placed;
+    }
+
+    /** False: no agent is free for it. A retry goes to an agent on which it has not failed, if one is connected. */
+    private boolean place(StepKey step, TaskSpec spec, StepQueue queue, List<Placement> placed) {
+        var failedAt = experience.failedAt(step);
+        boolean elsewhere = !failedAt.isEmpty() && others(queue, failedAt) > 0;
+        var worker = elsewhere ? queue.bestExcept(failedAt) : queue.best();
+        if (worker == null) {
+            return false;
+        }
+        var to = elsewhere ? worker.assignment : costs.assign(spec.at(step.path()), queue, worker, byName);
+        remove(step.taskUid(), step.path());
+        occupy(to.agentUid());
+        return placed.add(new Placement(step, to));
+    }
+
+    /** How many agents get the steps of a queue, apart from those with these pods. */
+    private int others(StepQueue queue, Set<String> pods) {
+        return queue.members()
+                - (int) pods.stream().map(byPod::get).filter(one -> one != null && queue.serves(one)).count();
     }
 
     /** A step of that submitter was placed: its next turn comes later, in every queue where it waits. */
@@ -365,7 +372,7 @@ public final class Scheduler {
         queues.put(requirements, queue);
         var pool = pools.computeIfAbsent(requirements.name(), _ -> new AgentPool());
         pool.queues.add(queue);
-        pool.groups.values().forEach(group -> link(queue, group));
+        pool.groups.values().forEach(group -> ready.link(queue, group));
         rest(queue);
         return queue;
     }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -21,22 +22,44 @@ final class StepQueue {
     /** The first of {@link #turns}. */
     @Nullable
     SubmitterQueue first;
-    /** The groups that get its steps: the preferred ones or, if there are none, the others that match. */
+    /** The groups that get its steps: those of the matching ones with the lowest {@link #tier}. */
     final List<AgentGroup> groups = new ArrayList<>();
-    final List<AgentGroup> others = new ArrayList<>();
+    final List<AgentGroup> matching = new ArrayList<>();
 
     StepQueue(AgentRequirements requirements) {
         this.requirements = requirements;
     }
 
-    /** Whether that group is its first choice: reserves for steps that gather results, all others for other steps. */
-    boolean prefers(AgentGroup group) {
-        return group.profile.reserve() == requirements.gathers();
+    /** 0 for its first choice: reserves for steps that gather results, all others for other steps. Avoided agents are the last choice. */
+    int tier(AgentGroup group) {
+        return (group.profile.reserve() == requirements.gathers() ? 0 : 1)
+                + (requirements.avoided().contains(group.profile.avoidedPod()) ? 2 : 0);
     }
 
-    /** Whether a group of the first choice matches. */
-    boolean hasPreferred() {
-        return !groups.isEmpty() && prefers(groups.getFirst());
+    /** The tier of the groups that get its steps. */
+    int tier() {
+        return groups.isEmpty() ? Integer.MAX_VALUE : tier(groups.getFirst());
+    }
+
+    boolean serves(Worker worker) {
+        return worker.groups.stream().anyMatch(member -> groups.contains(member.freeAgents().group));
+    }
+
+    int members() {
+        return groups.stream().mapToInt(group -> group.members).sum();
+    }
+
+    /** As {@link #best}, but none of these pods. */
+    @Nullable
+    Worker bestExcept(Set<String> pods) {
+        return groups.stream()
+                .flatMap(group -> group.free.stream()
+                        .flatMap(team -> team.free.stream())
+                        .filter(worker -> !pods.contains(worker.assignment.podUid()))
+                        .limit(1))
+                .min(Comparator.comparingInt((Worker worker) -> -requirements.fitness(worker.agent.declaration()))
+                        .thenComparing(Worker.ORDER))
+                .orElse(null);
     }
 
     /** Whether no step waits. */

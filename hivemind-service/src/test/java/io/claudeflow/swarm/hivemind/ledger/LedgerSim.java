@@ -21,7 +21,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -94,6 +96,7 @@ class LedgerSim {
             }
             settle();
             replay();
+            restore();
         }
 
         private LedgerCommand command() {
@@ -253,6 +256,33 @@ class LedgerSim {
                     assertNotNull(task.outcome(), uid + " has no end: " + task);
                 }
             }
+        }
+
+        /** A successor starts from the last snapshot: what has ended stays as it is, and new agents finish every other SwarmTask. */
+        private void restore() throws IOException {
+            var saved = SnapshotCodec.read(new ByteArrayInputStream(snapshot));
+            ledger = new Ledger(RestoredLedger.of(saved, 1, Instant.EPOCH));
+            ledger = new Ledger(SnapshotCodec.read(new ByteArrayInputStream(bytes(ledger))));
+            view = new LedgerView(ledger.image(), ledger.nextDeadline());
+            assertEquals(List.of(), ledger.image().agents());
+            List.of(submitted, gone, results.keySet(), stored.keySet(), reports).forEach(Collection::clear);
+            var commands = new ArrayList<LedgerCommand>(
+                    List.of(new LedgerCommand.Lead(1, 0, 5_000), new LedgerCommand.DeclareAgents(
+                            AGENTS.stream().map(name -> Samples.agent(name, 2)).toList(), Long.MAX_VALUE)));
+            for (var task : saved.tasks()
+                    .stream()
+                    .filter(one -> one.about().origin() == TaskOrigin.KUBERNETES)
+                    .toList()) {
+                var now = Objects.requireNonNull(view.task(task.uid()), task.uid());
+                assertEquals(task.terminal() ? task.outcome() : now.outcome(), now.outcome());
+                assertTrue(task.terminal() || task.termination() != null || now.suspended() || now.terminal(),
+                        task.uid());
+                commands.add(new LedgerCommand.Update(task.uid(), 1, false, task.spec().priority()));
+                submitted.add(task.uid());
+            }
+            write(commands);
+            settle();
+            assertTrue(view.tasks().stream().allMatch(Task::terminal));
         }
 
         private void replay() throws IOException {

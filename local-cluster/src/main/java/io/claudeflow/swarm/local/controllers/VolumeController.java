@@ -76,7 +76,8 @@ final class VolumeController implements Controller {
             release(claim);
         } else if (claim.getSpec().getVolumeName() == null) {
             provision(claim);
-        } else if (claim.getStatus() == null || !"Bound".equals(claim.getStatus().getPhase())) {
+        } else if (claim.getStatus() == null || !"Bound".equals(claim.getStatus().getPhase())
+                || !claim.getSpec().getResources().getRequests().equals(claim.getStatus().getCapacity())) {
             bound(claim);
         }
     }
@@ -156,7 +157,8 @@ final class VolumeController implements Controller {
         client.persistentVolumeClaims().resource(claim).editStatus(current -> {
             current.getStatus().setPhase("Bound");
             current.getStatus().setAccessModes(volume.getSpec().getAccessModes());
-            current.getStatus().setCapacity(volume.getSpec().getCapacity());
+            // A directory has any size that is asked of it.
+            current.getStatus().setCapacity(current.getSpec().getResources().getRequests());
             return current;
         });
     }

@@ -54,7 +54,7 @@ public final class DeclaredEntries {
     }
 
     /** Whether the entry is declared by a SwarmMemory, and can be changed only there. */
-    static boolean has(Entry entry) {
+    public static boolean has(Entry entry) {
         return entry.owner().startsWith(OWNER);
     }
 

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.entry.Filter;
 import io.claudeflow.swarm.memory.entry.Listed;
 import io.claudeflow.swarm.memory.entry.Stored;
+import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.memory.port.Embeddings;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.CompositeFuture;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Finds the entries that are closest in meaning to some words. Each search lists what its caller may read, so rights, deletions and expiry
@@ -37,6 +39,7 @@ public final class SemanticSearch {
 
     private final Embeddings embeddings;
     private final InstantSource clock;
+    private final Function<Value, String> textOf;
     /** The least recently used first. */
     private final LinkedHashMap<Key, Ranking.Features> known = new LinkedHashMap<>(16, 0.75f, true);
     private Future<Void> lastTurn = Future.succeededFuture();
@@ -47,6 +50,12 @@ public final class SemanticSearch {
     public record Match(Listed entry, float score) {}
 
     public SemanticSearch(Embeddings embeddings, InstantSource clock) {
+        this(embeddings, clock, SemanticSearch::head);
+    }
+
+    /** @param textOf what is compared of a value; empty: it is not searched */
+    public SemanticSearch(Embeddings embeddings, InstantSource clock, Function<Value, String> textOf) {
+        this.textOf = textOf;
         this.embeddings = embeddings;
         this.clock = clock;
     }
@@ -181,16 +190,17 @@ public final class SemanticSearch {
         return Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE, "near: " + why + "; ask again"));
     }
 
-    private static List<String> texts(List<Optional<Stored>> found) {
-        return found.stream().map(stored -> stored.map(SemanticSearch::text).orElse("")).toList();
+    private List<String> texts(List<Optional<Stored>> found) {
+        return found.stream().map(stored -> stored.map(this::text).orElse("")).toList();
     }
 
-    /** The beginning of a value; empty unless it is UTF-8 and may be searched. */
-    private static String text(Stored stored) {
+    private String text(Stored stored) {
         var value = stored.entry().value();
-        if (stored.entry().labels().encryption() || value.encoding() != null) {
-            return "";
-        }
+        return stored.entry().labels().encryption() || value.encoding() != null ? "" : textOf.apply(value);
+    }
+
+    /** The beginning of a value; empty unless it is UTF-8. */
+    private static String head(Value value) {
         var text = CharBuffer.allocate(HEAD);
         return StandardCharsets.UTF_8.newDecoder()
                 .decode(ByteBuffer.wrap(value.bytes(), 0, Math.min(HEAD, value.size())), text, false)

@@ -27,6 +27,8 @@ public final class AgentVariables {
     public static final String AGENT_NAME = "SWARM_AGENT";
     /** The W3C trace context of the run, in the variable that OpenTelemetry's command-line tools read. */
     public static final String TRACEPARENT = "TRACEPARENT";
+    /** In a script that is tried again: the error of its last attempt; absent if there was none, or the leader has changed since. */
+    public static final String LAST_FAILURE = "SWARM_LAST_FAILURE";
     /** In a script: a file; its content replaces standard output as the result. */
     public static final String RESULT_FILE = "SWARM_RESULT_FILE";
     /** In an agent's pod: {@code true} for the pod of a Job, which ends with its one step. */

@@ -33,6 +33,15 @@ public final class HivemindLeader {
         return subscription == null ? Future.succeededFuture() : subscription.end();
     }
 
+    /** The ordinal of the leader. Throws Unavailable while none is known. */
+    public int ordinal() {
+        int known = leader;
+        if (known == NOBODY) {
+            throw unknown();
+        }
+        return known;
+    }
+
     /** Fails with Unavailable while no leader is known. */
     public <R extends HivemindReply> Future<R> ask(HivemindCommand command, Class<R> answer) {
         int asked = leader;

@@ -17,6 +17,15 @@ public final class HivemindVariables {
     public static final String STATE = "state";
     public static final String FOUNDERS = "founders";
 
+    /**
+     * A further file of that ConfigMap, if the group does not begin with an empty ledger: {@link #FROM_BACKUP} or {@link #FROM_VOLUME}.
+     * Replica 0 is the only founder then.
+     */
+    public static final String ORIGIN = "origin";
+    /** Replica 0 waits until the backup pod has sent the ledger. */
+    public static final String FROM_BACKUP = "backup";
+    /** Replica 0 takes the ledger that an earlier SwarmCluster has left on its volume. */
+    public static final String FROM_VOLUME = "volume";
     /** The duration of the agents' leases, the heartbeat interval and the grace period: {@code spec.hiveMind.agentLease}. */
     public static final String LEASE = "HIVEMIND_LEASE";
     public static final String HEARTBEAT = "HIVEMIND_HEARTBEAT";

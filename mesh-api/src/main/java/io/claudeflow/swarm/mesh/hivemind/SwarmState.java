@@ -2,6 +2,7 @@ package io.claudeflow.swarm.mesh.hivemind;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,17 +15,30 @@ import org.jspecify.annotations.Nullable;
  * @param queued          the number of tasks that wait for an agent
  * @param running         the number of running steps
  * @param decisions       the last events of decisions, the latest at the end
+ * @param avoided         some of the agents that are avoided now
  * @param credentials     increases with every change of the credentials; resets with the term
  * @param seq             the ledger's last sequence number; a tail that has read less has something to read
  */
 public record SwarmState(String clusterUid, long epoch, long term, int leader, List<Integer> voters,
         @Nullable String queen, long presence,
         Map<String, Integer> connectedByType, int queued, int running, Drain drain, List<DecisionNews> decisions,
-        long credentials, long seq) {
+        long credentials, long seq, List<AvoidedAgent> avoided) {
     public SwarmState {
         voters = List.copyOf(voters);
         connectedByType = Map.copyOf(connectedByType);
         decisions = List.copyOf(decisions);
+        // The leader of an older release sends none.
+        avoided = List.copyOf(Objects.requireNonNullElse(avoided, List.of()));
+    }
+
+    /** Without avoided agents. */
+    public SwarmState(String clusterUid, long epoch, long term, int leader, List<Integer> voters,
+            @Nullable String queen,
+            long presence, Map<String, Integer> connectedByType, int queued, int running, Drain drain,
+            List<DecisionNews> decisions, long credentials, long seq) {
+        this(clusterUid, epoch, term, leader, voters, queen, presence, connectedByType, queued, running, drain,
+                decisions,
+                credentials, seq, List.of());
     }
 
     /** The progress of a drain. */

@@ -20,6 +20,13 @@ public sealed interface MemoryCommand {
         }
     }
 
+    /**
+     * Writes the result of a task into the namespace {@code tasks}. Answer: Kept.
+     *
+     * @param truncated the result is only head and tail of a long one, which is written instead if the memory has it
+     */
+    record KeepResult(String key, String result, boolean truncated) implements MemoryCommand {}
+
     /** Reads the state of encryption. Answer: Encryption. */
     record ReadEncryption() implements MemoryCommand {}
 

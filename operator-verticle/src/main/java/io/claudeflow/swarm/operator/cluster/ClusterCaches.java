@@ -4,6 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
+import io.claudeflow.swarm.operator.cluster.resources.ObservedVolumes;
 import io.claudeflow.swarm.operator.cluster.resources.PodCertificate;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
@@ -89,7 +90,9 @@ final class ClusterCaches {
                 own(cluster, get(StatefulSet.class, namespace, names.memory())),
                 own(cluster, get(Deployment.class, namespace, names.memoryGateway())),
                 own(cluster, get(StatefulSet.class, namespace, names.neural())),
-                own(cluster, get(Deployment.class, namespace, names.autoscaler())), certificate, agents);
+                own(cluster, get(Deployment.class, namespace, names.autoscaler())),
+                own(cluster, get(StatefulSet.class, namespace, names.backup())), certificate, agents,
+                ObservedVolumes.NONE);
     }
 
     /** Pods of the swarm's own services; the mesh operator watches those of agents and Jobs. */

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -46,21 +47,50 @@ record RandomSecret(String name, String component, String key, Function<String, 
     }
 
     ApplyResult<Secret> apply(SwarmCluster cluster, KubernetesClient client) {
+        return apply(cluster, false, client);
+    }
+
+    /**
+     * @param kept whether the Secret has no owner, and so outlives the SwarmCluster. The next one of that name takes it as it is
+     */
+    ApplyResult<Secret> apply(SwarmCluster cluster, boolean kept, KubernetesClient client) {
         try {
             var before = client.secrets().inNamespace(cluster.getMetadata().getNamespace()).withName(name).get();
+            if (before != null && leftFor(cluster, before)) {
+                return new ApplyResult.Unchanged<>(before);
+            }
+            if (before != null && kept && Owner.controls(cluster, before)) {
+                return new ApplyResult.Written<>(client.resource(before)
+                        .edit(secret -> secret.edit()
+                                .editMetadata()
+                                .withOwnerReferences(List.of())
+                                .endMetadata()
+                                .build()));
+            }
             if (before != null) {
                 return Owner.controls(cluster, before) ? renewed(before, client) : ApplyResult.taken(cluster, before);
+            }
+            var meta = ClusterObjects.meta(cluster, name, component);
+            if (kept) {
+                meta.setOwnerReferences(List.of());
             }
             var word = new byte[32];
             RANDOM.nextBytes(word);
             return new ApplyResult.Written<>(client.resource(new SecretBuilder()
-                    .withMetadata(ClusterObjects.meta(cluster, name, component))
+                    .withMetadata(meta)
                     .withType("Opaque")
                     .withStringData(content.apply(HexFormat.of().formatHex(word)))
                     .build()).create());
         } catch (KubernetesClientException e) {
             return ApplyResult.of(e);
         }
+    }
+
+    private boolean leftFor(SwarmCluster cluster, Secret secret) {
+        var meta = secret.getMetadata();
+        var names = new ClusterNames(meta.getNamespace(), cluster.getMetadata().getName());
+        return name.equals(names.memoryKey()) && meta.getOwnerReferences().isEmpty()
+                && names.cluster().equals(meta.getLabels().get(Labels.CLUSTER));
     }
 
     ApplyResult<Secret> renewed(Secret before, KubernetesClient client) {

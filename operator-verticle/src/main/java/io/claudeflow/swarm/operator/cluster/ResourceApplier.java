@@ -14,6 +14,7 @@ import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ServerSideApply;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
+import io.claudeflow.swarm.operator.shared.spec.BackupSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -60,7 +61,10 @@ final class ResourceApplier {
         if (MemoryObjects.wanted(cluster.getSpec())) {
             first.add(() -> secret(RandomSecret.memory(names.memory())));
             if (MemoryKeys.made(cluster.getSpec())) {
-                first.add(() -> secret(RandomSecret.memoryKey(names)));
+                // Backups are of no use without the key of their encrypted entries.
+                first.add(() -> note(RandomSecret.memoryKey(names)
+                        .apply(cluster, BackupSettings.of(cluster).enabled(), context.getClient()), "Secret",
+                        names.memoryKey()));
             }
         }
         objects.mesh().stream().filter(object -> !later(object)).forEach(object -> first.add(() -> one(object)));

@@ -22,7 +22,7 @@ final class RetiredVolumes {
 
     void delete(SwarmCluster cluster, ObservedResources observed, KubernetesClient client) {
         var uid = cluster.getMetadata().getUid();
-        var group = RaftBootstrap.desired(cluster, observed.group());
+        var group = RaftBootstrap.desired(cluster, observed);
         int pods = RaftVoters.pods(cluster, observed, group);
         var known = free.get(uid);
         if (known != null && known > pods && !RaftVoters.goneFrom(pods, observed)) {
@@ -35,7 +35,7 @@ final class RetiredVolumes {
         }
         if (group.state() == RaftBootstrap.State.FOUNDING || RaftVoters.ordinals(cluster).isEmpty()
                 || !RaftVoters.goneFrom(pods, observed)
-                || HivemindObjects.retainedAsWritten(observed, HivemindObjects.retained(cluster))) {
+                || HivemindObjects.retained(cluster)) {
             return;
         }
         var names = new ClusterNames(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());

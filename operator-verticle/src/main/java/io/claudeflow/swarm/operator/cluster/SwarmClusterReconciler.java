@@ -4,6 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus;
 import io.claudeflow.swarm.operator.cluster.adapter.monitoring.MonitoringSync;
+import io.claudeflow.swarm.operator.cluster.adapter.volumes.VolumeClaims;
 import io.claudeflow.swarm.operator.cluster.certificate.Issuance;
 import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
 import io.claudeflow.swarm.operator.cluster.resources.MeshOperators;
@@ -75,6 +76,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
     private final SwarmCertificates certificates;
     private final Rollouts rollouts;
     private final RetiredVolumes volumes = new RetiredVolumes();
+    private final VolumeClaims claims = new VolumeClaims();
     private final ReadAfterWriteCache<SwarmCluster> latest = new ReadAfterWriteCache<>();
     /** Backoff for failures that end without an event: a taken name, a quota, a permission, an object that another party creates. */
     private final RetryDelay pauses = new RetryDelay(System::nanoTime);
@@ -138,6 +140,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
             latest.forget(cached);
             settled.forget(cached);
             volumes.forget(cached);
+            claims.forget(cached);
             pauses.end(cached.getMetadata().getUid());
             monitoring.forget(cached, context.getClient());
             return UpdateControl.noUpdate();
@@ -208,15 +211,17 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
             return control.rescheduleAfter(pauses.next(uid));
         }
         pauses.end(uid);
-        return control.rescheduleAfter(awaitsPods(held, after, cache) ? PODS : MonitoringSync.INTERVAL);
+        return control.rescheduleAfter(
+                awaitsPods(held, after, cache) || claims.pending(held) ? PODS : MonitoringSync.INTERVAL);
     }
 
     private ObservedResources observe(SwarmCluster cluster, @Nullable PodCertificate certificate, ClusterCaches cache,
             Context<SwarmCluster> context) {
         var all = agents.list(cluster.getMetadata().getNamespace());
-        return cache.observe(cluster, certificate, all.stream()
+        var observed = cache.observe(cluster, certificate, all.stream()
                 .filter(agent -> !leaving.contains(agent.getMetadata().getUid()))
                 .toList(), context.getClient());
+        return observed.with(claims.sync(cluster, observed, context.getClient()));
     }
 
     private SwarmCluster hold(SwarmCluster cluster, Context<SwarmCluster> context) {

@@ -65,6 +65,9 @@ class PureFeaturesTest {
                     "parts of the reconciler: caches, Secrets, rollouts, volumes of removed replicas"),
             new Acting("operator\\.mesh\\.job\\.(JobCaches|TaskJobs).*", Set.of(Means.KUBERNETES),
                     "parts of the tasks' reconciler: Jobs, claims and their pods"),
+            new Acting("operator\\.backup\\.BackupFile.*", Set.of(Means.JSON), "the manifest of a backup is JSON"),
+            new Acting("operator\\.backup\\.BackupWorker.*", Set.of(Means.LOG),
+                    "the log tells operators of each backup and restore"),
             new Acting("operator\\.shared\\.lease\\..*", Set.of(Means.KUBERNETES, Means.LOG),
                     "a lease is an object of the API"),
             new Acting(

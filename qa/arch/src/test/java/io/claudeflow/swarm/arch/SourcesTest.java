@@ -76,7 +76,7 @@ class SourcesTest {
                 .filter(file -> file.startsWith(operators) && !operators.equals(file.getParent()))
                 .map(file -> operators.relativize(file).getName(0).toString())
                 .collect(Collectors.toSet());
-        assertEquals(Set.of("cluster", "mesh", "shared"), folders);
+        assertEquals(Set.of("backup", "cluster", "mesh", "shared"), folders);
 
         for (var folder : folders) {
             var foreign = Pattern.compile("io\\.claudeflow\\.swarm\\.operator\\.(?!(shared|" + folder + ")\\b)");

@@ -28,18 +28,18 @@ final class DocumentationBlocks {
 
     /** By the numbers of the blocks that have resources of ours: what this release does not have of them, as their conditions say. */
     private static final String LACKING = """
-            1 BackupReady KnowledgeReady
+            1
             2
             3
-            4 KnowledgeReady
+            4
             5
             6
             7
             8
             9
             10
-            11 KnowledgeReady
-            12 VolumesReady
+            11
+            12
             13
             15
             16

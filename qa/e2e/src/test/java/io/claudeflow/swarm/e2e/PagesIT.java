@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Order(1)
 class PagesIT {
     private static final String README = "README.md";
-    private static final String DOWNLOADS = "docs/embeddings.md";
+    private static final List<String> DOWNLOADS = List.of("docs/embeddings.md", "docs/knowledge.md");
     private static final String HUB = "https://huggingface.co/Xenova/all-MiniLM-L6-v2/resolve/main/vocab.txt";
     private static final String START = "./swarm up -f ";
 
@@ -52,7 +52,7 @@ class PagesIT {
         try (var files = Files.list(LocalSwarm.REPOSITORY.resolve("docs"))) {
             var pages = files.map(file -> "docs/" + file.getFileName()).filter(file -> file.endsWith(".md")).sorted();
             return Stream.concat(Stream.of(README), pages)
-                    .filter(page -> !page.equals(DOWNLOADS) && !typed(page).isEmpty())
+                    .filter(page -> !DOWNLOADS.contains(page) && !typed(page).isEmpty())
                     .toList();
         }
     }
@@ -74,7 +74,7 @@ class PagesIT {
     @Tag("thorough")
     void soDoThoseThatDownloadAModel() {
         assumeTrue(swarm.bash("curl -sfIm 10 " + HUB).exit() == 0, "huggingface.co cannot be reached");
-        typePage(DOWNLOADS);
+        DOWNLOADS.forEach(PagesIT::typePage);
     }
 
     private static void typePage(String page) {
@@ -97,6 +97,23 @@ class PagesIT {
                 .ok()
                 .out();
         assertTrue(said.matches("(?s).*task-predictor +prediction +Ready +1 +ml-optimizer.*"), said);
+    }
+
+    @Test
+    void aVoteOfTheAgentsConfirmsAFinding() {
+        var shown = swarm
+                .bash("""
+                                id=$(swarm knowledge add 'Tabs are better than spaces')
+                                swarm knowledge vote $id > /dev/null
+                                decision=$(swarm knowledge show $id | awk '$1 == "decision" { print $2 }')
+                                for agent in $(kubectl get swarmagents -o 'jsonpath={.items[*].metadata.name}'); do
+                          swarm decision vote $decision for --agent $agent > /dev/null || break
+                        done
+                                swarm knowledge show $id
+                                """)
+                .ok()
+                .out();
+        assertTrue(shown.contains("confirmed by vote"), shown);
     }
 
     @Test

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** A real Kubernetes with real pods, which {@value #KUBECONFIG} names and which has this release's images (CONTRIBUTING.md). */
 final class RealCluster {
@@ -46,4 +48,27 @@ final class RealCluster {
         int slash = kubectl.lastIndexOf('/');
         return (slash < 0 ? "" : kubectl.substring(0, slash) + ":") + System.getenv("PATH");
     }
+
+    /** What a pod of that component reaches of its swarm: {@code component:port}. */
+    static Set<String> openTo(String namespace, String swarm, String component) {
+        var answer = bash(
+                """
+                        of="-n %1$s get pods -l swarm.claudeflow.io/cluster=%2$s,component"
+                        targets=$(kubectl $of!=job --no-headers -o custom-columns=:metadata.labels.component,:status.podIP | tac | awk '!seen[$1]++')
+                        pod=$(kubectl $of=%3$s -o name | head -n 1)
+                        where=%1$s
+                        if [ %3$s = outsider ]; then where=elsewhere; fi
+                        kubectl exec -n $where "${pod:-pod/%3$s}" -- bash -c '
+                          while read -r to ip; do
+                            for port in 2379 2380 5701 5702 6379 7443 7444 7445 7446 7447 7448 8080 9090 15701 26379; do
+                              { timeout 2 bash -c "</dev/tcp/$ip/$port" 2>/dev/null; [ $? = 124 ] || echo "$to:$port"; } &
+                            done
+                          done <<< "$1"
+                          wait' - "$targets"
+                        """
+                        .formatted(namespace, swarm, component))
+                .ok();
+        return new TreeSet<>(answer.out().lines().toList());
+    }
+
 }

@@ -212,11 +212,12 @@ class RealClusterIT {
     @Test
     @Order(7)
     void everyDoorIsOpenToThoseAloneForWhomItIs() {
-        var anybody = "agent:9090 hivemind:9090 memory:9090 memory-gateway:9090 neural:9090 autoscaler:9090 operator:8080 ";
+        var anybody = "agent:9090 hivemind:9090 memory:9090 memory-gateway:9090 neural:9090 autoscaler:9090 backup:9090 operator:8080 ";
         var neighbour = anybody + "hivemind:7443 memory-gateway:7446 neural:7447 autoscaler:7448 ";
         var bus = neighbour
                 + "hivemind:15701 hivemind:5701 memory:15701 memory:5701 memory-gateway:15701 memory-gateway:5701"
-                + " neural:15701 neural:5701 autoscaler:15701 autoscaler:5701 operator:15701 operator:5701 ";
+                + " neural:15701 neural:5701 autoscaler:15701 autoscaler:5701 operator:15701 operator:5701"
+                + " backup:15701 backup:5701 ";
         var doors = Map.of("outsider", anybody, "neighbour", neighbour, "job", neighbour, "agent",
                 neighbour + "memory:6379", "hivemind",
                 bus + "hivemind:7444 hivemind:7445", "memory-gateway", bus + "memory:6379", "memory",
@@ -237,32 +238,10 @@ class RealClusterIT {
         Awaitility.await("policies").atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
             for (var door : doors.entrySet()) {
                 assertEquals(new TreeSet<>(List.of(door.getValue().strip().split(" "))),
-                        openTo("default", "research-swarm", door.getKey()), door.getKey());
+                        RealCluster.openTo("default", "research-swarm", door.getKey()), door.getKey());
             }
         });
         bash("kubectl delete pod neighbour job --now; kubectl delete namespace elsewhere --wait=false").ok();
-    }
-
-    /** What a pod of that component reaches of its swarm: {@code component:port}. */
-    private static Set<String> openTo(String namespace, String swarm, String component) {
-        var answer = bash(
-                """
-                        of="-n %1$s get pods -l swarm.claudeflow.io/cluster=%2$s,component"
-                        targets=$(kubectl $of!=job --no-headers -o custom-columns=:metadata.labels.component,:status.podIP | tac | awk '!seen[$1]++')
-                        pod=$(kubectl $of=%3$s -o name | head -n 1)
-                        where=%1$s
-                        if [ %3$s = outsider ]; then where=elsewhere; fi
-                        kubectl exec -n $where "${pod:-pod/%3$s}" -- bash -c '
-                          while read -r to ip; do
-                            for port in 2379 2380 5701 5702 6379 7443 7444 7445 7446 7447 7448 8080 9090 15701 26379; do
-                              { timeout 2 bash -c "</dev/tcp/$ip/$port" 2>/dev/null; [ $? = 124 ] || echo "$to:$port"; } &
-                            done
-                          done <<< "$1"
-                          wait' - "$targets"
-                        """
-                        .formatted(namespace, swarm, component))
-                .ok();
-        return new TreeSet<>(answer.out().lines().toList());
     }
 
     @Test
@@ -278,6 +257,27 @@ class RealClusterIT {
 
     @Test
     @Order(9)
+    void aBackupGoesToTheDiskAndFoundsASwarm() {
+        var id = RealCluster.swarm("backup", "create").ok().out().strip();
+        bash("id=" + id + "\n" + """
+                kubectl patch --local -f examples/hivemind-cluster.yaml --type merge -o yaml \\
+                  -p '{"spec": {"hiveMind": {"restoreFrom": "saved"}}}' > "${folder:=$(mktemp -d)}/cluster.yaml"
+                cd "$folder"
+                $KUBECTL exec research-swarm-backup-0 -- cat /backups/$id.zip > saved.zip
+                $KUBECTL delete swarmcluster research-swarm --timeout=4m
+                until [ -z "$(kubectl get pods -l component,component!=job -o name)" ]; do sleep 1; done
+                $KUBECTL delete pvc data-research-swarm-backup-0
+                kubectl apply -f cluster.yaml
+                until kubectl get swarmcluster research-swarm -o yaml | grep -q 'backup saved'; do sleep 1; done
+                $KUBECTL exec -i research-swarm-backup-0 -- sh -c 'cat > /backups/saved.zip' < saved.zip
+                """).ok();
+        bash("for condition in Restored Ready; do $KUBECTL wait --for=condition=$condition swarmcluster/research-swarm --timeout=4m; done")
+                .ok();
+        assertEquals("kept", RealCluster.swarm("memory", "get", "team/note").ok().out());
+    }
+
+    @Test
+    @Order(10)
     void everythingGoesThatWasInstalled() {
         var list = "kubectl get swarmtasks -o custom-columns=:metadata.name,:metadata.deletionTimestamp";
         var tasks = bash(list).ok().out();
@@ -287,13 +287,14 @@ class RealClusterIT {
 
         var gone = bash("./deploy/deploy-hivemind-operator.sh --uninstall --purge").ok();
         assertTrue(gone.out().matches("(?s).*default +research-swarm.*"), gone::toString);
-        assertEquals("", bash("kubectl get pods,pvc,secrets -l swarm.claudeflow.io/cluster -o name").ok().out());
+        assertEquals("persistentvolumeclaim/data-research-swarm-backup-0\nsecret/research-swarm-memory-key\n",
+                bash("kubectl get pods,pvc,secrets -l swarm.claudeflow.io/cluster -o name").ok().out());
         assertTrue(bash("kubectl get crds").ok().out().lines().noneMatch(line -> line.contains("claudeflow")));
     }
 
     /** As when a node is drained. */
     @Test
-    @Order(10)
+    @Order(11)
     void anotherOfThreeOperatorsTakesOverWithinSeconds() {
         bash("./deploy/deploy-hivemind-operator.sh --ha").ok();
         assertEquals("3",
@@ -315,7 +316,7 @@ class RealClusterIT {
 
     /** It has no right anywhere else. */
     @Test
-    @Order(11)
+    @Order(12)
     void anOperatorOfOneNamespaceLeavesSwarmsThatGoOnWithoutIt() {
         bash("./deploy/deploy-hivemind-operator.sh --namespace team").ok();
         var checked = bash("./deploy/deploy-hivemind-operator.sh --namespace team --dry-run").ok();
@@ -368,7 +369,7 @@ class RealClusterIT {
 
     /** A pod reaches itself by every port. */
     private static Set<String> ofOthers(String swarm, String component) {
-        var doors = openTo("team", swarm, component);
+        var doors = RealCluster.openTo("team", swarm, component);
         doors.removeIf(door -> door.startsWith(component + ":"));
         return doors;
     }

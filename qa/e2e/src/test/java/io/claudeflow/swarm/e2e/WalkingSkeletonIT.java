@@ -94,7 +94,7 @@ class WalkingSkeletonIT {
                     .ok();
             swarm.kubectl("wait", "--for=condition=Ready", "swarmcluster/research-swarm", "--timeout=2m").ok();
             var described = swarm.kubectl("describe", "swarmcluster", "research-swarm").ok().out();
-            assertTrue(described.contains("NotAvailable") && described.contains("Events:"), described);
+            assertTrue(!described.contains("NotAvailable") && described.contains("Events:"), described);
 
             swarm.kubectl("delete", "swarmcluster", "research-swarm", "--timeout=2m").ok();
             swarm.kubectl("wait", "--for=delete", "pods", "-l", "component=agent", "--timeout=2m").ok();

@@ -25,7 +25,6 @@ public final class MonitoringRulesCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-
     @Option(names = "--runbook-url", paramLabel = "URL", description = "Where docs/alerts.md can be read; each alert links to it.")
     private String runbooks = MonitoringSettings.RUNBOOKS;
 

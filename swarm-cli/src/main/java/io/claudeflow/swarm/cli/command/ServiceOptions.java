@@ -6,6 +6,7 @@ import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.service.AutoscalerClient;
 import io.claudeflow.swarm.cli.service.Endpoints;
 import io.claudeflow.swarm.cli.service.HivemindClient;
+import io.claudeflow.swarm.cli.service.KnowledgeClient;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.service.NeuralClient;
 import io.claudeflow.swarm.cli.service.ServiceClient;
@@ -38,6 +39,10 @@ final class ServiceOptions {
     /** @param agent whose token is used; null: that of a person */
     MemoryClient memory(CommandContext context, @Nullable String agent) {
         return new MemoryClient(open(context, "memory", agent));
+    }
+
+    KnowledgeClient knowledge(CommandContext context) {
+        return new KnowledgeClient(open(context, "memory", null));
     }
 
     AutoscalerClient autoscaler(CommandContext context) {

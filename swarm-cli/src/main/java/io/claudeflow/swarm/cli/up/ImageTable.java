@@ -11,7 +11,7 @@ import io.claudeflow.swarm.memory.MemoryGatewayVerticle;
 import io.claudeflow.swarm.memory.adapter.hazelcast.member.MemberVerticle;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.neural.NeuralVerticle;
-import io.claudeflow.swarm.operator.OperatorVerticle;
+import io.claudeflow.swarm.operator.BackupVerticle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +50,7 @@ final class ImageTable {
         agents.addAll(agent.jvmArguments());
         var images = new HashMap<String, Image>(Map.of(
                 "claudeflow/swarm-operator",
-                new Image.Service(OperatorVerticle::new, io.claudeflow.swarm.operator.Main.class.getName(), jvm),
+                new Image.Service(BackupVerticle::orOperator, io.claudeflow.swarm.operator.Main.class.getName(), jvm),
                 "claudeflow/swarm-hivemind",
                 new Image.Service(HivemindVerticle::new, io.claudeflow.swarm.hivemind.Main.class.getName(), jvm),
                 "claudeflow/swarm-memory-gateway",

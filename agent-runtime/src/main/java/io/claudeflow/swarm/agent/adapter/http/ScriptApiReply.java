@@ -51,6 +51,10 @@ record ScriptApiReply(int status, String type, Buffer body, Buffer text) {
                 Buffer.buffer(sender ? incoming.from() + "\n" + text : text));
     }
 
+    static ScriptApiReply document(Object document, String text) {
+        return new ScriptApiReply(200, JSON, HttpReply.json(200, document).body(), Buffer.buffer(text));
+    }
+
     static ScriptApiReply bytes(byte[] bytes) {
         return new ScriptApiReply(200, "application/octet-stream", Buffer.buffer(bytes), Buffer.buffer(bytes));
     }

@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.function.BiFunction;
 
 /**
- * The HTTP API for scripts: progress, checkpoints, tasks, messages and votes, below {@code /v1}. It listens on 127.0.0.1, on a port that
+ * The HTTP API for scripts: progress, checkpoints, tasks, messages, votes and findings, below {@code /v1}. It listens on 127.0.0.1, on a port that
  * the system chooses. Each request has the bearer token of a run, and acts for that run.
  *
  * <p>Responses are JSON, or text for clients that accept {@code text/plain}; the data of a checkpoint are bytes. Errors are problem+json
@@ -62,6 +62,9 @@ public final class ScriptApiServer {
         get("/v1/messages", ScriptApiServer::receive);
         post("/v1/answers", "answer", MESSAGE_BYTES, ScriptApiServer::answer);
         post("/v1/votes", "vote", MESSAGE_BYTES, ScriptApiServer::vote);
+        post("/v1/findings", "finding", MESSAGE_BYTES, KnowledgeCalls::learn);
+        post("/v1/recall", "query", MESSAGE_BYTES, KnowledgeCalls::recall);
+        post("/v1/reviews", "review", MESSAGE_BYTES, KnowledgeCalls::review);
         get("/v1/step", (_, run) -> Future.succeededFuture(ScriptApiReply.facts(run.facts())));
         Routes.refuseOthers(router);
         ProblemHandler.install(router, (request, cause) -> ScriptApiReply.problem(cause).acceptedBy(request));

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
+import io.claudeflow.swarm.agent.knowledge.FindingStore;
+import io.claudeflow.swarm.agent.knowledge.RunKnowledge;
 import io.claudeflow.swarm.agent.message.IncomingMessage;
 import io.claudeflow.swarm.agent.script.OutgoingMessage;
 import io.claudeflow.swarm.agent.script.Percent;
@@ -35,6 +37,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -177,7 +180,7 @@ class ScriptApiServerIT {
     @Test
     void onlyARunThatRunsMaySpeakAndOnlyHere() throws Exception {
         problem(404, "NotFound",
-                "nothing at /v2; there are /v1/answers, /v1/checkpoint, /v1/messages, /v1/progress, /v1/step, /v1/tasks, /v1/votes",
+                "nothing at /v2; there are /v1/answers, /v1/checkpoint, /v1/findings, /v1/messages, /v1/progress, /v1/recall, /v1/reviews, /v1/step, /v1/tasks, /v1/votes",
                 get("/v2"));
         problem(405, "MethodNotAllowed", "/v1/checkpoint takes GET, POST",
                 client.send(request("/v1/checkpoint").DELETE().build(), BodyHandlers.ofString()));
@@ -212,6 +215,11 @@ class ScriptApiServerIT {
 
     /** A run that the test controls. */
     private static final class Run implements ScriptCalls {
+        @Override
+        public <T> Future<T> knowing(Function<RunKnowledge, Future<T>> question) {
+            return question.apply(new RunKnowledge(FindingStore.NONE, "task", 1, "true", null));
+        }
+
         final List<String> heard = new ArrayList<>();
         final List<Submission> submitted = new ArrayList<>();
         final Promise<Void> asked = Promise.promise();

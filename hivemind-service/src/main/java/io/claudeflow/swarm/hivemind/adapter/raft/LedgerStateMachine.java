@@ -33,7 +33,7 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies Ratis' log to the ledger. The ledger is used only on the apply thread. Leadership begins there too, so a new leader's image is
+ * Applies Ratis' log to the ledger. The ledger is changed only on the apply thread. Leadership begins there too, so a new leader's image is
  * never mixed with the entries after it.
  */
 final class LedgerStateMachine extends BaseStateMachine {
@@ -61,6 +61,7 @@ final class LedgerStateMachine extends BaseStateMachine {
             + " such a volume is of no use any more, empty it to let the replica join anew";
 
     private final SnapshotFiles snapshots;
+    private final FirstImage first;
     private final Observer observer;
     private final long epoch;
     private final ClientId client;
@@ -71,8 +72,9 @@ final class LedgerStateMachine extends BaseStateMachine {
     private @Nullable FutureTask<Long> snapshot;
 
     /** @param client the id under which this process proposes entries */
-    LedgerStateMachine(long epoch, ClientId client, Observer observer, EventLog eventLog) {
-        this.epoch = epoch;
+    LedgerStateMachine(RaftConfig config, ClientId client, Observer observer, EventLog eventLog) {
+        this.epoch = config.epoch();
+        this.first = new FirstImage(config);
         this.client = client;
         this.observer = observer;
         this.snapshots = new SnapshotFiles();
@@ -86,13 +88,22 @@ final class LedgerStateMachine extends BaseStateMachine {
         super.initialize(server, group, storage);
         getLifeCycle().startAndTransition(() -> {
             snapshots.init(storage);
+            if (first.exists() && snapshots.latest() == null) {
+                snapshots.write(first.read(), FirstImage.PLACE);
+            }
+            first.delete();
             load();
         });
     }
 
-    private void load() throws IOException {
+    /** A copy of the present state. Any thread; no entry is applied meanwhile. */
+    synchronized LedgerImage image() {
+        return ledger.image();
+    }
+
+    private synchronized void load() throws IOException {
         var latest = snapshots.latest();
-        var image = latest == null ? LedgerImage.empty(epoch) : snapshots.read(latest);
+        var image = latest == null ? LedgerImage.empty(epoch) : SnapshotFiles.read(latest.getFile().getPath());
         ledger = new Ledger(image);
         events = new LedgerEvents(image);
         if (latest != null) {
@@ -119,7 +130,7 @@ final class LedgerStateMachine extends BaseStateMachine {
     }
 
     @Override
-    public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+    public synchronized CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         var entry = Objects.requireNonNull(transaction.getLogEntry());
         var proposal = entry.getStateMachineLogEntry();
         var read = EntryCodec.read(proposal.getLogData().asReadOnlyByteBuffer());

@@ -1,6 +1,9 @@
 package io.claudeflow.swarm.hivemind.adapter.raft;
 
 import com.google.protobuf.CodedOutputStream;
+import io.claudeflow.swarm.hivemind.codec.EntryCodec;
+import io.claudeflow.swarm.hivemind.ledger.Ledger;
+import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,9 +14,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
@@ -62,6 +67,12 @@ final class RaftFilesCheck {
             return new Segment(file, Long.parseLong(name.group(1)),
                     name.group(2) == null ? null : Long.valueOf(name.group(2)));
         }
+
+        void read(Consumer<LogEntryProto> each) throws IOException {
+            LogSegment.readSegmentFile(file.toFile(),
+                    Objects.requireNonNull(LogSegmentPath.matchLogSegment(file)).getStartEnd(),
+                    SizeInBytes.valueOf(RaftSettings.MAX_ENTRY_BYTES), CorruptionPolicy.EXCEPTION, null, each);
+        }
     }
 
     private record Snapshot(Path file, long index) {
@@ -87,11 +98,7 @@ final class RaftFilesCheck {
             return null;
         }
         removeUnfinished();
-        var segments = files(log, name -> SEGMENT.matcher(name).matches()).stream()
-                .filter(file -> file.toFile().length() > 0)
-                .map(Segment::of)
-                .sorted(Comparator.comparingLong(Segment::first))
-                .toList();
+        var segments = segments();
         long begin = segments.isEmpty() ? Long.MAX_VALUE : segments.getFirst().first();
         long kept = -1;
         var damaged = new ArrayList<Snapshot>();
@@ -113,6 +120,32 @@ final class RaftFilesCheck {
             Files.deleteIfExists(MD5FileUtil.getDigestFileForFile(snapshot.file().toFile()).toPath());
         }
         return mend(segments, kept);
+    }
+
+    /** The ledger after the last entry in these files, for a group that will never run again. */
+    LedgerImage replay(long epoch) throws IOException {
+        var damage = mend();
+        if (damage != null) {
+            throw new IOException("the ledger of the earlier SwarmCluster cannot be read: " + damage);
+        }
+        var snapshot = snapshots().stream().findFirst().orElse(null);
+        var ledger = new Ledger(snapshot == null ? LedgerImage.empty(epoch) : SnapshotFiles.read(snapshot.file()));
+        for (var segment : segments()) {
+            segment.read(entry -> {
+                if (entry.hasStateMachineLogEntry() && (snapshot == null || entry.getIndex() > snapshot.index())) {
+                    ledger.apply(EntryCodec.read(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer()));
+                }
+            });
+        }
+        return ledger.image();
+    }
+
+    private List<Segment> segments() throws IOException {
+        return files(log, name -> SEGMENT.matcher(name).matches()).stream()
+                .filter(file -> file.toFile().length() > 0)
+                .map(Segment::of)
+                .sorted(Comparator.comparingLong(Segment::first))
+                .toList();
     }
 
     private @Nullable String mend(List<Segment> segments, long kept) throws IOException {
@@ -154,13 +187,11 @@ final class RaftFilesCheck {
         Reading(Segment segment) {
             next = segment.first();
             try {
-                LogSegment.readSegmentFile(segment.file().toFile(),
-                        Objects.requireNonNull(LogSegmentPath.matchLogSegment(segment.file())).getStartEnd(),
-                        SizeInBytes.valueOf(RaftSettings.MAX_ENTRY_BYTES), CorruptionPolicy.EXCEPTION, null, entry -> {
-                            int size = entry.getSerializedSize();
-                            offset += CodedOutputStream.computeUInt32SizeNoTag(size) + size + Integer.BYTES;
-                            next = entry.getIndex() + 1;
-                        });
+                segment.read(entry -> {
+                    int size = entry.getSerializedSize();
+                    offset += CodedOutputStream.computeUInt32SizeNoTag(size) + size + Integer.BYTES;
+                    next = entry.getIndex() + 1;
+                });
             } catch (IOException | RuntimeException e) {
                 damage = e;
             }

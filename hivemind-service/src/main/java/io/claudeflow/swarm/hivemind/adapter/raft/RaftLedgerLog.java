@@ -66,7 +66,7 @@ public final class RaftLedgerLog implements LedgerLog {
     private volatile boolean caughtUp;
 
     private record Running(Context context, Listener listener, RaftServer server, WorkerExecutor executor,
-            EntryAppender appender, long watch, RaftMembers members) {}
+            EntryAppender appender, long watch, RaftMembers members, LedgerStateMachine machine) {}
 
     /** @param joinTransport used by a replica with a new volume to ask the others to let it join */
     public RaftLedgerLog(Vertx vertx, RaftConfig config, long snapshotEntries, JoinGroupTransport joinTransport) {
@@ -121,7 +121,7 @@ public final class RaftLedgerLog implements LedgerLog {
 
     private Future<Void> open(Context context, Listener listener, WorkerExecutor executor, String peer) {
         var answers = new FollowerContact();
-        var machine = new LedgerStateMachine(config.epoch(), client, new Posted(context, listener, peer), events);
+        var machine = new LedgerStateMachine(config, client, new Posted(context, listener, peer), events);
         opening = executor.executeBlocking(() -> RaftServers.open(config, snapshotEntries, peer, machine, answers))
                 .compose(server -> {
                     long watch = AlignedTimers.every(vertx, WATCH_MS, this::watch);
@@ -130,7 +130,7 @@ public final class RaftLedgerLog implements LedgerLog {
                             new EntryAppender(context, server, client, group,
                                     (cause, callId) -> proposals.failed(callId, cause)),
                             watch,
-                            new RaftMembers(vertx, server, group, config, executor, answers));
+                            new RaftMembers(vertx, server, group, config, executor, answers), machine);
                     return executor.<Void>executeBlocking(() -> {
                         server.start();
                         return null;
@@ -140,13 +140,8 @@ public final class RaftLedgerLog implements LedgerLog {
     }
 
     private Future<Void> abandon(WorkerExecutor executor, Throwable cause) {
-        var sentence = cause instanceof SwarmException
-                ? cause
-                : new SwarmException(ErrorCode.UNAVAILABLE, "the replica's log could not be opened: "
-                        + cause.getMessage() + " (volume " + config.data() + ", port " + config.host() + ":"
-                        + config.port() + ")", cause);
         var closed = running == null ? executor.close() : stop(Duration.ZERO);
-        return closed.transform(_ -> Future.failedFuture(sentence));
+        return closed.transform(_ -> Future.failedFuture(RaftServers.notOpened(config, cause)));
     }
 
     @Override
@@ -174,17 +169,17 @@ public final class RaftLedgerLog implements LedgerLog {
     }
 
     private Future<Void> close(Running now) {
-        stopping = true;
         running = null;
         leading = false;
         vertx.cancelTimer(now.watch());
         proposals.close();
         now.appender().close();
-        return now.executor().<Void>executeBlocking(() -> {
+        // Not on the executor: if the verticle was killed while the server was being opened, Vert.x has closed that already.
+        return vertx.executeBlocking(() -> {
             now.server().close();
             new EventFile(config.data()).write(events);
             return null;
-        }).eventually(() -> now.executor().close());
+        }, false).eventually(() -> now.executor().close()).mapEmpty();
     }
 
     @Override
@@ -223,6 +218,12 @@ public final class RaftLedgerLog implements LedgerLog {
         var now = running;
         caughtUp |= now != null && now.members().caughtUp();
         return caughtUp;
+    }
+
+    /** The ledger as this replica has applied it; null: it may be far behind. Blocks. */
+    public @Nullable LedgerImage image() {
+        var now = running;
+        return now == null || !caughtUp() ? null : now.machine().image();
     }
 
     /** The recent events of this replica. */

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.hivemind.adapter.raft;
 
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import java.io.IOException;
 import java.util.List;
@@ -66,5 +68,14 @@ final class RaftServers {
                 .setId(PeerIds.founder(ordinal))
                 .setAddress(config.address().apply(ordinal))
                 .build();
+    }
+
+    /** Says why a replica has no server. */
+    static Throwable notOpened(RaftConfig config, Throwable cause) {
+        return cause instanceof SwarmException
+                ? cause
+                : new SwarmException(ErrorCode.UNAVAILABLE, "the replica's log could not be opened: "
+                        + cause.getMessage() + " (volume " + config.data() + ", port " + config.host() + ":"
+                        + config.port() + ")", cause);
     }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Properties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.util.FileUtils;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +31,7 @@ final class ReplicaVolume {
     private static final String MEMBER = "member";
     private static final String JOINING = "joining";
     private static final String REMOVED = "removed";
-    private static final List<String> OURS = List.of("raft", "removed", FILE);
+    private static final List<String> OURS = List.of("raft", FILE);
     /** New tasks are refused when less than a tenth of the volume is free, but never when more than this is. */
     private static final long ENOUGH_BYTES = 1L << 30;
 
@@ -68,6 +69,32 @@ final class ReplicaVolume {
         }
     }
 
+    /** Whether the volume belongs to this group. */
+    boolean claimed() throws IOException {
+        return config.group().toString().equals(identity().getProperty(GROUP));
+    }
+
+    /** Ratis' folder of another group that has used this volume; null: there is none. */
+    @Nullable
+    Path foreignLog() throws IOException {
+        var group = identity().getProperty(GROUP);
+        return group == null || claimed() ? null : config.data().resolve("raft").resolve(group);
+    }
+
+    /** Moves the log of another group to {@code removed}, so that {@link #claim} takes the volume for an empty one. */
+    void releaseForeign() throws IOException {
+        if (foreignLog() != null) {
+            setAside(identity().getProperty(PEER, ""));
+            Files.deleteIfExists(config.data().resolve(EventFile.NAME));
+            Files.delete(config.data().resolve(FILE));
+        }
+    }
+
+    private Properties identity() throws IOException {
+        var file = config.data().resolve(FILE);
+        return Files.exists(file) ? read(file) : new Properties();
+    }
+
     private static Properties read(Path file) throws IOException {
         var identity = new Properties();
         try (var in = Files.newInputStream(file)) {
@@ -100,8 +127,8 @@ final class ReplicaVolume {
         var damage = new RaftFilesCheck(group).mend();
         if (damage != null && alone) {
             throw new SwarmException(ErrorCode.UNAVAILABLE, "the volume " + config.data() + " cannot be used: " + damage
-                    + ". No other replica has a copy: restore the volume as it was at an earlier time, or empty it to begin"
-                    + " with an empty ledger");
+                    + ". No other replica has a copy: restore the volume as it was at an earlier time, or delete the"
+                    + " SwarmCluster and apply it again, with spec.hiveMind.restoreFrom if it has backups");
         }
         boolean voteLost = !joining && voteLost(current);
         if (voteLost && alone) {

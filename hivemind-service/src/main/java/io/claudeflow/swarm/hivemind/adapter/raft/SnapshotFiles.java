@@ -62,10 +62,18 @@ final class SnapshotFiles {
         return storage.getLatestSnapshot();
     }
 
-    LedgerImage read(SingleFileSnapshotInfo snapshot) throws IOException {
-        try (var in = new BufferedInputStream(Files.newInputStream(snapshot.getFile().getPath()), BUFFER)) {
+    static LedgerImage read(Path file) throws IOException {
+        try (var in = new BufferedInputStream(Files.newInputStream(file), BUFFER)) {
             return SnapshotCodec.read(in);
         }
+    }
+
+    /** Writes an image to any file, and forces it to the disk. */
+    static void write(LedgerImage image, Path file) throws IOException {
+        try (var out = new BufferedOutputStream(Files.newOutputStream(file), BUFFER)) {
+            SnapshotCodec.write(image, out);
+        }
+        ReplicaVolume.force(file);
     }
 
     /** Writes a snapshot and returns its index, or Ratis' invalid index when nothing was applied yet. */
@@ -82,10 +90,7 @@ final class SnapshotFiles {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         MD5Hash md5;
         try {
-            try (var out = new BufferedOutputStream(Files.newOutputStream(temporary), BUFFER)) {
-                SnapshotCodec.write(image, out);
-            }
-            ReplicaVolume.force(temporary);
+            write(image, temporary);
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             md5 = MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
             ReplicaVolume.force(file.resolveSibling("."));

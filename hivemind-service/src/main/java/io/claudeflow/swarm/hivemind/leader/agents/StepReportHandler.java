@@ -104,11 +104,15 @@ public final class StepReportHandler {
             sessions.tell(agent, AgentFrames.ack(step, Verdict.Kind.FENCED));
             return;
         }
+        var ending = AgentFrames.ending(result.getOutcome());
+        if (ending != LedgerCommand.Ending.SUCCEEDED && ending != LedgerCommand.Ending.CANCELLED) {
+            dispatch.outcomes().failed(AgentFrames.key(step), agent, bounded(result.getMessage()));
+        }
         var value = result.getValue();
         boolean cut = value.length() > AgentVariables.MAX_RESULT_BYTES;
         var said = cut ? value.substring(0, AgentVariables.MAX_RESULT_BYTES) : value;
         log.report(
-                new LedgerCommand.StepFinished(AgentFrames.key(step), agent, AgentFrames.ending(result.getOutcome()),
+                new LedgerCommand.StepFinished(AgentFrames.key(step), agent, ending,
                         result.getExitCode(), said, cut || result.getTruncated(), result.getDurationMillis(),
                         bounded(result.getMessage()), digests.apply(AgentFrames.key(step), said)),
                 now, written -> verdict(agent, step, written));

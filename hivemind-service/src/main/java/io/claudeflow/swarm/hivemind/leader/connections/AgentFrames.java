@@ -100,7 +100,7 @@ public final class AgentFrames {
                 .build();
     }
 
-    public GatewayFrame assign(Task task, io.claudeflow.swarm.hivemind.ledger.Step step) {
+    public GatewayFrame assign(Task task, io.claudeflow.swarm.hivemind.ledger.Step step, @Nullable String lastError) {
         var spec = task.spec().at(step.path());
         var assign = Assign.newBuilder()
                 .setStep(step(task.key(step)))
@@ -116,6 +116,9 @@ public final class AgentFrames {
                 .setFenceKills(spec.retries().onLost() == OnLost.NEVER)
                 .setTraceparent(task.about().traceparent());
         variables.addTo(assign, task, step.path());
+        if (lastError != null) {
+            assign.putEnvironment(AgentVariables.LAST_FAILURE, lastError);
+        }
         var type = spec.matching().agentType();
         if (type != null) {
             // For a warm agent; any other has this type itself.

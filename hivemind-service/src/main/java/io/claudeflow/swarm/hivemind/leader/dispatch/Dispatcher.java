@@ -61,6 +61,7 @@ public final class Dispatcher {
     private final Map<String, Long> cordoned = new HashMap<>();
     private final TopologyPlacement topology;
     private final RecentDurations durations = new RecentDurations();
+    private final StepOutcomes outcomes;
     private int proposed;
     private int ticks;
 
@@ -76,6 +77,7 @@ public final class Dispatcher {
         this.progress = progress;
         this.frames = frames;
         topology = new TopologyPlacement(view, scheduler, stepsByAgent);
+        outcomes = new StepOutcomes(view, scheduler.experience());
     }
 
     /** The topology or its agents have changed, or may have. */
@@ -155,6 +157,7 @@ public final class Dispatcher {
     /** Undoes what a step's previous state required: its place in the queue, or at an agent. */
     private void left(Task before, Step was, @Nullable Task after) {
         var now = after == null ? null : after.step(was.path());
+        outcomes.left(before, was, after);
         if (waits(was) && (after == null || now == null || !waits(now) || moved(before, after))) {
             scheduler.remove(before.uid(), was.path());
             bound.remove(before.key(was));
@@ -230,7 +233,7 @@ public final class Dispatcher {
             return;
         }
         if (who.process().equals(holder.session())) {
-            transport.send(session.id, frames.assign(task, step));
+            transport.send(session.id, frames.assign(task, step, scheduler.experience().lastError(task.key(step))));
         } else {
             untold.add(task.key(step));
             log.insist(new LedgerCommand.RejectStep(task.key(step), holder.agentUid(),
@@ -319,6 +322,10 @@ public final class Dispatcher {
         }
     }
 
+    public StepOutcomes outcomes() {
+        return outcomes;
+    }
+
     public List<StepDuration> durations() {
         return durations.all();
     }
@@ -370,6 +377,8 @@ public final class Dispatcher {
         if (++ticks % HEDGE_TICKS == 0) {
             // The loads have changed, so another agent may now be the least busy one.
             rebind(step -> step.path().startsWith(StepKey.HEDGE));
+            // An agent may be avoided no longer, or a retry may have waited long enough for another one.
+            schedule();
         }
         var again = List.copyOf(refused);
         refused.clear();

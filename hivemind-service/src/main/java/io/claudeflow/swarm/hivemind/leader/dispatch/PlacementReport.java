@@ -7,6 +7,7 @@ import io.claudeflow.swarm.hivemind.ledger.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.hivemind.scheduler.AgentRequirements;
+import io.claudeflow.swarm.hivemind.scheduler.LearnedCosts;
 import io.claudeflow.swarm.hivemind.scheduler.Scheduler;
 import io.claudeflow.swarm.hivemind.scheduler.UnmetRequirements;
 import io.claudeflow.swarm.hivemind.scheduler.WaitReport;
@@ -110,7 +111,9 @@ public final class PlacementReport {
                     queuePosition.busy(), null);
         }
         return new WaitingPart(subtask, Reason.AGENTS_BUSY, queuePosition.busy() + " of " + queuePosition.matching()
-                + " matching agents are busy, " + place(queuePosition.position()), queuePosition.matching(),
+                + " matching agents are busy, " + place(queuePosition.position())
+                + scheduler.experience().reason(task.key(step), LearnedCosts.kind(task.spec().at(step.path()))),
+                queuePosition.matching(),
                 queuePosition.busy(),
                 queuePosition.position());
     }

@@ -27,7 +27,7 @@ final class RecentDurations {
         }
     }
 
-    private static boolean completed(Task task, String path) {
+    static boolean completed(Task task, String path) {
         if (path.isEmpty()) {
             return task.terminal() && task.phase() == TaskPhase.COMPLETED;
         }

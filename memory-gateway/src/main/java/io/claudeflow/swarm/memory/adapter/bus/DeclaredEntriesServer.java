@@ -8,6 +8,7 @@ import io.claudeflow.swarm.memory.entry.Entry;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.entry.Labels;
 import io.claudeflow.swarm.memory.entry.Value;
+import io.claudeflow.swarm.memory.knowledge.Findings;
 import io.claudeflow.swarm.memory.store.DeclaredEntries;
 import io.claudeflow.swarm.mesh.memory.DeclaredEntry;
 import io.claudeflow.swarm.mesh.memory.MemoryChannels;
@@ -20,11 +21,12 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the mesh operator's requests for SwarmMemory resources. Used on the Vert.x context on which it is started. */
+/** Serves the mesh operator's requests, for SwarmMemories and the results of SwarmTasks. Used on the Vert.x context on which it is started. */
 public final class DeclaredEntriesServer {
     private final Bus bus;
     private final String clusterUid;
     private final DeclaredEntries entries;
+    private final TaskResults results;
     private final ToLongFunction<EntryId> reads;
     private final Supplier<MemoryReply.Encryption> encryption;
     private final InstantSource clock;
@@ -34,11 +36,13 @@ public final class DeclaredEntriesServer {
      * @param reads      the number of reads of an entry since the last call; called on the context, like the next one
      * @param encryption the state of encryption
      */
-    public DeclaredEntriesServer(Bus bus, String clusterUid, DeclaredEntries entries, ToLongFunction<EntryId> reads,
+    public DeclaredEntriesServer(Bus bus, String clusterUid, DeclaredEntries entries, TaskResults results,
+            ToLongFunction<EntryId> reads,
             Supplier<MemoryReply.Encryption> encryption, InstantSource clock) {
         this.bus = bus;
         this.clusterUid = clusterUid;
         this.entries = entries;
+        this.results = results;
         this.reads = reads;
         this.encryption = encryption;
         this.clock = clock;
@@ -61,11 +65,14 @@ public final class DeclaredEntriesServer {
         }
         return switch (request.command()) {
             case MemoryCommand.KeepEntry(var uid, var name, var entry) -> {
+                Findings.refuseWrite(entry.namespace());
                 var id = new EntryId(entry.namespace(), entry.key());
                 yield entries.keep(uid, id, entry(name, entry))
                         .map(kept -> new MemoryReply.Kept(kept.entry().value().size(), kept.size(), kept.version(),
                                 reads.applyAsLong(id)));
             }
+            case MemoryCommand.KeepResult result -> results.keep(result)
+                    .map(kept -> new MemoryReply.Kept(kept.entry().value().size(), kept.size(), kept.version(), 0));
             case MemoryCommand.SweepEntries(var uids) -> entries.sweep(uids).map(MemoryReply.Swept::new);
             case MemoryCommand.ReadEncryption() -> Future.succeededFuture(encryption.get());
         };

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -29,6 +30,11 @@ public final class Keyring {
     void replace(List<Key> keys) {
         var before = held.stream().collect(Collectors.toUnmodifiableMap(Held::key, Held::since));
         held = keys.stream().distinct().map(key -> new Held(key, before.getOrDefault(key, clock.instant()))).toList();
+    }
+
+    /** The ids of all keys. */
+    Set<String> ids() {
+        return held.stream().map(its -> its.key().id()).collect(Collectors.toUnmodifiableSet());
     }
 
     Optional<Key> find(String id) {

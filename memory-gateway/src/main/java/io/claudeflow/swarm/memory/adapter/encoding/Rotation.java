@@ -10,6 +10,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,9 @@ public final class Rotation {
     private @Nullable Thread thread;
     /** The key that all readable entries use. */
     private volatile String settled = "";
+    private final AtomicBoolean stale = new AtomicBoolean();
+    /** The keys that there were when the last rotation began. */
+    private Set<String> tried = Set.of();
 
     /**
      * @param context of the store
@@ -66,6 +71,11 @@ public final class Rotation {
         return outdated.get();
     }
 
+    /** Looks at all entries again, because a restore has written some with the keys of their time. Any thread. */
+    public void again() {
+        stale.set(true);
+    }
+
     /** The progress of the rotation. Call on the store's context. */
     public MemoryReply.Encryption progress() {
         boolean done = keys.newest().filter(key -> key.id().equals(settled)).isPresent();
@@ -87,6 +97,12 @@ public final class Rotation {
 
     private void rotate() throws InterruptedException {
         try {
+            var present = entries.ask(() -> Future.succeededFuture(keys.ids()));
+            // An older key that was added may open the entries that were unreadable.
+            if (stale.getAndSet(false) || outdated.get() > 0 && !tried.containsAll(present)) {
+                settled = "";
+            }
+            tried = present;
             var key = entries.ask(() -> Future.succeededFuture(keys.newest().map(Key::id).orElse(settled)));
             if (!key.equals(settled)) {
                 outdated.set(0);

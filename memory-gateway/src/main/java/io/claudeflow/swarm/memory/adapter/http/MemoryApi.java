@@ -15,6 +15,7 @@ import io.claudeflow.swarm.kit.trace.Span;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.memory.access.RequestRates;
 import io.claudeflow.swarm.memory.entry.MemoryCodes;
+import io.claudeflow.swarm.memory.knowledge.Findings;
 import io.claudeflow.swarm.memory.store.ChangeFeed;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.store.SemanticSearch;
@@ -63,7 +64,8 @@ public final class MemoryApi {
     private final TokenHandler<Caller> token;
     private final Router router;
 
-    public MemoryApi(Vertx vertx, Memory memory, SemanticSearch search, ChangeFeed feed, CallerAuthenticator callers,
+    public MemoryApi(Vertx vertx, Memory memory, SemanticSearch search, KnowledgeRequests knowledge, ChangeFeed feed,
+            CallerAuthenticator callers,
             RequestRates rates, RequestMetrics meters, Tracer tracer, InstantSource clock) {
         this.callers = callers;
         this.meters = meters;
@@ -89,6 +91,7 @@ public final class MemoryApi {
         serve(entry(HttpMethod.DELETE), _ -> Operation.DELETE);
         serve(entry(HttpMethod.HEAD), _ -> Operation.HEAD);
         serve(route(HttpMethod.GET, EntryPath.NAMESPACE_PATTERN, "/v1/memory/{namespace}"), Operation::onNamespace);
+        knowledge.endpoints().forEach(this::serve);
         router.route(OpenApiDocument.PATH).useNormalizedPath(false).handler(new OpenApiDocument(MemoryApi.class));
         serve(router.route(), _ -> Operation.OTHER);
         ProblemHandler.install(router, (_, cause) -> problem(cause));
@@ -111,6 +114,15 @@ public final class MemoryApi {
                 .handler(new TracingHandler(tracer, routing -> "memory " + operation(routing).word()))
                 .handler(token)
                 .handler(routing -> answer(routing).onFailure(routing::fail));
+    }
+
+    private void serve(String name, KnowledgeRequests.Endpoint endpoint) {
+        Routes.add(router, name)
+                .handler(routing -> measure(routing, _ -> Operation.KNOWLEDGE))
+                .handler(new TracingHandler(tracer, _ -> "memory " + name))
+                .handler(token)
+                .handler(routing -> HttpReply.send(routing,
+                        values.read(routing.request(), body -> endpoint.answer(routing, token.caller(routing), body))));
     }
 
     private void measure(RoutingContext routing, Function<HttpServerRequest, Operation> operation) {
@@ -153,6 +165,9 @@ public final class MemoryApi {
         var requests = span == null ? untraced : traced(span);
         var entries = requests.entries();
         var namespaces = requests.namespaces();
+        if (operation(routing).writes()) {
+            Findings.refuseWrite(EntryPath.namespace(path));
+        }
         return switch (operation(routing)) {
             case GET -> entries.read(request, caller, EntryPath.of(path), true);
             case HEAD -> entries.read(request, caller, EntryPath.of(path), false);
@@ -168,7 +183,7 @@ public final class MemoryApi {
             case LIST -> store.call(() -> namespaces.list(request, caller, EntryPath.namespace(path)));
             case BATCH -> namespaces.batch(request, caller, EntryPath.namespace(path));
             case WATCH -> watch(routing, caller, EntryPath.namespace(path));
-            case OTHER -> throw unknown(request, path);
+            case KNOWLEDGE, OTHER -> throw unknown(request, path);
         };
     }
 
@@ -180,6 +195,11 @@ public final class MemoryApi {
     }
 
     private static SwarmException unknown(HttpServerRequest request, String path) {
+        if (path.startsWith(KnowledgeRequests.PATH)) {
+            return new SwarmException(ErrorCode.NOT_FOUND,
+                    "nothing takes " + request.method() + " at " + path + "; GET " + OpenApiDocument.PATH
+                            + " lists all paths");
+        }
         if (request.method().equals(HttpMethod.POST) && EntryPath.isEntry(path)) {
             var _ = EntryPath.of(path);
             return new SwarmException(ErrorCode.INVALID, "op: has to be increment or append");

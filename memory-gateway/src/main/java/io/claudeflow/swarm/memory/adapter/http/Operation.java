@@ -10,6 +10,8 @@ import java.util.Objects;
 /** The operation that a request asks for. */
 public enum Operation {
     GET, HEAD, PUT, PATCH, DELETE, INCREMENT, APPEND, LIST, WATCH, BATCH,
+    /** Any request for findings. */
+    KNOWLEDGE,
     /** No known operation. */
     OTHER;
 
@@ -35,6 +37,14 @@ public enum Operation {
             case "append" -> APPEND;
             case "" -> EntryPath.isBatch(String.valueOf(request.path())) ? BATCH : OTHER;
             default -> OTHER;
+        };
+    }
+
+    /** Whether it may change entries of the namespace in its path. */
+    boolean writes() {
+        return switch (this) {
+            case PUT, PATCH, DELETE, INCREMENT, APPEND, BATCH -> true;
+            case GET, HEAD, LIST, WATCH, KNOWLEDGE, OTHER -> false;
         };
     }
 

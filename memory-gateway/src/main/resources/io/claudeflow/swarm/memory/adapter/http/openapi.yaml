@@ -169,6 +169,104 @@ paths:
       responses:
         '204': {description: It is gone.}
         default: {$ref: '#/components/responses/refused'}
+  /v1/knowledge:
+    get:
+      operationId: recall
+      summary: Finds findings.
+      description: The closest ones first, and disputed ones last. Retracted ones are left out.
+      parameters:
+        - {name: near, in: query, description: 'Words. They are compared with the text of a finding, and with the failure of a lesson. Without them, the newest findings.', schema: {type: string}}
+        - {name: lessons, in: query, description: Only lessons., schema: {type: boolean}}
+        - {name: script, in: query, description: Only the lessons of the script with this hash., schema: {type: string}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 3}}
+      responses:
+        '200':
+          description: The findings, which may be none.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [method, findings]
+                properties:
+                  method: {enum: [meaning, words, newest], description: Without an embedding model, words are compared.}
+                  findings: {type: array, items: {$ref: '#/components/schemas/Finding'}}
+        default: {$ref: '#/components/responses/refused'}
+    post:
+      operationId: learn
+      summary: Adds a finding.
+      description: The caller is its author. If there is one with the same text and failure, another author confirms it.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [text]
+              additionalProperties: false
+              properties:
+                text: {type: string, description: At most 4 KiB.}
+                basedOn: {type: array, maxItems: 16, items: {type: string}, description: Ids of the findings from which it follows.}
+                task: {type: string}
+                attempt: {type: integer, minimum: 1}
+                script: {type: string, description: Makes it a lesson. The first 16 hexadecimal digits of the SHA-256 of the script.}
+                failure: {type: string, description: The error that the lesson has overcome.}
+                recalled: {type: boolean, description: 'The caller has recalled this text, so it confirms nothing.'}
+      responses:
+        '200': {$ref: '#/components/responses/finding'}
+        '201': {$ref: '#/components/responses/finding'}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/knowledge/{id}:
+    parameters:
+      - {$ref: '#/components/parameters/finding'}
+    get:
+      operationId: getFinding
+      summary: Reads a finding.
+      responses:
+        '200': {$ref: '#/components/responses/finding'}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/knowledge/{id}/confirm:
+    parameters:
+      - {$ref: '#/components/parameters/finding'}
+    post:
+      operationId: confirm
+      summary: Confirms a finding.
+      description: An agent cannot confirm its own.
+      requestBody: {$ref: '#/components/requestBodies/review'}
+      responses:
+        '200': {$ref: '#/components/responses/finding'}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/knowledge/{id}/dispute:
+    parameters:
+      - {$ref: '#/components/parameters/finding'}
+    post:
+      operationId: dispute
+      summary: Disputes a finding.
+      description: It needs a reason.
+      requestBody: {$ref: '#/components/requestBodies/review'}
+      responses:
+        '200': {$ref: '#/components/responses/finding'}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/knowledge/{id}/retract:
+    parameters:
+      - {$ref: '#/components/parameters/finding'}
+    post:
+      operationId: retract
+      summary: Retracts a finding.
+      description: Only its author and people may.
+      requestBody: {$ref: '#/components/requestBodies/review'}
+      responses:
+        '200': {$ref: '#/components/responses/finding'}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/knowledge/{id}/vote:
+    parameters:
+      - {$ref: '#/components/parameters/finding'}
+    post:
+      operationId: vote
+      summary: Lets the agents vote on a finding.
+      description: Approved confirms it, and Rejected disputes it.
+      responses:
+        '200': {$ref: '#/components/responses/finding'}
+        default: {$ref: '#/components/responses/refused'}
   /v1/openapi.yaml:
     get:
       operationId: description
@@ -184,7 +282,13 @@ components:
       scheme: bearer
       bearerFormat: JWT
       description: A person's token is what `swarm token` prints; an agent shows that of its pod.
+  requestBodies:
+    review:
+      content:
+        application/json:
+          schema: {type: object, additionalProperties: false, properties: {reason: {type: string, maxLength: 500}}}
   parameters:
+    finding: {name: id, in: path, required: true, schema: {type: string}}
     namespace:
       name: namespace
       in: path
@@ -248,6 +352,10 @@ components:
     version: {description: The version of the entry. It changes with every write., schema: {type: string, pattern: '^"[0-9]+"$'}}
     storedSize: {description: Bytes that the entry takes., schema: {type: string, pattern: '^[0-9]+$'}}
   responses:
+    finding:
+      description: The finding as it is now.
+      content:
+        application/json: {schema: {$ref: '#/components/schemas/Finding'}}
     entry:
       description: The value, and what is said of it.
       headers:
@@ -279,6 +387,33 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
   schemas:
+    Finding:
+      type: object
+      required: [id, status, text, lesson, author, basedOn, reviews, created]
+      properties:
+        id: {type: string}
+        status: {enum: [claim, confirmed, disputed, retracted]}
+        reason: {type: string, description: Of the review that decides the status.}
+        score: {type: number, description: 'In a search: 1 for the same meaning.'}
+        text: {type: string}
+        lesson: {type: boolean}
+        failure: {type: string}
+        author: {type: string}
+        task: {type: string}
+        attempt: {type: integer}
+        basedOn: {type: array, items: {type: string}}
+        reviews:
+          type: array
+          items:
+            type: object
+            properties:
+              by: {type: string, description: 'An account, or `vote`.'}
+              verdict: {enum: [confirmed, disputed, retracted]}
+              reason: {type: string}
+              at: {type: string, format: date-time}
+        decision: {type: string, description: The id of an open vote on it.}
+        created: {type: string, format: date-time}
+        expires: {type: string, format: date-time}
     Flag: {type: string, enum: ['true', 'false']}
     Entry:
       description: An entry, in a list without its value.

@@ -2,14 +2,14 @@ package io.claudeflow.swarm.neural.adapter.download;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.download.HttpTransfer;
+import io.claudeflow.swarm.kit.download.S3Storage;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.neural.port.ModelSource;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -25,15 +25,9 @@ import software.amazon.awssdk.utils.http.SdkHttpUtils;
 /** Opens the path of a model by its scheme. */
 public final class ModelDownloader implements ModelSource {
     private static final Pattern HUB = Pattern.compile("([\\w.-]+/[\\w.-]+)(?:@([\\w.-]+))?/(.+)");
-    private static final Pattern S3_ERROR = Pattern.compile("<Code>(\\w{1,64})</Code>");
-    private static final int ERROR_HEAD = 1_024;
     private static final Set<String> BUNDLED = Set.of("pattern-v1", "task-predictor-v2", "resource-opt-v1");
     private static final String BUNDLED_BUCKET = "models/";
     private static final int LARGEST_JSON = 64 << 10;
-    /** S3 answers 403 for a missing object, unless the caller may list the bucket. */
-    private static final Set<Integer> MISSING = Set.of(401, 403, 404);
-    private static final int CONNECT_MS = 10_000;
-    private static final int SILENCE_MS = 60_000;
 
     private final Path buckets;
     private final @Nullable S3Storage storage;
@@ -52,8 +46,8 @@ public final class ModelDownloader implements ModelSource {
         var parts = path.split("://", 2);
         return switch (parts.length == 2 ? parts[0] : "") {
             case "s3" -> s3(parts[1]);
-            case "https" -> get(URI.create(path), Map.of());
-            case "hf" -> get(hub(parts[1]), Map.of());
+            case "https" -> HttpTransfer.get(URI.create(path));
+            case "hf" -> HttpTransfer.get(hub(parts[1]));
             case "bundled" -> bundled(parts[1]);
             default -> throw new IOException("a path has to begin with s3://, https://, hf:// or /");
         };
@@ -86,8 +80,7 @@ public final class ModelDownloader implements ModelSource {
             throw new IOException("a path in S3 has the form s3://bucket/key, without '..'");
         }
         if (storage != null) {
-            var uri = storage.uri(object);
-            return get(uri, storage.headers(uri));
+            return storage.open(object);
         }
         var file = Files.createDirectories(buckets).toRealPath().resolve(object);
         return !Files.exists(file) && object.startsWith(BUNDLED_BUCKET)
@@ -108,40 +101,5 @@ public final class ModelDownloader implements ModelSource {
             throw new FileNotFoundException("there is no readable file " + file + advice);
         }
         return Files.newInputStream(file);
-    }
-
-    /** Unlike the JDK's HttpClient, this connection notices a body that stalls. It never follows a redirect from HTTPS to HTTP. */
-    private static InputStream get(URI uri, Map<String, List<String>> signature) throws IOException {
-        if (!(uri.toURL().openConnection() instanceof HttpURLConnection connection)) {
-            throw new IOException(uri + " is neither HTTP nor HTTPS");
-        }
-        connection.setConnectTimeout(CONNECT_MS);
-        connection.setReadTimeout(SILENCE_MS);
-        connection.setInstanceFollowRedirects(signature.isEmpty());
-        signature.forEach((name, values) -> connection.setRequestProperty(name, values.getFirst()));
-        int status;
-        try {
-            status = connection.getResponseCode();
-        } catch (IOException e) {
-            throw new IOException(uri.getHost() + " cannot be reached: " + e, e);
-        }
-        if (status != HttpURLConnection.HTTP_OK) {
-            var answer = status + " " + Objects.requireNonNullElse(connection.getResponseMessage(), "");
-            var code = s3ErrorCode(connection);
-            connection.disconnect();
-            var message = uri.getHost() + " answers " + answer.strip() + " for " + uri.getPath() + code;
-            throw MISSING.contains(status) ? new FileNotFoundException(message) : new IOException(message);
-        }
-        return connection.getInputStream();
-    }
-
-    /** In brackets, or empty. S3 answers 403 for a wrong key, a wrong clock and a missing right alike; only the body tells them apart. */
-    private static String s3ErrorCode(HttpURLConnection connection) {
-        try (var body = Objects.requireNonNullElseGet(connection.getErrorStream(), InputStream::nullInputStream)) {
-            var code = S3_ERROR.matcher(new String(body.readNBytes(ERROR_HEAD), StandardCharsets.UTF_8));
-            return code.find() ? " (" + code.group(1) + ")" : "";
-        } catch (IOException e) {
-            return "";
-        }
     }
 }

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.neural.adapter.http;
 
-import java.util.Comparator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -34,6 +33,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;

@@ -62,13 +62,15 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
     public static ClusterObjects desired(SwarmCluster cluster, ObservedResources observed, Images images,
             MeshOperators meshOperators) {
         var names = new ClusterNames(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
-        var group = RaftBootstrap.desired(cluster, observed.group());
+        var group = RaftBootstrap.desired(cluster, observed);
         var mesh = new ArrayList<HasMetadata>(new AccessObjects(cluster, names, meshOperators.leaseRole()).desired());
-        mesh.addAll(new MeshOperatorObjects(cluster, names, images, meshOperators.replicas()).desired());
+        mesh.addAll(new MeshOperatorObjects(cluster, names, images, meshOperators.replicas(), group.fromBackup())
+                .desired());
         mesh.addAll(new HivemindObjects(cluster, names, images, group).desired(observed));
         mesh.addAll(new MemoryObjects(cluster, names, images).desired(observed));
         mesh.addAll(new NeuralObjects(cluster, names, images).desired(observed));
         mesh.addAll(AutoscalerObjects.desired(cluster, names, images, observed));
+        mesh.addAll(BackupObjects.desired(cluster, names, images, observed));
         mesh.addAll(new NetworkObjects(cluster, names).desired(observed));
         var metrics = MetricsPort.of(cluster.getSpec());
         mesh.stream()
@@ -199,6 +201,19 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
                 .endPort()
                 .endSpec()
                 .build();
+    }
+
+    /** The size in the claim template of a StatefulSet, which cannot change; {@code asked} if there is none. */
+    public static Quantity claimed(@Nullable StatefulSet set, Quantity asked) {
+        return set == null || set.getSpec() == null || set.getSpec().getVolumeClaimTemplates().isEmpty()
+                ? asked
+                : set.getSpec()
+                        .getVolumeClaimTemplates()
+                        .getFirst()
+                        .getSpec()
+                        .getResources()
+                        .getRequests()
+                        .getOrDefault("storage", asked);
     }
 
     /** The claim template of a volume {@code data} that is deleted with the SwarmCluster. */

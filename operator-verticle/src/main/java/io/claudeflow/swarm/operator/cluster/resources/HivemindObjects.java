@@ -253,7 +253,7 @@ public final class HivemindObjects {
                 .withNewSpec()
                 .withAccessModes("ReadWriteOnce")
                 .withNewResources()
-                .addToRequests("storage", written(observed, size(cluster)))
+                .addToRequests("storage", ClusterObjects.claimed(observed.hivemind(), size(cluster)))
                 .endResources()
                 .endSpec()
                 .build();
@@ -286,21 +286,5 @@ public final class HivemindObjects {
             return asked;
         }
         return statefulSet.getSpec().getVolumeClaimTemplates().getFirst().getMetadata().getOwnerReferences().isEmpty();
-    }
-
-    /** The volume size that the StatefulSet was created with, else {@code asked}: a claim template cannot change. */
-    public static Quantity written(ObservedResources observed, Quantity asked) {
-        var statefulSet = observed.hivemind();
-        if (statefulSet == null || statefulSet.getSpec() == null
-                || statefulSet.getSpec().getVolumeClaimTemplates().isEmpty()) {
-            return asked;
-        }
-        var requests = statefulSet.getSpec()
-                .getVolumeClaimTemplates()
-                .getFirst()
-                .getSpec()
-                .getResources()
-                .getRequests();
-        return requests.getOrDefault("storage", asked);
     }
 }

@@ -44,7 +44,8 @@ public final class MemoryKeys {
 
     /** Whether the operator has to generate the key. */
     public static boolean made(SwarmClusterSpec spec) {
-        return spec.memory() != null && spec.memory().encryption() == null;
+        var memory = spec.memoryOrDefault();
+        return memory != null && memory.encryption() == null;
     }
 
     EnvVar env() {

@@ -62,7 +62,7 @@ public final class MemoryObjects {
 
     public MemoryObjects(SwarmCluster cluster, ClusterNames names, Images images) {
         this.cluster = cluster;
-        this.spec = Objects.requireNonNullElse(cluster.getSpec().memory(), NOTHING_SAID);
+        this.spec = Objects.requireNonNullElse(cluster.getSpec().memoryOrDefault(), NOTHING_SAID);
         this.names = names;
         this.images = images;
         this.keys = new MemoryKeys(spec, names);
@@ -70,7 +70,7 @@ public final class MemoryObjects {
 
     /** Whether the spec has a memory. */
     public static boolean wanted(SwarmClusterSpec spec) {
-        return spec.memory() != null;
+        return spec.memoryOrDefault() != null;
     }
 
     List<HasMetadata> desired(ObservedResources observed) {
@@ -171,7 +171,7 @@ public final class MemoryObjects {
     }
 
     public static MemoryBackend backend(SwarmClusterSpec cluster, ObservedResources observed) {
-        return backend(Objects.requireNonNullElse(cluster.memory(), NOTHING_SAID), observed);
+        return backend(Objects.requireNonNullElse(cluster.memoryOrDefault(), NOTHING_SAID), observed);
     }
 
     /** Backend of the running memory, else the one in the spec. */
@@ -215,7 +215,11 @@ public final class MemoryObjects {
     /** Space for entries, in bytes: the size in the spec, or less if an existing volume is too small for it. */
     private static BigInteger room(MemorySpec spec, ObservedResources observed) {
         var size = size(spec).getNumericalAmount().toBigInteger();
-        var volume = volume(spec, observed);
+        var made = volume(spec, observed);
+        var grown = observed.volumes().memory();
+        var volume = made != null && grown != null && grown.compareTo(made) > 0 && made.compareTo(storage(spec)) < 0
+                ? grown
+                : made;
         return volume == null || backend(spec, observed) != MemoryBackend.REDIS
                 ? size
                 : size.min(volume.getNumericalAmount().toBigInteger().divide(FILES));
@@ -236,14 +240,14 @@ public final class MemoryObjects {
     }
 
     /**
-     * Whether backend, copies and volume are still those in the spec. They stay as they were created: a StatefulSet's claim templates
+     * Whether backend, copies and persistence are still those in the spec. They stay as they were created: a StatefulSet's claim templates
      * cannot change, and one backend cannot read another one's data.
      */
     public static boolean asMade(SwarmCluster cluster, ObservedResources observed) {
-        var spec = Objects.requireNonNullElse(cluster.getSpec().memory(), NOTHING_SAID);
+        var spec = Objects.requireNonNullElse(cluster.getSpec().memoryOrDefault(), NOTHING_SAID);
         return backend(spec, ObservedResources.NOTHING) == backend(spec, observed)
                 && copies(spec, ObservedResources.NOTHING) == copies(spec, observed)
-                && Objects.equals(volume(spec, ObservedResources.NOTHING), volume(spec, observed));
+                && (volume(spec, ObservedResources.NOTHING) == null) == (volume(spec, observed) == null);
     }
 
     /** Size of the volume; null: there is none. */
@@ -262,9 +266,11 @@ public final class MemoryObjects {
             case OPTIONAL -> Boolean.TRUE.equals(spec.persistence());
             case WITH_COPIES -> Boolean.TRUE.equals(spec.persistence()) || copies(spec, observed) > 1;
         };
-        if (!kept) {
-            return null;
-        }
+        return kept ? storage(spec) : null;
+    }
+
+    /** The size that the spec asks of each volume. */
+    public static Quantity storage(MemorySpec spec) {
         return spec.storage() == null ? times(size(spec), VOLUME) : spec.storage();
     }
 

@@ -26,12 +26,14 @@ final class MeshOperatorObjects {
     private final ClusterNames names;
     private final Images images;
     private final int replicas;
+    private final boolean restores;
 
-    MeshOperatorObjects(SwarmCluster cluster, ClusterNames names, Images images, int replicas) {
+    MeshOperatorObjects(SwarmCluster cluster, ClusterNames names, Images images, int replicas, boolean restores) {
         this.cluster = cluster;
         this.names = names;
         this.images = images;
         this.replicas = replicas;
+        this.restores = restores;
     }
 
     List<HasMetadata> desired() {
@@ -68,6 +70,9 @@ final class MeshOperatorObjects {
         env.add(PodParts.env(OperatorVariables.ROLE, "mesh"));
         env.add(PodParts.env(OperatorVariables.AGENT_IMAGE, images.agent()));
         env.add(PodParts.env(OperatorVariables.PULL_POLICY, images.pullPolicy()));
+        if (restores) {
+            env.add(PodParts.env(OperatorVariables.RESTORES, "true"));
+        }
         if (replicas > 1) {
             env.add(PodParts.env(OperatorVariables.LEASE_DURATION,
                     LeaseTimes.WITH_STANDBY.duration().toSeconds() + "s"));

@@ -65,6 +65,10 @@ final class NetworkObjects {
             openToClients(Labels.AUTOSCALER, MeshPorts.AUTOSCALER);
             components.add(Labels.AUTOSCALER);
         }
+        if (BackupObjects.wanted(cluster, observed) || observed.backup() != null) {
+            bus(Labels.BACKUP);
+            components.add(Labels.BACKUP);
+        }
         metrics(components);
         return components.stream().map(this::policy).toList();
     }

@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.List;
@@ -22,7 +21,7 @@ import java.util.Objects;
 /** Objects of a swarm's neural service. If the spec drops it, it is scaled to 0, and its volume stays as long as the SwarmCluster. */
 final class NeuralObjects {
     private static final String DATA = "/data";
-    private static final String CREDENTIALS = "/etc/swarm/s3";
+
     private static final Quantity VOLUME = new Quantity("5Gi");
     private static final NeuralSpec DEFAULTS = new NeuralSpec(null, null, null, null, List.of(), null);
 
@@ -87,20 +86,8 @@ final class NeuralObjects {
                     .withEffect("NoSchedule")
                     .endToleration();
         }
-        var secret = spec.storage() == null ? null : spec.storage().secretRef();
-        if (secret != null) {
-            // Optional, so that models from elsewhere serve while the Secret is missing.
-            pod.addToVolumes(new VolumeBuilder().withName("s3")
-                    .withNewSecret()
-                    .withSecretName(secret.name())
-                    .withOptional(true)
-                    .endSecret()
-                    .build());
-            container.addToEnv(PodParts.env(NeuralVariables.S3_CREDENTIALS, CREDENTIALS))
-                    .addToVolumeMounts(new VolumeMountBuilder().withName("s3")
-                            .withMountPath(CREDENTIALS)
-                            .withReadOnly(true)
-                            .build());
+        if (spec.storage() != null) {
+            S3Access.add(spec.storage(), NeuralVariables.PREFIX, pod, container);
         }
         return pod.withContainers(container.build()).build();
     }
@@ -117,13 +104,6 @@ final class NeuralObjects {
         if (Boolean.TRUE.equals(spec.trainingEnabled()) && (hiveMind == null || hiveMind.on())) {
             env.add(PodParts.env(NeuralVariables.SYNC_INTERVAL,
                     hiveMind == null || hiveMind.syncInterval() == null ? "30s" : hiveMind.syncInterval()));
-        }
-        var storage = spec.storage();
-        if (storage != null) {
-            env.add(PodParts.env(NeuralVariables.S3_REGION, Objects.requireNonNullElse(storage.region(), "us-east-1")));
-            if (storage.endpoint() != null) {
-                env.add(PodParts.env(NeuralVariables.S3_ENDPOINT, storage.endpoint()));
-            }
         }
         return env;
     }

@@ -2,8 +2,8 @@ package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.mesh.hivemind.HivemindVariables;
+import io.claudeflow.swarm.operator.shared.spec.BackupSettings;
 import io.claudeflow.swarm.operator.shared.spec.ClusterDefaults;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
  * The replicas that found the Raft group, stored in a ConfigMap. The founders never change, and the state never goes back to Founding.
  *
  * @param groupId the SwarmCluster's UID
- * @param epoch of the ledger; a restore raises it
+ * @param epoch of the ledger
  * @param founders their ordinals
+ * @param origin see {@link HivemindVariables#ORIGIN}; empty: the group begins with an empty ledger
  */
-public record RaftBootstrap(String groupId, long epoch, State state, List<Integer> founders) {
+public record RaftBootstrap(String groupId, long epoch, State state, List<Integer> founders, String origin) {
     private static final long FIRST_EPOCH = 1;
 
     public RaftBootstrap {
@@ -38,16 +39,25 @@ public record RaftBootstrap(String groupId, long epoch, State state, List<Intege
     }
 
     /** Computes the desired group from the spec and the existing ConfigMap. */
-    public static RaftBootstrap desired(SwarmCluster cluster, @Nullable ConfigMap before) {
+    public static RaftBootstrap desired(SwarmCluster cluster, ObservedResources observed) {
+        var before = observed.group();
         var uid = cluster.getMetadata().getUid();
         var written = before == null ? null : read(before.getData());
         if (written == null || !written.groupId.equals(uid)) {
-            var ordinals = IntStream.range(0, ClusterDefaults.hivemindReplicas(cluster)).boxed().toList();
-            return new RaftBootstrap(uid, FIRST_EPOCH, State.FOUNDING, ordinals);
+            var origin = BackupSettings.of(cluster).restoreFrom() != null
+                    ? HivemindVariables.FROM_BACKUP
+                    : observed.volumes().retained() ? HivemindVariables.FROM_VOLUME : "";
+            int founders = origin.isEmpty() ? ClusterDefaults.hivemindReplicas(cluster) : 1;
+            return new RaftBootstrap(uid, FIRST_EPOCH, State.FOUNDING, IntStream.range(0, founders).boxed().toList(),
+                    origin);
         }
         var mesh = cluster.getStatus() == null ? null : cluster.getStatus().mesh();
         boolean quorum = mesh != null && mesh.leader() != null && mesh.voters().size() > written.founders.size() / 2;
         return written.state == State.ESTABLISHED || !quorum ? written : written.established();
+    }
+
+    public boolean fromBackup() {
+        return origin.equals(HivemindVariables.FROM_BACKUP);
     }
 
     /** Data of the ConfigMap. */
@@ -58,11 +68,14 @@ public record RaftBootstrap(String groupId, long epoch, State state, List<Intege
         files.put(HivemindVariables.STATE, state.word);
         files.put(HivemindVariables.FOUNDERS,
                 founders.stream().map(String::valueOf).collect(Collectors.joining(",")));
+        if (!origin.isEmpty()) {
+            files.put(HivemindVariables.ORIGIN, origin);
+        }
         return files;
     }
 
     private RaftBootstrap established() {
-        return new RaftBootstrap(groupId, epoch, State.ESTABLISHED, founders);
+        return new RaftBootstrap(groupId, epoch, State.ESTABLISHED, founders, origin);
     }
 
     private static @Nullable RaftBootstrap read(@Nullable Map<String, String> files) {
@@ -78,7 +91,7 @@ public record RaftBootstrap(String groupId, long epoch, State state, List<Intege
                     ? State.ESTABLISHED
                     : State.FOUNDING;
             return new RaftBootstrap(groupId, Long.parseLong(files.getOrDefault(HivemindVariables.EPOCH, "1")), state,
-                    founders);
+                    founders, files.getOrDefault(HivemindVariables.ORIGIN, ""));
         } catch (NumberFormatException e) {
             return null;
         }

@@ -10,7 +10,6 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus.AgentCounts;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus.Phase;
 import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
-import io.claudeflow.swarm.operator.cluster.resources.HivemindObjects;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
 import io.claudeflow.swarm.operator.cluster.resources.RaftBootstrap;
 import io.claudeflow.swarm.operator.cluster.resources.RaftVoters;
@@ -23,6 +22,7 @@ import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.pod.PodProblem;
 import io.claudeflow.swarm.operator.shared.spec.AgentTypeAllocation;
+import io.claudeflow.swarm.operator.shared.spec.BackupSettings;
 import io.claudeflow.swarm.operator.shared.spec.WarmAgents;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
@@ -77,6 +77,7 @@ public final class ClusterStatus {
         return status.toBuilder()
                 .mesh(null)
                 .autoscaling(null)
+                .backups(null)
                 .conditions(status.conditions()
                         .stream()
                         .filter(condition -> !ConditionCatalog.MESH_CONDITIONS.contains(condition.getType()))
@@ -94,9 +95,9 @@ public final class ClusterStatus {
         autoscaling().ifPresent(facts::add);
         facts.addAll(others);
         facts.addAll(UnsupportedSection.notAvailable(cluster.getSpec()));
-        facts.addAll(unchangeable());
+        facts.addAll(observed.volumes().conditions());
         if (!cluster.isMarkedForDeletion()) {
-            RaftVoters.fact(cluster, RaftBootstrap.desired(cluster, observed.group())).ifPresent(facts::add);
+            RaftVoters.fact(cluster, RaftBootstrap.desired(cluster, observed)).ifPresent(facts::add);
         }
         int made = AgentKind.COUNTED.among(observed.agents(), cluster).size();
         return SwarmClusterStatus.builder()
@@ -113,7 +114,7 @@ public final class ClusterStatus {
     private Map<String, String> endpoints(ClusterNames names) {
         var scheme = observed.certificate() == null ? "" : "https://";
         var endpoints = new TreeMap<>(Map.of("hivemind", scheme + names.gateway()));
-        var memory = cluster.getSpec().memory();
+        var memory = cluster.getSpec().memoryOrDefault();
         if (memory != null) {
             endpoints.put("memory", Objects.requireNonNullElse(memory.exposeUrl(), scheme + names.memoryApi()));
         }
@@ -193,6 +194,11 @@ public final class ClusterStatus {
                     : ConditionState.no(ConditionCatalog.READY, ConditionCatalog.STARTING,
                             PodProblem.explained("The mesh operator is starting.", problems, Labels.OPERATOR));
         }
+        var restored = Conditions.find(current, ConditionCatalog.RESTORED)
+                .filter(_ -> !BackupSettings.restored(cluster));
+        if (restored.isPresent()) {
+            return ConditionState.no(ConditionCatalog.READY, ConditionCatalog.RESTORING, restored.get().getMessage());
+        }
         var hiveMind = Conditions.find(current, ConditionCatalog.HIVEMIND_READY).orElse(null);
         if (hiveMind == null) {
             return ConditionState.no(ConditionCatalog.READY, ConditionCatalog.STARTING,
@@ -224,9 +230,10 @@ public final class ClusterStatus {
         if (service.isPresent()) {
             return ConditionState.no(ConditionCatalog.READY, service.get().reason(), service.get().message());
         }
-        return ConditionState.yes(ConditionCatalog.READY, ConditionCatalog.ALL_READY, cluster.getSpec().memory() == null
-                ? "The hive-mind has a quorum and every wanted agent is registered."
-                : "The hive-mind has a quorum, every wanted agent is registered, and the memory takes writes.");
+        return ConditionState.yes(ConditionCatalog.READY, ConditionCatalog.ALL_READY,
+                cluster.getSpec().memoryOrDefault() == null
+                        ? "The hive-mind has a quorum and every wanted agent is registered."
+                        : "The hive-mind has a quorum, every wanted agent is registered, and the memory takes writes.");
     }
 
     private Optional<ConditionState> missingMemory() {
@@ -238,7 +245,7 @@ public final class ClusterStatus {
     /** EncryptionReady without a key: the memory refuses entries that have to be encrypted. */
     private Optional<Condition> missingKey() {
         return Conditions.find(current, ConditionCatalog.ENCRYPTION_READY)
-                .filter(encryption -> cluster.getSpec().memory() != null
+                .filter(encryption -> cluster.getSpec().memoryOrDefault() != null
                         && encryption.getReason().equals(ConditionCatalog.NO_KEY));
     }
 
@@ -258,7 +265,8 @@ public final class ClusterStatus {
             }
             if (!Conditions.holds(current, ConditionCatalog.HIVEMIND_READY)) {
                 return degraded(ConditionCatalog.NO_LEADER,
-                        "The hive-mind has lost its leader; see its pods (component=hivemind).");
+                        "The hive-mind has lost its leader; see its pods (component=hivemind). If most of their volumes are lost,"
+                                + " delete the SwarmCluster and apply it again, with spec.hiveMind.restoreFrom: latest if it has backups.");
             }
             if (missingMemory().filter(fact -> fact.reason().equals(ConditionCatalog.MEMORY_UNAVAILABLE)).isPresent()) {
                 return degraded(ConditionCatalog.MEMORY_UNAVAILABLE, MemoryConditions.LOST);
@@ -278,7 +286,8 @@ public final class ClusterStatus {
     private ConditionState degraded(String reason, String sentence) {
         return ConditionState.yes(ConditionCatalog.DEGRADED, reason,
                 PodProblem.explained(sentence, problems, Labels.OPERATOR,
-                        Labels.HIVEMIND, Labels.MEMORY, Labels.MEMORY_GATEWAY, Labels.NEURAL, Labels.AUTOSCALER));
+                        Labels.HIVEMIND, Labels.MEMORY, Labels.MEMORY_GATEWAY, Labels.NEURAL, Labels.AUTOSCALER,
+                        Labels.BACKUP));
     }
 
     private ConditionState progressing(ConditionState ready, ConditionState degraded) {
@@ -292,26 +301,6 @@ public final class ClusterStatus {
         return ready.reason().equals(ConditionCatalog.WAITING_FOR_AGENTS)
                 ? ConditionState.yes(ConditionCatalog.PROGRESSING, ConditionCatalog.SCALING, ready.message())
                 : ConditionState.yes(ConditionCatalog.PROGRESSING, ConditionCatalog.STARTING, ready.message());
-    }
-
-    /** Conditions for fields of the spec that were changed although their objects cannot change. */
-    private List<ConditionState> unchangeable() {
-        var facts = new ArrayList<ConditionState>();
-        var asked = HivemindObjects.size(cluster);
-        var written = HivemindObjects.written(observed, asked);
-        if (asked.getNumericalAmount().compareTo(written.getNumericalAmount()) != 0) {
-            facts.add(ConditionState.no(ConditionCatalog.STORAGE_READY, ConditionCatalog.NOT_AVAILABLE,
-                    "spec.hiveMind.databaseSize: " + asked
-                            + " is asked for, but the volumes were made with " + written
-                            + " and this release does not resize them."));
-        }
-        boolean retained = HivemindObjects.retained(cluster);
-        if (HivemindObjects.retainedAsWritten(observed, retained) != retained) {
-            facts.add(ConditionState.no(ConditionCatalog.RETENTION_READY, ConditionCatalog.NOT_AVAILABLE,
-                    "spec.hiveMind.retainVolumes: the"
-                            + " volumes were made with " + !retained + " and keep that."));
-        }
-        return facts;
     }
 
     private Phase phase(ConditionState ready, ConditionState degraded) {
@@ -329,7 +318,7 @@ public final class ClusterStatus {
 
     /** Whether the hive-mind has ever had a quorum. */
     private boolean founded() {
-        return RaftBootstrap.desired(cluster, observed.group()).state() == RaftBootstrap.State.ESTABLISHED;
+        return RaftBootstrap.desired(cluster, observed).state() == RaftBootstrap.State.ESTABLISHED;
     }
 
     /** Without the warm agents, which are no replicas. */

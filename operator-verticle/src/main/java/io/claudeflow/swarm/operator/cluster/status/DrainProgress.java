@@ -2,7 +2,10 @@ package io.claudeflow.swarm.operator.cluster.status;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MeshStatus;
+import io.claudeflow.swarm.mesh.backup.BackupOrder;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
+import io.claudeflow.swarm.operator.cluster.resources.RaftBootstrap;
+import io.claudeflow.swarm.operator.shared.spec.BackupSettings;
 import io.claudeflow.swarm.operator.shared.spec.ClusterDefaults;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
@@ -11,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Progress of a SwarmCluster's deletion. Computed from the objects alone, so that an operator restart changes nothing. */
 public sealed interface DrainProgress {
+    /** How long a deletion waits for the final backup, beyond {@code spec.drainTimeout}. */
+    Duration FINAL_BACKUP = Duration.ofMinutes(5);
+
     /** Wait for an event, at most that long. */
     public record Wait(Duration longest) implements DrainProgress {}
 
@@ -24,17 +30,31 @@ public sealed interface DrainProgress {
     /** Computes the progress; {@code cluster} is being deleted. */
     public static DrainProgress of(SwarmCluster cluster, ObservedResources observed, Instant now) {
         var mesh = cluster.getStatus() == null ? null : cluster.getStatus().mesh();
-        if (mesh != null && mesh.drain() == MeshStatus.Drain.DRAINED) {
-            return new Over("drained");
-        }
         if (mesh == null) {
             return new Over("it never ran");
         }
-        if (gone(observed.hivemind()) || gone(observed.operator())) {
+        boolean drained = mesh.drain() == MeshStatus.Drain.DRAINED;
+        if (!drained && (gone(observed.hivemind()) || gone(observed.operator()))) {
             return new Over("nobody is left to drain it");
         }
         var left = Duration.between(now, ClusterDefaults.drainDeadline(cluster));
-        return left.isPositive() ? new Wait(left) : new Over("spec.drainTimeout is over");
+        if (!drained && left.isPositive()) {
+            return new Wait(left);
+        }
+        if (awaitsBackup(cluster, observed)) {
+            var longer = left.plus(FINAL_BACKUP);
+            return longer.isPositive() ? new Wait(longer) : new Over("its final backup was not made in time");
+        }
+        return new Over(drained ? "drained" : "spec.drainTimeout is over");
+    }
+
+    /** A backup pod that has never answered, for example for lack of a volume, is not waited for. */
+    private static boolean awaitsBackup(SwarmCluster cluster, ObservedResources observed) {
+        var backups = cluster.getStatus().backups();
+        boolean restoring = RaftBootstrap.desired(cluster, observed).fromBackup() && !BackupSettings.restored(cluster);
+        return BackupSettings.of(cluster).enabled() && !restoring && backups != null
+                && !BackupOrder.FINAL.equals(backups.request()) && !gone(observed.backup())
+                && !gone(observed.operator());
     }
 
     private static boolean gone(@Nullable HasMetadata object) {

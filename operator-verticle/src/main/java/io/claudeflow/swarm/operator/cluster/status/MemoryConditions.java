@@ -18,6 +18,8 @@ import java.util.List;
 final class MemoryConditions {
     static final String LOST = "The memory takes no writes; see its pods (component=memory, component=memory-gateway).";
 
+    private static final String BY_RESTORE = "make a backup, then delete the SwarmCluster and apply it with spec.hiveMind.restoreFrom";
+
     private MemoryConditions() {}
 
     /**
@@ -28,12 +30,20 @@ final class MemoryConditions {
      */
     static List<ConditionState> of(SwarmCluster cluster, ObservedResources observed, List<PodProblem> problems,
             List<Condition> current) {
-        var memory = cluster.getSpec().memory();
+        var memory = cluster.getSpec().memoryOrDefault();
         if (memory == null) {
             return List.of();
         }
         var facts = new ArrayList<ConditionState>();
         facts.add(ready(observed, problems, current));
+        var hiveMind = cluster.getSpec().hiveMind();
+        if (hiveMind != null && Boolean.TRUE.equals(hiveMind.enabled())) {
+            facts.add(observed.memoryReady()
+                    ? ConditionState.yes(ConditionCatalog.KNOWLEDGE_READY, ConditionCatalog.SERVING,
+                            "Agents can share findings.")
+                    : ConditionState.no(ConditionCatalog.KNOWLEDGE_READY, ConditionCatalog.WAITING_FOR_MEMORY,
+                            "Findings are kept in the memory; see the condition MemoryReady."));
+        }
         var backend = MemoryObjects.backend(memory, observed);
         if (backend.volume() == MemoryBackend.Volume.NEVER && Boolean.TRUE.equals(memory.persistence())) {
             facts.add(ConditionState.no(ConditionCatalog.MEMORY_PERSISTENT, ConditionCatalog.NOT_SUPPORTED_BY_BACKEND,
@@ -43,7 +53,7 @@ final class MemoryConditions {
         }
         var ignored = ignored(memory, backend);
         if (!MemoryObjects.asMade(cluster, observed)) {
-            ignored.add("type, replication, persistence and storage (servers and volumes stay as they were made)");
+            ignored.add("type, replication and persistence (the servers stay as they were made; " + BY_RESTORE + ")");
         }
         if (MemoryObjects.cramped(memory, observed)) {
             ignored.add(

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
+import io.claudeflow.swarm.operator.shared.spec.SharedVolumes;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -32,10 +33,12 @@ final class AgentPod {
     private AgentPod() {}
 
     /** @param shared the variables of {@link AgentPodParts#shared} */
-    static Pod desired(SwarmAgent agent, SwarmId swarm, Images images, List<EnvVar> shared, MetricsPort metrics) {
-        var plain = metrics.on(pod(agent, swarm, images, shared));
+    static Pod desired(SwarmAgent agent, SwarmId swarm, Images images, List<EnvVar> shared, MetricsPort metrics,
+            SharedVolumes volumes) {
+        var plain = volumes.mountedIn(metrics.on(pod(agent, swarm, images, shared)));
         var spec = swarm.secured() ? AgentPodParts.trusting(plain, swarm.names()) : plain;
         var labels = Labels.of(swarm.cluster(), Labels.AGENT, Labels.MESH_OPERATOR);
+        labels.putAll(volumes.labels());
         labels.put(Labels.TYPE, agent.getSpec().type());
         if (AgentKind.of(agent) == AgentKind.COUNTED) {
             labels.put(Labels.COUNTED, "true");

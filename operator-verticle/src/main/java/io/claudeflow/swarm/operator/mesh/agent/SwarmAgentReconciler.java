@@ -29,6 +29,7 @@ import io.claudeflow.swarm.operator.shared.reference.AgentBinding;
 import io.claudeflow.swarm.operator.shared.reference.ClusterIdentity;
 import io.claudeflow.swarm.operator.shared.reference.ClusterResolution;
 import io.claudeflow.swarm.operator.shared.retry.RetryDelay;
+import io.claudeflow.swarm.operator.shared.spec.SharedVolumes;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -128,7 +129,8 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
         }
         var desired = AgentPod.desired(agent, parts.swarm(), parts.images(),
                 AgentPodParts.shared(parts.swarm().names(), cluster.get().getSpec(), parts.swarm().secured()),
-                MetricsPort.of(cluster.get().getSpec()));
+                MetricsPort.of(cluster.get().getSpec()),
+                SharedVolumes.of(parts.swarm().names(), cluster.get().getSpec()));
         var step = PodAction.of(agent, desired, pod(agent));
         String refusal = null;
         boolean held = false;

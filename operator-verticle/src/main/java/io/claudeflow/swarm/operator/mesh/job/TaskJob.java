@@ -13,6 +13,7 @@ import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
+import io.claudeflow.swarm.operator.shared.spec.SharedVolumes;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -38,6 +39,8 @@ final class TaskJob {
             Images images) {
         var labels = Labels.of(swarm.cluster(), Labels.JOB, Labels.MESH_OPERATOR);
         labels.put(Labels.TASK, task.getMetadata().getUid());
+        var volumes = SharedVolumes.of(swarm.names(), cluster);
+        labels.putAll(volumes.labels());
         return new JobBuilder().withNewMetadata()
                 .withName(JobNames.job(task.getMetadata().getName(), step))
                 .withNamespace(swarm.namespace())
@@ -52,7 +55,7 @@ final class TaskJob {
                 .withLabels(labels)
                 .withAnnotations(about(task, step))
                 .endMetadata()
-                .withSpec(pod(task, spec, step, cluster, swarm, images))
+                .withSpec(volumes.mountedIn(pod(task, spec, step, cluster, swarm, images)))
                 .endTemplate()
                 .endSpec()
                 .build();

@@ -86,6 +86,7 @@ public final class LedgerStateCache {
         }
         return before.connectedByType().equals(next.connectedByType()) && before.voters().equals(next.voters())
                 && Objects.equals(before.queen(), next.queen()) && before.decisions().equals(next.decisions())
+                && before.avoided().equals(next.avoided())
                         ? null
                         : LedgerEventRouter.REPORT_CHANGED;
     }

@@ -3,6 +3,9 @@ package io.claudeflow.swarm.operator.mesh.ledger;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.reference.ClusterIdentity;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 
 /**
  * Identifies the SwarmCluster that a mesh operator works for, by UID: a later one of the same name is another one.
@@ -10,6 +13,15 @@ import io.claudeflow.swarm.operator.shared.reference.ClusterIdentity;
  * @param authorities fingerprint of the CA certificates that its pods trust; empty: no certificates, no TLS
  */
 public record SwarmId(String namespace, String cluster, String clusterUid, String authorities) {
+    /** Names the SwarmCluster as the owner of an object. */
+    public OwnerReference owner() {
+        return new OwnerReferenceBuilder().withApiVersion(HasMetadata.getApiVersion(SwarmCluster.class))
+                .withKind(HasMetadata.getKind(SwarmCluster.class))
+                .withName(cluster)
+                .withUid(clusterUid)
+                .build();
+    }
+
     public boolean secured() {
         return !authorities.isEmpty();
     }

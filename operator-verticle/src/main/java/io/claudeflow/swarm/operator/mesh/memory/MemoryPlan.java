@@ -26,7 +26,7 @@ sealed interface MemoryPlan {
     record Leave(ConditionState ready) implements MemoryPlan {}
 
     static MemoryPlan of(SwarmMemory memory, SwarmCluster cluster, Instant now) {
-        if (cluster.getSpec().memory() == null) {
+        if (cluster.getSpec().memoryOrDefault() == null) {
             return new Leave(
                     ConditionState.no(ConditionCatalog.READY, ConditionCatalog.MEMORY_UNAVAILABLE, "SwarmCluster '"
                             + cluster.getMetadata().getName() + "' has no memory; add spec.memory to it."));

@@ -24,7 +24,7 @@ final class MemoryStatus {
     static SwarmMemoryStatus kept(SwarmMemory memory, SwarmCluster cluster, DeclaredEntry entry, Kept kept,
             Instant now) {
         var before = memory.getStatus() == null ? null : memory.getStatus().accessCount();
-        var backend = Objects.requireNonNull(cluster.getSpec().memory()).type();
+        var backend = Objects.requireNonNull(cluster.getSpec().memoryOrDefault()).type();
         var status = SwarmMemoryStatus.builder()
                 .size(kept.size())
                 .storedSize(kept.storedSize())

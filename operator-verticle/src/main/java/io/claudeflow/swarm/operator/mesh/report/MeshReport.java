@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator.mesh.report;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.api.v1alpha1.cluster.BackupStatus;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MemorySpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MeshStatus;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus;
@@ -12,6 +13,7 @@ import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
 import io.claudeflow.swarm.operator.shared.identity.AgentKind;
+import io.claudeflow.swarm.operator.shared.spec.BackupSettings;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,7 +42,7 @@ final class MeshReport {
      * @param encryption how the memory encrypts entries; empty: not reported yet
      */
     record Seen(Optional<SwarmState> state, boolean fresh, Set<String> connected, boolean released,
-            Optional<Encryption> encryption, Optional<ConditionState> models) {}
+            Optional<Encryption> encryption, Optional<ConditionState> models, BackupView backups) {}
 
     static SwarmClusterStatus of(SwarmCluster cluster, Seen seen, List<SwarmAgent> agents, SwarmId swarm,
             Instant now) {
@@ -49,9 +51,12 @@ final class MeshReport {
         facts.add(hiveMind(seen, swarm));
         facts.add(agents(cluster, seen, agents));
         seen.models.ifPresent(facts::add);
-        var memory = cluster.getSpec().memory();
+        facts.addAll(seen.backups.conditions());
+        var memory = cluster.getSpec().memoryOrDefault();
         if (memory != null) {
-            seen.encryption.map(encryption -> encryption(memory, encryption, swarm)).ifPresent(facts::add);
+            seen.encryption
+                    .map(encryption -> encryption(memory, encryption, swarm, BackupSettings.of(cluster).enabled()))
+                    .ifPresent(facts::add);
         }
         if (cluster.isMarkedForDeletion()) {
             facts.add(seen.released
@@ -62,6 +67,7 @@ final class MeshReport {
         }
         return SwarmClusterStatus.builder()
                 .mesh(mesh(cluster, seen, swarm))
+                .backups(seen.backups.status())
                 .conditions(Conditions.of(facts, current, cluster.getMetadata().getGeneration(), now))
                 .build();
     }
@@ -72,6 +78,7 @@ final class MeshReport {
                 ? SwarmClusterStatus.builder().build()
                 : SwarmClusterStatus.builder()
                         .mesh(status.mesh())
+                        .backups(status.backups())
                         .conditions(status.conditions()
                                 .stream()
                                 .filter(condition -> ConditionCatalog.MESH_CONDITIONS.contains(condition.getType()))
@@ -86,12 +93,16 @@ final class MeshReport {
 
     private static SwarmClusterStatus bare(SwarmClusterStatus status) {
         var mesh = status.mesh();
+        var backups = status.backups();
         return SwarmClusterStatus.builder()
                 .mesh(mesh == null
                         ? null
                         : new MeshStatus(mesh.leader(), mesh.queen(), mesh.term(), mesh.epoch(), mesh.voters(),
                                 Map.of(),
                                 mesh.drain()))
+                .backups(backups == null
+                        ? null
+                        : new BackupStatus(backups.items(), null, backups.request(), backups.requestedBackup()))
                 .conditions(status.conditions()
                         .stream()
                         .map(condition -> condition.edit().withMessage("").build())
@@ -138,7 +149,7 @@ final class MeshReport {
                         .orElse("");
     }
 
-    private static ConditionState encryption(MemorySpec memory, Encryption encryption, SwarmId swarm) {
+    private static ConditionState encryption(MemorySpec memory, Encryption encryption, SwarmId swarm, boolean backups) {
         var given = memory.encryption() == null ? null : memory.encryption().keySecretRef();
         var secret = "Secret " + (given == null ? swarm.names().memoryKey() : given.name());
         if (!encryption.possible()) {
@@ -159,7 +170,8 @@ final class MeshReport {
         return ConditionState.yes(ConditionCatalog.ENCRYPTION_READY, ConditionCatalog.SETTLED,
                 "The newest key of " + secret
                         + (given == null ? ", which the operator has made," : "")
-                        + " encrypts what is to be encrypted.");
+                        + " encrypts what is to be encrypted."
+                        + (backups ? " Keep older keys for as long as the backups of their time." : ""));
     }
 
     private static @Nullable MeshStatus mesh(SwarmCluster cluster, Seen seen, SwarmId swarm) {

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
+import io.claudeflow.swarm.mesh.hivemind.AvoidedAgent;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.DrainSwarm;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
 import io.claudeflow.swarm.mesh.memory.MemoryReply.Encryption;
@@ -57,6 +58,7 @@ public final class MeshReportReconciler implements Reconciler<SwarmCluster> {
             Labels.MESH_OPERATOR, latest);
     private final DecisionEvents decisions;
     private volatile boolean drainSent;
+    private List<AvoidedAgent> announced = List.of();
 
     public MeshReportReconciler(MeshReportParts parts) {
         this.parts = parts;
@@ -126,12 +128,15 @@ public final class MeshReportReconciler implements Reconciler<SwarmCluster> {
     }
 
     private Duration report(SwarmCluster cluster, Context<SwarmCluster> context) {
-        parts.ledgerState().state().ifPresent(state -> decisions.tell(cluster, state.decisions()));
+        parts.ledgerState().state().ifPresent(state -> {
+            decisions.tell(cluster, state.decisions());
+            announce(cluster, state.avoided());
+        });
         var namespace = parts.swarm().namespace();
         var seen = new MeshReport.Seen(parts.ledgerState().state(), parts.ledgerState().fresh(),
                 parts.ledgerState().connected(),
                 parts.drain().over() && released(namespace), parts.encryption().get(),
-                parts.models().apply(cluster).ofCluster());
+                parts.models().apply(cluster).ofCluster(), parts.backups().apply(cluster));
         var now = MeshReport.of(cluster, seen, parts.agents().list(namespace), parts.swarm(), parts.clock().instant());
         var before = MeshReport.ownPart(cluster.getStatus());
         if (before.mesh() != null && !parts.ledgerState().complete() && !cluster.isMarkedForDeletion()) {
@@ -145,6 +150,16 @@ public final class MeshReportReconciler implements Reconciler<SwarmCluster> {
             record(cluster, before, now);
         }
         return wait;
+    }
+
+    private synchronized void announce(SwarmCluster cluster, List<AvoidedAgent> avoided) {
+        for (var one : avoided) {
+            if (!announced.contains(one)) {
+                parts.eventRecorder()
+                        .once(cluster, true, "AgentAvoided", one.sentence(), parts.clock().instant(), one.id());
+            }
+        }
+        announced = avoided;
     }
 
     private boolean released(String namespace) {
@@ -176,7 +191,8 @@ public final class MeshReportReconciler implements Reconciler<SwarmCluster> {
             PrimaryResourceCache<SwarmAgent> agents,
             PrimaryResourceCache<SwarmTask> tasks, ReconcileTriggers<SwarmCluster> signals, HivemindClient hivemind,
             LedgerStateCache ledgerState,
-            Supplier<Optional<Encryption>> encryption, Function<SwarmCluster, ModelReport> models, InitialSyncGate gate,
+            Supplier<Optional<Encryption>> encryption, Function<SwarmCluster, ModelReport> models,
+            Function<SwarmCluster, BackupView> backups, InitialSyncGate gate,
             DrainState drain,
             StatusWriteThrottle pacing,
             EventRecorder eventRecorder, Clock clock) {}

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.operator.mesh.task;
 
-import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
@@ -9,7 +8,6 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.Span;
 import io.claudeflow.swarm.kit.trace.TraceContext;
-import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.CancelTask;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.SubmitTask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
@@ -18,35 +16,21 @@ import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.operator.mesh.job.JobImage;
 import io.claudeflow.swarm.operator.mesh.job.JobNames;
-import io.claudeflow.swarm.operator.mesh.job.TaskJobs;
-import io.claudeflow.swarm.operator.mesh.ledger.Acknowledgements;
 import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
-import io.claudeflow.swarm.operator.mesh.ledger.DrainState;
-import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
-import io.claudeflow.swarm.operator.mesh.ledger.InitialSyncGate;
-import io.claudeflow.swarm.operator.mesh.ledger.StatusWriteThrottle;
-import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
-import io.claudeflow.swarm.operator.mesh.ledger.TaskStateCache;
-import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
-import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ReadAfterWriteCache;
-import io.claudeflow.swarm.operator.shared.adapter.kube.ReconcileTriggers;
 import io.claudeflow.swarm.operator.shared.adapter.kube.StatusWriter;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
-import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.reference.ClusterIdentity;
 import io.claudeflow.swarm.operator.shared.reference.ClusterResolution;
 import io.claudeflow.swarm.operator.shared.reference.TaskBinding;
 import io.claudeflow.swarm.operator.shared.retry.RetryDelay;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,6 +48,9 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
     private static final Duration LOOK = Duration.ofSeconds(1);
     /** Time within which the ledger's change stream delivers a task that is in the ledger. */
     private static final Duration TAIL_LAG = Duration.ofSeconds(1);
+
+    /** The generation at which a restore leaves a task suspended. */
+    private static final long RESTORED = 0;
 
     private final SwarmTaskParts parts;
     private final TaskBinding binding = new TaskBinding();
@@ -165,6 +152,12 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
     private UpdateControl<SwarmTask> ended(SwarmTask task, @Nullable TaskState state, Context<SwarmTask> context) {
         if (state != null && state.phase().terminal()) {
             parts.acknowledgements().add(state.taskUid(), state.seq());
+        } else if (state != null && state.generation() == RESTORED) {
+            // It has ended after the backup was made, and must not run again.
+            parts.hivemind()
+                    .ask(CommandTrigger.TASK_CANCELLED,
+                            new CancelTask(state.taskUid(), "the SwarmTask has ended already"),
+                            TraceContext.ofUid(state.taskUid()));
         }
         forget(task.getMetadata().getUid());
         if (parts.swarm().clusterUid().equals(binding.boundUid(task)) && !TaskStatus.observed(task)) {
@@ -207,7 +200,13 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         if (TaskSpecMapper.cancelled(task.getSpec())) {
             return cancelledEarly(task, context);
         }
-        var refusal = UnsupportedFields.of(task.getSpec());
+        var hopeless = UnsupportedFields.hopeless(task.getSpec());
+        if (hopeless.isPresent()) {
+            status.writeOnVersion(task,
+                    TaskStatus.unplanned(task, parts.swarm(), hopeless.get(), parts.clock().instant()), context);
+            return UpdateControl.noUpdate();
+        }
+        var refusal = UnsupportedFields.of(task.getSpec()).or(() -> ResultEntry.obstacle(task, cluster));
         if (refusal.isPresent()) {
             return hold(task, Phase.PENDING, refusal.get(), context);
         }
@@ -236,7 +235,8 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         try {
             parts.hivemind()
                     .ask(CommandTrigger.TASK_APPLIED, new SubmitTask(meta.getUid(), TaskOrigin.KUBERNETES,
-                            meta.getNamespace(), meta.getName(), submitter(meta), meta.getGeneration(), spec,
+                            meta.getNamespace(), meta.getName(), TaskSpecMapper.submitter(meta), meta.getGeneration(),
+                            spec,
                             trace.header()), trace);
             span.end();
         } catch (SwarmException e) {
@@ -284,12 +284,6 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         return UpdateControl.noUpdate();
     }
 
-    /** The label says who submitted it. The prefix keeps these submitters apart from other clients of the hive-mind. */
-    private static String submitter(ObjectMeta meta) {
-        var named = meta.getLabels() == null ? null : meta.getLabels().get(Labels.SUBMITTER);
-        return named == null || named.isEmpty() ? "" : "swarmtasks/" + named;
-    }
-
     private UpdateControl<SwarmTask> hold(SwarmTask task, Phase phase, ConditionState accepted,
             Context<SwarmTask> context) {
         var now = TaskStatus.held(task, parts.swarm(), phase, accepted, parts.clock().instant());
@@ -316,6 +310,14 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         var problem = jobs && !state.phase().terminal()
                 ? failure.or(() -> parts.jobs().problem(task, time, context.getClient()))
                 : failure;
+        var entry = ResultEntry.write(task, state, parts.memory(), time);
+        if (entry instanceof ResultEntry.Outcome.Later) {
+            return UpdateControl.<SwarmTask>noUpdate().rescheduleAfter(pauses.next(state.taskUid()));
+        }
+        if (entry instanceof ResultEntry.Outcome.Failed(var sentence)) {
+            parts.eventRecorder().warning(task, "ResultNotStored", sentence);
+            problem = Optional.of(sentence);
+        }
         var now = problem.isEmpty() ? plain : plain.toBuilder().message(problem.get()).build();
         var control = write(task, state, placement, now, context);
         if (failure.isPresent() || jobs && parts.jobs().waits(task)) {
@@ -375,23 +377,16 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
     private void update(SwarmTask task, TaskState state, SwarmCluster cluster) {
         long generation = task.getMetadata().getGeneration();
         var before = sent(task);
-        if (generation <= Math.max(state.generation(), before.generation()) || TaskSpecMapper.cancelled(task.getSpec())
+        boolean restored = state.generation() == RESTORED && !state.phase().terminal();
+        if (!restored && generation <= Math.max(state.generation(), before.generation())
+                || TaskSpecMapper.cancelled(task.getSpec())
                 || !parts.gate().open()) {
             return;
         }
-        var refused = TaskChange.tell(task, () -> resolved(task, cluster), parts.hivemind());
+        var refused = TaskChange.tell(task, restored, () -> resolved(task, cluster), parts.hivemind());
         sent.put(state.taskUid(), before.updated(generation, refused));
         if (refused != null) {
             parts.eventRecorder().warning(task, refused.reason(), refused.message());
         }
     }
-
-    /** Dependencies of the reconciler. */
-    public record SwarmTaskParts(SwarmId swarm, Images images, TaskJobs jobs,
-            PrimaryResourceCache<SwarmCluster> clusters,
-            PrimaryResourceCache<SwarmAgent> agents,
-            PrimaryResourceCache<SwarmTask> view, ReconcileTriggers<SwarmTask> signals, HivemindClient hivemind,
-            TaskStateCache states,
-            Acknowledgements acknowledgements, InitialSyncGate gate, DrainState drain, StatusWriteThrottle pacing,
-            EventRecorder eventRecorder, Tracer tracer, Clock clock) {}
 }

@@ -29,10 +29,12 @@ final class TaskChange {
     /**
      * Sends the present spec to the ledger. Blocks.
      *
+     * @param restored whether a restore has suspended the task; it then goes on even if its spec is refused
      * @param resolved the spec with all defaults
      * @return why the change was refused; null: it was accepted
      */
-    static @Nullable ConditionState tell(SwarmTask task, Supplier<TaskSpec> resolved, HivemindClient hivemind) {
+    static @Nullable ConditionState tell(SwarmTask task, boolean restored, Supplier<TaskSpec> resolved,
+            HivemindClient hivemind) {
         var spec = task.getSpec();
         var uid = task.getMetadata().getUid();
         boolean fixed = fixed(task);
@@ -44,6 +46,11 @@ final class TaskChange {
         } catch (SwarmException e) {
             if (!e.code().equals(ErrorCode.INVALID)) {
                 throw e;
+            }
+            if (restored) {
+                hivemind.ask(CommandTrigger.TASK_CHANGED,
+                        new UpdateTask(uid, update.generation(), update.suspend(), update.priority()),
+                        TraceContext.ofUid(uid));
             }
             return TaskStatus.changeRefused(e.getMessage());
         }

@@ -22,8 +22,10 @@ import io.claudeflow.swarm.mesh.hivemind.Workflow;
 import io.claudeflow.swarm.operator.mesh.decision.ConsensusSettings;
 import io.claudeflow.swarm.operator.mesh.job.JobImage;
 import io.claudeflow.swarm.operator.shared.identity.Images;
+import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -158,4 +160,11 @@ final class TaskSpecMapper {
     static boolean suspended(SwarmTaskSpec spec) {
         return Boolean.TRUE.equals(spec.suspend());
     }
+
+    /** The label says who submitted it. The prefix keeps these submitters apart from other clients of the hive-mind. */
+    static String submitter(ObjectMeta meta) {
+        var named = meta.getLabels() == null ? null : meta.getLabels().get(Labels.SUBMITTER);
+        return named == null || named.isEmpty() ? "" : "swarmtasks/" + named;
+    }
+
 }

@@ -90,6 +90,19 @@ final class TaskStatus {
         return new TaskStatus(task, swarm, now).unknown(phase, accepted);
     }
 
+    /** Status of a task that asks for something that is not planned. */
+    static SwarmTaskStatus unplanned(SwarmTask task, SwarmId swarm, String sentence, Instant now) {
+        var status = new TaskStatus(task, swarm, now);
+        return status.base(Phase.FAILED)
+                .message(sentence)
+                .finishedAt(time(now))
+                .conditions(status.conditions(List.of(ClusterResolution.resolved(swarm.cluster()),
+                        ConditionState.no(ConditionCatalog.ACCEPTED, ConditionCatalog.NOT_AVAILABLE, sentence),
+                        ConditionState.no(ConditionCatalog.COMPLETE, ConditionCatalog.FAILED, sentence),
+                        ConditionState.yes(ConditionCatalog.FAILED, ConditionCatalog.NOT_AVAILABLE, sentence))))
+                .build();
+    }
+
     /** Status of a task that was cancelled before it was submitted. */
     static SwarmTaskStatus cancelled(SwarmTask task, SwarmId swarm, Instant now) {
         var status = new TaskStatus(task, swarm, now);

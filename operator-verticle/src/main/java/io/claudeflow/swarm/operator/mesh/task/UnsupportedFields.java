@@ -13,14 +13,16 @@ import java.util.function.Predicate;
  * Fields of a SwarmTask that this release does not implement, or that contradict each other. Such a task does not run, and its status says
  * why.
  */
-record UnsupportedFields(Predicate<SwarmTaskSpec> asked, String reason, String sentence) {
+record UnsupportedFields(Predicate<SwarmTaskSpec> asked, String reason, String sentence, boolean planned) {
     private static final List<UnsupportedFields> ALL = List.of(
+            unplanned(
+                    task -> task.executor() == SwarmTaskSpec.Executor.HTTP
+                            || task.executor() == SwarmTaskSpec.Executor.PLUGIN,
+                    "spec.executor: http and plugin are not planned; use shell, and call the service or the program in the script."),
             missing(task -> task.executor() != null && ExecutorType.of(task.executor().word()).isEmpty(),
                     "spec.executor: this release has only " + ExecutorType.allowed() + "."),
-            missing(task -> task.subtasks().stream().anyMatch(subtask -> subtask.strategy() == Strategy.CONSENSUS),
-                    "spec.subtasks[].strategy consensus: in this release a whole task is agreed on, not a part of it."),
-            missing(task -> task.result() != null && task.result().memoryKey() != null,
-                    "spec.result.memoryKey: results are not written into the shared memory yet; the script can do it (docs/memory.md)."),
+            unplanned(task -> task.subtasks().stream().anyMatch(subtask -> subtask.strategy() == Strategy.CONSENSUS),
+                    "spec.subtasks[].strategy consensus is not planned; make that part a task of its own, with spec.strategy consensus."),
             missing(task -> task.environment().stream().anyMatch(variable -> variable.getValueFrom() != null),
                     "spec.environment with valueFrom: this release hands plain values to scripts only; spec.secrets"
                             + " mounts a Secret as files."),
@@ -29,10 +31,23 @@ record UnsupportedFields(Predicate<SwarmTaskSpec> asked, String reason, String s
                             && (task.executorImage() != null || !task.secrets().isEmpty()
                                     || !task.persistentVolumes().isEmpty()),
                     ConditionCatalog.INVALID, "spec.execution is agent, but spec.executorImage, spec.secrets and"
-                            + " spec.persistentVolumes need a Job; leave spec.execution out, or say job."));
+                            + " spec.persistentVolumes need a Job; leave spec.execution out, or say job.",
+                    true));
 
     private static UnsupportedFields missing(Predicate<SwarmTaskSpec> asked, String sentence) {
-        return new UnsupportedFields(asked, ConditionCatalog.NOT_AVAILABLE, sentence);
+        return new UnsupportedFields(asked, ConditionCatalog.NOT_AVAILABLE, sentence, true);
+    }
+
+    private static UnsupportedFields unplanned(Predicate<SwarmTaskSpec> asked, String sentence) {
+        return new UnsupportedFields(asked, ConditionCatalog.NOT_AVAILABLE, sentence, false);
+    }
+
+    /** Why no later release will run the task either; empty: it may be worth waiting. */
+    static Optional<String> hopeless(SwarmTaskSpec task) {
+        return ALL.stream()
+                .filter(refusal -> !refusal.planned && refusal.asked.test(task))
+                .findFirst()
+                .map(UnsupportedFields::sentence);
     }
 
     /** Condition Accepted for the first such field; empty: the task can run. */

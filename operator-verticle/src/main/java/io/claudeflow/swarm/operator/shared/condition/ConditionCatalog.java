@@ -33,6 +33,7 @@ public final class ConditionCatalog {
     public static final String MONITORING_READY = "MonitoringReady";
     public static final String KNOWLEDGE_READY = "KnowledgeReady";
     public static final String BACKUP_READY = "BackupReady";
+    public static final String RESTORED = "Restored";
     public static final String MEMBERSHIP_READY = "MembershipReady";
     public static final String STORAGE_READY = "StorageReady";
     public static final String RETENTION_READY = "RetentionReady";
@@ -97,6 +98,14 @@ public final class ConditionCatalog {
     public static final String NO_PROMETHEUS = "NoPrometheus";
     public static final String INVALID_MONITORING = "InvalidMonitoring";
     public static final String NOT_WRITTEN = "NotWritten";
+    public static final String RESTORING = "Restoring";
+    public static final String SCHEDULED = "Scheduled";
+    public static final String OVERDUE = "Overdue";
+    public static final String BACKUP_FAILED = "BackupFailed";
+    public static final String WAITING_FOR_BACKUP_POD = "WaitingForBackupPod";
+    public static final String RESIZING = "Resizing";
+    public static final String BOUND = "Bound";
+    public static final String NOT_BOUND = "NotBound";
     public static final String CYCLE = "Cycle";
     public static final String UNDECIDED = "Undecided";
     public static final String TOO_FEW_CANDIDATES = "TooFewCandidates";
@@ -110,7 +119,7 @@ public final class ConditionCatalog {
     /** Conditions that the mesh operator owns. */
     public static final Set<String> MESH_CONDITIONS = Set.of(HIVEMIND_READY,
             AGENTS_READY,
-            DRAINED, ENCRYPTION_READY, MODELS_READY);
+            DRAINED, ENCRYPTION_READY, MODELS_READY, BACKUP_READY, RESTORED);
 
     private static final String SECTION = "The section of the spec that the message names asks for something that this"
             + " release does not have. It does not hold Ready back.";
@@ -139,6 +148,8 @@ public final class ConditionCatalog {
             row(CLUSTER, READY, "False", NAME_TAKEN,
                     "An object of a name that the cluster needs belongs to somebody else and is not touched."),
             row(CLUSTER, READY, "False", REFUSED, "The API server refused an object; its words are the message."),
+            row(CLUSTER, READY, "False", RESTORING,
+                    "The swarm is still to be restored; the message is that of Restored."),
             row(CLUSTER, READY, "False", DRAINING, "The SwarmCluster is being deleted."),
             row(CLUSTER, PROGRESSING, "True", STARTING, "Its first start is under way."),
             row(CLUSTER, PROGRESSING, "True", SCALING, "Agents are being made or removed, or have yet to register."),
@@ -200,18 +211,32 @@ public final class ConditionCatalog {
                     "An alert rule or the metrics port cannot be used; the message says why. All other rules apply."),
             row(CLUSTER, MONITORING_READY, "False", NOT_WRITTEN,
                     "The API server has refused the alert rules or the dashboards; the message says why."),
-            row(CLUSTER, KNOWLEDGE_READY, "False", NOT_AVAILABLE, SECTION),
-            row(CLUSTER, BACKUP_READY, "False", NOT_AVAILABLE, SECTION),
+            row(CLUSTER, KNOWLEDGE_READY, "True", SERVING,
+                    "Agents can share findings, because the memory takes writes."),
+            row(CLUSTER, KNOWLEDGE_READY, "False", WAITING_FOR_MEMORY,
+                    "The memory takes no writes. Tasks run all the same."),
+            row(CLUSTER, BACKUP_READY, "True", SCHEDULED, "The last backup is whole, or the first one is not due yet."),
+            row(CLUSTER, BACKUP_READY, "False", BACKUP_FAILED,
+                    "The last backup has failed or lacks a part, or the store cannot be reached. It does not hold Ready back."),
+            row(CLUSTER, BACKUP_READY, "False", OVERDUE, "There has been no backup for two intervals."),
+            row(CLUSTER, BACKUP_READY, "False", WAITING_FOR_BACKUP_POD, "The backup pod does not answer."),
+            row(CLUSTER, RESTORED, "True", COMPLETED,
+                    "The message says what the backup has brought back, or that there was none."),
+            row(CLUSTER, RESTORED, "False", RESTORING,
+                    "The restore is under way, or waits for what the message names."),
             row(CLUSTER, MEMBERSHIP_READY, "True", SETTLED, "Exactly the wanted replicas vote."),
             row(CLUSTER, MEMBERSHIP_READY, "False", CHANGING,
                     "Replicas join or leave the group, one at a time, or a voter has not been heard yet."),
             row(CLUSTER, MEMBERSHIP_READY, "Unknown", NO_LEADER, "No leader says who votes."),
             row(CLUSTER, STORAGE_READY, "False", NOT_AVAILABLE,
-                    "hiveMind.databaseSize was changed; the volumes keep the size that they were made with."),
-            row(CLUSTER, RETENTION_READY, "False", NOT_AVAILABLE,
-                    "hiveMind.retainVolumes was changed; the volumes keep what they were made with."),
+                    "A volume cannot get the size in the spec; the message names the way by a restore."),
+            row(CLUSTER, STORAGE_READY, "False", RESIZING, "Kubernetes is enlarging a volume."),
+            row(CLUSTER, RETENTION_READY, "False", REFUSED,
+                    "The API server has refused to change the owner of a volume for hiveMind.retainVolumes."),
             row(CLUSTER, CONSENSUS_READY, "False", NOT_AVAILABLE, SECTION),
-            row(CLUSTER, VOLUMES_READY, "False", NOT_AVAILABLE, SECTION),
+            row(CLUSTER, VOLUMES_READY, "True", BOUND, "Every claim of spec.persistentVolumes has a volume."),
+            row(CLUSTER, VOLUMES_READY, "False", NOT_BOUND,
+                    "A claim is refused or has no volume, so the agents cannot start; the message says what to do."),
             row(CLUSTER, LLM_READY, "False", NOT_AVAILABLE, SECTION),
             row(AGENT, CLUSTER_RESOLVED, "True", RESOLVED, "A SwarmCluster has taken it."),
             row(AGENT, CLUSTER_RESOLVED, "False", NO_CLUSTER, "No SwarmCluster of the namespace can take it."),
@@ -271,6 +296,8 @@ public final class ConditionCatalog {
             row(TASK, FAILED, "True", NODE_RESTART, "Its agent was started anew, and retries.onLost is never."),
             row(TASK, FAILED, "True", AGENT_LOST, "The agent was lost, and retries are used up or onLost is never."),
             row(TASK, FAILED, "True", CANCELLED, "It was cancelled; the phase is Cancelled."),
+            row(TASK, FAILED, "True", NOT_AVAILABLE,
+                    "It asks for an executor or a strategy that is not planned, and was not run."),
             row(TASK, FAILED, "True", CLUSTER_DELETED, "Its SwarmCluster was deleted after it had begun, and onLost is"
                     + " never."),
             row(TASK, FAILED, "False", RUNNING, "It has not ended."),

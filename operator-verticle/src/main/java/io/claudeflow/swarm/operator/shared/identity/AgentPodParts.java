@@ -51,7 +51,7 @@ public final class AgentPodParts {
     public static List<EnvVar> shared(ClusterNames names, SwarmClusterSpec cluster, boolean secured) {
         var env = new ArrayList<>(PodParts.tracing(cluster));
         var scheme = secured ? "https://" : "http://";
-        if (cluster.memory() != null) {
+        if (cluster.memoryOrDefault() != null) {
             env.add(PodParts.env(AgentVariables.MEMORY_URL, scheme + names.memoryApi()));
         }
         if (NeuralSpec.served(cluster.neural())) {

@@ -96,6 +96,16 @@ public record ClusterNames(String namespace, String cluster) {
         return host(autoscaler()) + ":" + MeshPorts.AUTOSCALER;
     }
 
+    /** The backup pod's StatefulSet. */
+    public String backup() {
+        return cluster + "-backup";
+    }
+
+    /** The claim of a volume in {@code spec.persistentVolumes}. */
+    public String sharedVolume(String volume) {
+        return cluster + "-shared-" + volume;
+    }
+
     /** The mesh operator's Deployment. */
     public String operator() {
         return cluster + "-operator";

@@ -26,6 +26,8 @@ public final class Labels {
     /** Annotation of the memory backend's StatefulSet: the number of copies of each entry that it was created for. */
     public static final String COPIES = "swarm.claudeflow.io/copies";
 
+    /** On pods of agents and Jobs that must share a node, because they share a ReadWriteOnce volume: the SwarmCluster's name. */
+    public static final String VOLUMES = "swarm.claudeflow.io/volumes";
     /** On a SwarmTask: who submitted it. All tasks without the label count as one submitter. */
     public static final String SUBMITTER = "swarm.claudeflow.io/submitter";
 
@@ -52,6 +54,7 @@ public final class Labels {
     public static final String MEMORY_GATEWAY = "memory-gateway";
     public static final String NEURAL = "neural";
     public static final String AUTOSCALER = "autoscaler";
+    public static final String BACKUP = "backup";
     public static final String OPERATOR = "operator";
     public static final String AGENT = "agent";
     public static final String JOB = "job";

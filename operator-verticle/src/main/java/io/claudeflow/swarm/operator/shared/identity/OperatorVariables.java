@@ -4,7 +4,7 @@ package io.claudeflow.swarm.operator.shared.identity;
 public final class OperatorVariables {
     /** Prefix of all variables of the operators. */
     public static final String PREFIX = "OPERATOR_";
-    /** {@code cluster} or {@code mesh}. */
+    /** {@code cluster}, {@code mesh} or {@link BackupVariables#ROLE}. */
     public static final String ROLE = "OPERATOR_ROLE";
     /** Images to use instead of those of the release; {@code MemoryBackend} has the variables for memory servers. */
     public static final String IMAGE = "OPERATOR_IMAGE";
@@ -15,6 +15,8 @@ public final class OperatorVariables {
     public static final String NEURAL_GPU_IMAGE = "OPERATOR_NEURAL_GPU_IMAGE";
     public static final String AUTOSCALER_IMAGE = "OPERATOR_AUTOSCALER_IMAGE";
     public static final String PULL_POLICY = "OPERATOR_IMAGE_PULL_POLICY";
+    /** {@code true} for the mesh operator of a swarm that was founded from a backup. */
+    public static final String RESTORES = "OPERATOR_RESTORES";
     /** Replicas of each mesh operator's Deployment. */
     public static final String MESH_REPLICAS = "OPERATOR_MESH_REPLICAS";
     /**

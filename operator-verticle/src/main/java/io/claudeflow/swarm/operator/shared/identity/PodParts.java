@@ -103,8 +103,13 @@ public final class PodParts {
 
     /** A container of one of our services with an HTTP API: its ports, probes, folder for temporary files and security context. */
     public static ContainerBuilder httpService(String name, int port) {
+        return service(name).withPorts(port("http", port), port("metrics", MeshPorts.MONITORING));
+    }
+
+    /** The same without an API. */
+    public static ContainerBuilder service(String name) {
         return new ContainerBuilder().withName(name)
-                .withPorts(port("http", port), port("metrics", MeshPorts.MONITORING))
+                .withPorts(port("metrics", MeshPorts.MONITORING))
                 .withVolumeMounts(scratchMount())
                 .withLivenessProbe(liveness(MeshPorts.MONITORING))
                 .withReadinessProbe(readiness(MeshPorts.MONITORING))

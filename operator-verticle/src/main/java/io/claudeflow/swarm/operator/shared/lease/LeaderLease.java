@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator.shared.lease;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.vertx.core.Future;
@@ -66,6 +67,14 @@ public final class LeaderLease {
         this.times = times;
         this.lost = lost;
         this.election = new Election(identity);
+    }
+
+    /**
+     * Lets the Lease be deleted with its owner. A holder whose Role is deleted with that owner cannot release it, and its successor would wait
+     * for the whole duration. Call it before {@link #hold}.
+     */
+    public void ownedBy(OwnerReference owner) {
+        record.ownedBy(owner);
     }
 
     /**

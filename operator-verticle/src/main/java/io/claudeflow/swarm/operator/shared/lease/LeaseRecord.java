@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.shared.lease;
 
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +23,16 @@ final class LeaseRecord {
     private final KubernetesClient client;
     private final String namespace;
     private final String name;
+    private volatile List<OwnerReference> owners = List.of();
 
     LeaseRecord(KubernetesClient client, String namespace, String name) {
         this.client = client;
         this.namespace = namespace;
         this.name = name;
+    }
+
+    void ownedBy(OwnerReference owner) {
+        owners = List.of(owner);
     }
 
     @Nullable
@@ -48,6 +55,7 @@ final class LeaseRecord {
         var lease = new LeaseBuilder().withNewMetadata()
                 .withNamespace(namespace)
                 .withName(name)
+                .withOwnerReferences(owners)
                 .withResourceVersion(before == null ? null : before.getMetadata().getResourceVersion())
                 .endMetadata()
                 .withNewSpec()

@@ -19,6 +19,7 @@ public record ResourceRequests(String cpu, String memory, @Nullable String stora
     private static final ResourceRequests SMALL_MEMORY = new ResourceRequests("50m", "64Mi", null);
     public static final ResourceRequests MEMORY_SUPERVISOR = new ResourceRequests("20m", "128Mi", null);
     public static final ResourceRequests AUTOSCALER = new ResourceRequests("50m", "128Mi", null);
+    public static final ResourceRequests BACKUP = new ResourceRequests("20m", "128Mi", null);
     public static final ResourceRequests NEURAL = new ResourceRequests("50m", "256Mi", null);
     public static final ResourceRequests MEMORY_GATEWAY = new ResourceRequests("50m", "128Mi", null);
     private static final ResourceRequests SMALL_AGENT = new ResourceRequests("50m", "128Mi", null);

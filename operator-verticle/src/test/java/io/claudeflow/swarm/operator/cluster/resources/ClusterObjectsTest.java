@@ -66,8 +66,8 @@ public class ClusterObjectsTest {
                 Golden.all(in, ConfigMap.class).stream().findFirst().orElse(null),
                 named(in, Deployment.class, "-operator"), named(in, StatefulSet.class, "-memory"),
                 named(in, Deployment.class, "-memory-gateway"), named(in, StatefulSet.class, "-neural"),
-                named(in, Deployment.class, "-autoscaler"),
-                certificate(in), Golden.all(in, SwarmAgent.class));
+                named(in, Deployment.class, "-autoscaler"), named(in, StatefulSet.class, "-backup"),
+                certificate(in), Golden.all(in, SwarmAgent.class), ObservedVolumes.NONE);
     }
 
     private static @Nullable PodCertificate certificate(List<HasMetadata> in) {

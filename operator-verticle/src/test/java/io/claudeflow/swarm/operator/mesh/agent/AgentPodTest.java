@@ -3,6 +3,7 @@ package io.claudeflow.swarm.operator.mesh.agent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.operator.Golden;
 import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
+import io.claudeflow.swarm.operator.shared.spec.SharedVolumes;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +22,8 @@ class AgentPodTest {
     Stream<DynamicTest> desired() {
         return Golden.cases("agent", in -> {
             var agent = Golden.one(in, SwarmAgent.class);
-            var desired = AgentPod.desired(agent, Golden.SWARM, Golden.IMAGES, List.of(), MetricsPort.DEFAULT);
+            var desired = AgentPod.desired(agent, Golden.SWARM, Golden.IMAGES, List.of(), MetricsPort.DEFAULT,
+                    new SharedVolumes(Golden.SWARM.names(), List.of()));
             var step = PodAction.of(agent, desired, Golden.all(in, Pod.class).stream().findFirst().orElse(null));
             boolean connected = "yes".equals(agent.getMetadata().getAnnotations().get("connected"));
             var status = AgentStatus.of(agent, Golden.SWARM, step, null,

@@ -21,18 +21,20 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.UpdateTask;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply.Placement;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
+import io.claudeflow.swarm.mesh.memory.MemoryCommand;
+import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.operator.Golden;
 import io.claudeflow.swarm.operator.TaskStateBuilder;
 import io.claudeflow.swarm.operator.TestSwarm;
 import io.claudeflow.swarm.operator.mesh.job.TaskJobs;
 import io.claudeflow.swarm.operator.mesh.job.TaskJobs.TaskJobsParts;
 import io.claudeflow.swarm.operator.mesh.ledger.Acknowledgements;
-import io.claudeflow.swarm.operator.mesh.task.SwarmTaskReconciler.SwarmTaskParts;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ReconcileTriggers;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,12 +43,14 @@ class SwarmTaskReconcilerTest {
     private final TestSwarm swarm = new TestSwarm("{topology: mesh}");
     private final Acknowledgements acknowledgements = new Acknowledgements(swarm.ledger, swarm.ledger.states,
             swarm.threads);
+    private Function<MemoryCommand, MemoryReply> memory = _ -> new MemoryReply.Kept(0, 0, 1, 0);
     private final SwarmTaskReconciler reconciler = new SwarmTaskReconciler(
             new SwarmTaskParts(swarm.id, Golden.IMAGES,
                     new TaskJobs(new TaskJobsParts(swarm.id, Golden.IMAGES, swarm.ledger, swarm.ledger.declarations,
                             swarm.ledger.gate, swarm.ledger.podEnds, swarm.eventRecorder)),
                     swarm.clusters, swarm.agents, swarm.cache(SwarmTask.class), new ReconcileTriggers<>("test"),
-                    swarm.ledger, swarm.ledger.states, acknowledgements, swarm.ledger.gate, swarm.ledger.drain,
+                    swarm.ledger, command -> memory.apply(command), swarm.ledger.states, acknowledgements,
+                    swarm.ledger.gate, swarm.ledger.drain,
                     swarm.pacing, swarm.eventRecorder, Tracer.none(), swarm.clock),
             swarm.nanos::get);
     private final SwarmTask task = apply("{task: echo}");

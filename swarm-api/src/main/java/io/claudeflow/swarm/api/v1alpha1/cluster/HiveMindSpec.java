@@ -17,27 +17,32 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record HiveMindSpec(
-        @JsonPropertyDescription("Whether knowledge is synchronised and backed up. Default true; the ledger of"
-                + " tasks exists either way.") //
+        @JsonPropertyDescription("true gives a swarm without spec.memory a persistent Redis, for the findings of its agents."
+                + " false turns off backups and the rounds of models. The ledger of tasks exists either way.") //
         @Nullable Boolean enabled,
         @JsonPropertyDescription("Replicas: an odd number from 1 to 9; 1 is for development. Default 3.") //
         @Default("3") @Min(1) @Max(HiveMindSpec.MAX_REPLICAS) //
         @ValidationRule(value = "self % 2 == 1", //
                 message = "replicas must be odd (1, 3, 5, 7 or 9), so that a majority is always clear") //
         @Nullable Integer replicas,
-        @JsonPropertyDescription("Size of each replica's volume, for example 10Gi. Default 1Gi.") //
+        @JsonPropertyDescription("Size of each replica's volume, for example 10Gi. It can grow if the storage class allows it. Default 1Gi.") //
         @Nullable Quantity databaseSize,
-        @JsonPropertyDescription("How often knowledge goes to the neighbours that the topology allows, for example"
-                + " 30s. Default 30s.") //
+        @JsonPropertyDescription("How often models have a round of training, for example 30s. Default 30s.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String syncInterval,
         @JsonPropertyDescription("Whether backups are made. Default false.") //
         @Nullable Boolean backupEnabled,
         @JsonPropertyDescription("How often a backup is made, for example 1h. Default 1h.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String backupInterval,
-        @JsonPropertyDescription("Whether the replicas' volumes outlive the cluster. Default false.") //
+        @JsonPropertyDescription("Whether the replicas' volumes outlive the cluster. A new one of the same name goes on"
+                + " with their ledger. Default false.") //
         @Nullable Boolean retainVolumes,
         @JsonPropertyDescription("The lease of the swarm's agents: how soon the work of a lost agent is given to others.") //
-        @Nullable AgentLeaseSpec agentLease) {
+        @Nullable AgentLeaseSpec agentLease,
+        @JsonPropertyDescription("Where backups are kept, and how many. Default: on a volume of 10Gi, the newest 6.") //
+        @Nullable BackupSpec backup,
+        @JsonPropertyDescription("The backup from which a new swarm starts: latest, or an id. With backup.path it may begin with"
+                + " NAMESPACE/NAME/ of another swarm. A swarm that has started ignores it.") //
+        @Size(max = 256) @Pattern("^([a-z0-9-]+/[a-z0-9-]+/)?[A-Za-z0-9][A-Za-z0-9._-]*$") @Nullable String restoreFrom) {
     /** The number of replicas if the spec has none. */
     public static final int DEFAULT_REPLICAS = 3;
     /** The maximum in the schema. */
@@ -52,7 +57,21 @@ public record HiveMindSpec(
     public HiveMindSpec(@Nullable Boolean enabled, @Nullable Integer replicas, @Nullable Quantity databaseSize,
             @Nullable String syncInterval, @Nullable Boolean backupEnabled, @Nullable String backupInterval,
             @Nullable Boolean retainVolumes) {
-        this(enabled, replicas, databaseSize, syncInterval, backupEnabled, backupInterval, retainVolumes, null);
+        this(enabled, replicas, databaseSize, syncInterval, backupEnabled, backupInterval, retainVolumes, null, null,
+                null);
+    }
+
+    /**
+     * Leaves {@code backup} and {@code restoreFrom} unset.
+     *
+     * @deprecated use the constructor with all components
+     */
+    @Deprecated
+    public HiveMindSpec(@Nullable Boolean enabled, @Nullable Integer replicas, @Nullable Quantity databaseSize,
+            @Nullable String syncInterval, @Nullable Boolean backupEnabled, @Nullable String backupInterval,
+            @Nullable Boolean retainVolumes, @Nullable AgentLeaseSpec agentLease) {
+        this(enabled, replicas, databaseSize, syncInterval, backupEnabled, backupInterval, retainVolumes, agentLease,
+                null, null);
     }
 
     /** Whether knowledge is synchronised and backed up; the default is true. */

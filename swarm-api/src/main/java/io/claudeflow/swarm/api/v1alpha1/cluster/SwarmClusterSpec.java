@@ -67,11 +67,19 @@ public record SwarmClusterSpec(
         @Nullable AgentTemplateSpec agentTemplate,
         @JsonPropertyDescription("Defaults for tasks that run as Jobs.") //
         @Nullable ExecutorSpec executor,
-        @JsonPropertyDescription("Volumes mounted into every agent; kept when the cluster is deleted.") //
+        @JsonPropertyDescription("Volumes mounted into every agent and Job; kept when the cluster is deleted.") //
         @Size(max = 16) List<PersistentVolumeSpec> persistentVolumes) {
     public SwarmClusterSpec {
         ringOrder = Absent.list(ringOrder);
         persistentVolumes = Absent.list(persistentVolumes);
+    }
+
+    /** The shared memory; null: there is none. An explicit {@code hiveMind.enabled: true} brings a persistent Redis, for findings. */
+    public @Nullable MemorySpec memoryOrDefault() {
+        return memory == null && hiveMind != null && Boolean.TRUE.equals(hiveMind.enabled())
+                ? new MemorySpec(MemorySpec.Backend.REDIS, null, null, true, null, null, null, null, null, null, null,
+                        null)
+                : memory;
     }
 
     /** The size of the resource requests of the swarm's own pods. */

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status of a swarm. The mesh operator writes {@code mesh} and {@code autoscaling}, and the cluster operator the rest; each owns the conditions of the types
+ * The status of a swarm. The mesh operator writes {@code mesh}, {@code autoscaling} and {@code backups}, and the cluster operator the rest; each owns the conditions of the types
  * that it writes.
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -34,6 +34,8 @@ public record SwarmClusterStatus(
         @Nullable MeshStatus mesh,
         @JsonPropertyDescription("What the autoscaler has decided.") //
         @Nullable AutoscalingStatus autoscaling,
+        @JsonPropertyDescription("The backups.") //
+        @Nullable BackupStatus backups,
         @JsonPropertyDescription("Addresses by service, for example hivemind, memory, metrics.") //
         Map<String, String> endpoints,
         @JsonPropertyDescription("What holds, by type.") //
@@ -52,7 +54,19 @@ public record SwarmClusterStatus(
     public SwarmClusterStatus(@Nullable Phase phase, @Nullable Long observedGeneration, @Nullable Integer replicas,
             @Nullable String selector, @Nullable AgentCounts agents, @Nullable MeshStatus mesh,
             Map<String, String> endpoints, List<Condition> conditions) {
-        this(phase, observedGeneration, replicas, selector, agents, mesh, null, endpoints, conditions);
+        this(phase, observedGeneration, replicas, selector, agents, mesh, null, null, endpoints, conditions);
+    }
+
+    /**
+     * Leaves {@code backups} unset.
+     *
+     * @deprecated use {@link #builder()}
+     */
+    @Deprecated
+    public SwarmClusterStatus(@Nullable Phase phase, @Nullable Long observedGeneration, @Nullable Integer replicas,
+            @Nullable String selector, @Nullable AgentCounts agents, @Nullable MeshStatus mesh,
+            @Nullable AutoscalingStatus autoscaling, Map<String, String> endpoints, List<Condition> conditions) {
+        this(phase, observedGeneration, replicas, selector, agents, mesh, autoscaling, null, endpoints, conditions);
     }
 
     /** An empty builder. */
@@ -96,6 +110,7 @@ public record SwarmClusterStatus(
         private @Nullable AgentCounts agents;
         private @Nullable MeshStatus mesh;
         private @Nullable AutoscalingStatus autoscaling;
+        private @Nullable BackupStatus backups;
         private Map<String, String> endpoints = Map.of();
         private List<Condition> conditions = List.of();
 
@@ -109,6 +124,7 @@ public record SwarmClusterStatus(
             agents = from.agents;
             mesh = from.mesh;
             autoscaling = from.autoscaling;
+            backups = from.backups;
             endpoints = from.endpoints;
             conditions = from.conditions;
         }
@@ -148,6 +164,11 @@ public record SwarmClusterStatus(
             return this;
         }
 
+        public Builder backups(@Nullable BackupStatus value) {
+            backups = value;
+            return this;
+        }
+
         public Builder endpoints(Map<String, String> value) {
             endpoints = value;
             return this;
@@ -160,8 +181,7 @@ public record SwarmClusterStatus(
 
         public SwarmClusterStatus build() {
             return new SwarmClusterStatus(phase, observedGeneration, replicas, selector, agents, mesh, autoscaling,
-                    endpoints,
-                    conditions);
+                    backups, endpoints, conditions);
         }
     }
 }

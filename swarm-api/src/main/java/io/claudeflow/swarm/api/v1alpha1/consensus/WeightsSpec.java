@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record WeightsSpec(
-        @JsonPropertyDescription("All the same (equal), learned from verdicts, or as queen and types say"
-                + " (explicit). Default equal.") //
+        @JsonPropertyDescription("All the same (equal), or as queen and types say (explicit). Default equal. learned is not"
+                + " planned, and counts as equal.") //
         @Nullable By by,
         @JsonPropertyDescription("Weight of the queen's ballot. Default 1.") //
         @Min(0) @Max(1000) @Nullable BigDecimal queen,

@@ -28,7 +28,8 @@ public record SubtaskSpec(
         @Size(max = 16) List<@Size(max = Patterns.NAME_LENGTH) String> dependsOn,
         @JsonPropertyDescription("Type that an agent must have. Default: the task's.") //
         @Size(min = 1, max = Patterns.NAME_LENGTH) @Nullable String agentType,
-        @JsonPropertyDescription("How this step is done. Default: by one agent.") //
+        @JsonPropertyDescription("How this step is done. Default: by one agent. consensus is not planned for a subtask, and such a"
+                + " task fails at once.") //
         @Nullable Strategy strategy,
         @JsonPropertyDescription("CEL expression over steps (by name: phase, result, results) and parameters, for"
                 + " example steps.build.result == 'ok'; the step is skipped when it is"

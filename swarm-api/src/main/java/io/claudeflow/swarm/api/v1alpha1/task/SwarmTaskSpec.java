@@ -50,7 +50,8 @@ public record SwarmTaskSpec(
         @JsonPropertyDescription("Name of the SwarmCluster in the same namespace. Default: the namespace's only"
                 + " one.") //
         @Size(min = 1, max = 253) @Nullable String clusterRef,
-        @JsonPropertyDescription("What does it: shell, llm, http or plugin. Default shell.") //
+        @JsonPropertyDescription("What does it. Default shell. This release does not have llm. http and plugin are not planned,"
+                + " and such a task fails at once.") //
         @Default("shell") @Nullable Executor executor,
         @JsonPropertyDescription("Where it runs: on an agent, as a Job, or as a Job only when it names an image,"
                 + " secrets or volumes (auto). Default: the cluster's executor.execution, else auto.") //

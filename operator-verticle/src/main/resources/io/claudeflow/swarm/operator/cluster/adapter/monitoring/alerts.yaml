@@ -78,6 +78,12 @@
   severity: warning
   summary: Watchers of the shared memory hear of 1 % of the changes after more than 5 s.
 
+- alert: SwarmBackupOverdue
+  expr: min(swarm_backup_age_seconds) > 2 * max(swarm_backup_interval_seconds)
+  for: 15m
+  severity: warning
+  summary: There has been no backup for more than two intervals.
+
 - alert: SwarmServiceDown
   expr: max by (component, pod) (up{component!~"agent|job"}) == 0
   for: 10m

@@ -65,6 +65,12 @@
   - {'swarm_memory_watch_lag_seconds_bucket{le="5"}': 0+90x30, 'swarm_memory_watch_lag_seconds_bucket{le="10"}': 0+100x30, 'swarm_memory_watch_lag_seconds_bucket{le="+Inf"}': 0+100x30}
   quiet:
   - {'swarm_memory_watch_lag_seconds_bucket{le="5"}': 0+100x30, 'swarm_memory_watch_lag_seconds_bucket{le="10"}': 0+100x30, 'swarm_memory_watch_lag_seconds_bucket{le="+Inf"}': 0+100x30}
+- alert: SwarmBackupOverdue
+  fires:
+  - {swarm_backup_age_seconds: 7000+60x30, swarm_backup_interval_seconds: 3600x30}
+  quiet:
+  - {swarm_backup_age_seconds: 3000+60x30, swarm_backup_interval_seconds: 3600x30}
+  - {swarm_backup_age_seconds: 90000+60x9 0+60x20, swarm_backup_interval_seconds: 3600x30}
 - alert: SwarmServiceDown
   fires:
   - {'up{component="neural",pod="n"}': 0x30}

@@ -1,0 +1,166 @@
+package io.claudeflow.swarm.kit.download;
+
+import io.claudeflow.swarm.kit.config.Environment;
+import io.claudeflow.swarm.kit.config.Settings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Element;
+import org.xml.sax.SAXException;
+import software.amazon.awssdk.http.ContentStreamProvider;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+import software.amazon.awssdk.utils.http.SdkHttpUtils;
+
+/**
+ * An S3 service, addressed in path style. Objects are named {@code bucket/key}. It uses no other credentials than those given, in
+ * particular not those of the node.
+ *
+ * @param credentials a mounted Secret, which is read for each request; null: anonymous
+ */
+public record S3Storage(String endpoint, String region, @Nullable Path credentials) {
+    /** The ends of the names of a service's variables for it. */
+    public static final String REGION = "S3_REGION";
+    public static final String ENDPOINT = "S3_ENDPOINT";
+    public static final String CREDENTIALS = "S3_CREDENTIALS";
+
+    /** A part is held in memory while it is signed and sent. S3 takes 10,000 parts, so a file may have 156 GiB. */
+    private static final int PART_BYTES = 16 << 20;
+
+    /** Reads the variables with that prefix; null: there is no region among them. */
+    public static @Nullable S3Storage from(Settings settings, Environment environment, String prefix) {
+        var region = settings.text(prefix + REGION, "");
+        var endpoint = settings.text(prefix + ENDPOINT, "https://s3." + region + ".amazonaws.com");
+        var credentials = settings.text(prefix + CREDENTIALS, "");
+        return region.isEmpty()
+                ? null
+                : new S3Storage(endpoint, region, credentials.isEmpty() ? null : environment.path(credentials));
+    }
+
+    /** Throws FileNotFoundException if the object is missing or forbidden. */
+    public InputStream open(String object) throws IOException {
+        return send(SdkHttpMethod.GET, object, "", null).getInputStream();
+    }
+
+    /** The sizes of the objects whose names begin with {@code bucket/prefix}, by the rest of their names. */
+    public Map<String, Long> list(String folder) throws IOException {
+        var parts = folder.split("/", 2);
+        var sizes = new HashMap<String, Long>();
+        var next = "";
+        do {
+            var page = xml(send(SdkHttpMethod.GET, parts[0], "?list-type=2&prefix=" + SdkHttpUtils.urlEncode(parts[1])
+                    + (next.isEmpty() ? "" : "&continuation-token=" + SdkHttpUtils.urlEncode(next)), null));
+            var objects = page.getElementsByTagName("Contents");
+            for (int at = 0; at < objects.getLength(); at++) {
+                var object = (Element) objects.item(at);
+                sizes.put(text(object, "Key").substring(parts[1].length()), Long.valueOf(text(object, "Size")));
+            }
+            next = text(page, "NextContinuationToken");
+        } while (!next.isEmpty());
+        return sizes;
+    }
+
+    public void delete(String object) throws IOException {
+        send(SdkHttpMethod.DELETE, object, "", null).getInputStream().close();
+    }
+
+    /** Uploads a file, a large one in parts. The object appears only when it is whole. */
+    public void put(String object, Path file) throws IOException {
+        if (Files.size(file) <= PART_BYTES) {
+            send(SdkHttpMethod.PUT, object, "", Files.readAllBytes(file)).getInputStream().close();
+            return;
+        }
+        var upload = "uploadId="
+                + SdkHttpUtils
+                        .urlEncode(text(xml(send(SdkHttpMethod.POST, object, "?uploads=", new byte[0])), "UploadId"));
+        try (var in = Files.newInputStream(file)) {
+            var parts = new StringBuilder("<CompleteMultipartUpload>");
+            for (long number = 1; (number - 1) * PART_BYTES < Files.size(file); number++) {
+                var sent = send(SdkHttpMethod.PUT, object, "?partNumber=" + number + "&" + upload,
+                        in.readNBytes(PART_BYTES));
+                sent.getInputStream().close();
+                parts.append("<Part><PartNumber>%d</PartNumber><ETag>%s</ETag></Part>".formatted(number,
+                        sent.getHeaderField("ETag")));
+            }
+            parts.append("</CompleteMultipartUpload>");
+            // S3 may answer 200 first, and report an error in the body.
+            var error = text(xml(send(SdkHttpMethod.POST, object, "?" + upload,
+                    parts.toString().getBytes(StandardCharsets.UTF_8))), "Code");
+            if (!error.isEmpty()) {
+                throw new IOException("S3 does not join the parts of " + object + " (" + error + ")");
+            }
+        } catch (IOException e) {
+            abort(object, upload, e);
+            throw e;
+        }
+    }
+
+    /** S3 would keep the parts, and charge for them. */
+    private void abort(String object, String upload, IOException cause) {
+        try {
+            send(SdkHttpMethod.DELETE, object, "?" + upload, null).getInputStream().close();
+        } catch (IOException e) {
+            cause.addSuppressed(e);
+        }
+    }
+
+    private HttpURLConnection send(SdkHttpMethod method, String object, String query, byte @Nullable [] body)
+            throws IOException {
+        var uri = URI.create((endpoint.contains("://") ? "" : "https://") + endpoint.replaceFirst("/+$", "") + "/"
+                + SdkHttpUtils.urlEncodeIgnoreSlashes(object) + query);
+        return HttpTransfer.send(method.name(), uri, signature(method, uri, body), body);
+    }
+
+    private Map<String, List<String>> signature(SdkHttpMethod method, URI uri, byte @Nullable [] body)
+            throws IOException {
+        if (credentials == null) {
+            return Map.of();
+        }
+        var identity = AwsCredentialsIdentity.create(read(credentials, "accessKey"), read(credentials, "secretKey"));
+        return AwsV4HttpSigner.create()
+                .sign(request -> request.identity(identity)
+                        .request(SdkHttpRequest.builder().method(method).uri(uri).build())
+                        .payload(body == null ? null : ContentStreamProvider.fromByteArrayUnsafe(body))
+                        .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
+                        .putProperty(AwsV4HttpSigner.REGION_NAME, region)
+                        .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false)
+                        .putProperty(AwsV4HttpSigner.NORMALIZE_PATH, false))
+                .request()
+                .headers();
+    }
+
+    private static String read(Path secret, String key) throws IOException {
+        if (!Files.exists(secret.resolve(key))) {
+            throw new IOException("the Secret of storage.secretRef is missing, or has no key " + key);
+        }
+        return Files.readString(secret.resolve(key)).strip();
+    }
+
+    private static Element xml(HttpURLConnection response) throws IOException {
+        try (var in = response.getInputStream()) {
+            var parsers = DocumentBuilderFactory.newDefaultInstance();
+            parsers.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+            return parsers.newDocumentBuilder().parse(in).getDocumentElement();
+        } catch (ParserConfigurationException | SAXException e) {
+            throw new IOException(response.getURL().getHost() + " does not answer as S3 does: " + e.getMessage(), e);
+        }
+    }
+
+    /** The text of the first element with that name; empty: there is none. */
+    private static String text(Element parent, String name) {
+        var found = parent.getElementsByTagName(name);
+        return found.getLength() == 0 ? "" : found.item(0).getTextContent();
+    }
+}

@@ -1,0 +1,106 @@
+package io.claudeflow.swarm.operator.backup;
+
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.backup.BackupPart;
+import io.claudeflow.swarm.mesh.backup.PartTransfer;
+import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Makes one backup. */
+final class Backup {
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    private final BackupStore store;
+    private final Services services;
+    private final Consumer<String> progress;
+    private final Duration patience;
+    private final List<String> gaps = new ArrayList<>();
+
+    /** @param patience how long a service that fails is asked again */
+    Backup(BackupStore store, Services services, Consumer<String> progress, Duration patience) {
+        this.store = store;
+        this.services = services;
+        this.progress = progress;
+        this.patience = patience;
+    }
+
+    /** Returns a sentence for each part that is not current. Throws if there is no backup. */
+    List<String> make(BackupId id, ClusterNames swarm, Set<BackupPart> parts) throws IOException, InterruptedException {
+        var file = store.scratch("partial");
+        try {
+            try (var out = new BackupFile.Writer(file)) {
+                for (var part : parts.stream().sorted().toList()) {
+                    save(part, id, out);
+                }
+                if (gaps.size() == parts.size()) {
+                    throw new IOException("no service has answered: " + String.join(" ", gaps));
+                }
+                out.finish(id, swarm);
+            }
+            progress.accept("checking and storing the file");
+            store.add(id, file);
+            return gaps;
+        } finally {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    private void save(BackupPart part, BackupId id, BackupFile.Writer out) throws IOException, InterruptedException {
+        long end = System.nanoTime() + patience.toNanos();
+        while (true) {
+            try {
+                export(part, out);
+                return;
+            } catch (SwarmException e) {
+                if (System.nanoTime() - end >= 0) {
+                    gaps.add("The " + part.word() + " could not be read (" + e.getMessage() + "), and "
+                            + copy(part, id, out));
+                    return;
+                }
+                Thread.sleep(PAUSE);
+            }
+        }
+    }
+
+    private void export(BackupPart part, BackupFile.Writer out) throws IOException {
+        progress.accept("saving the " + part.word());
+        out.begin(part);
+        long items = 0;
+        long bytes = 0;
+        for (var cursor = ""; cursor != null;) {
+            var page = services.ask(part, new PartTransfer.Export(cursor));
+            out.page(page.bytes());
+            items += page.items();
+            bytes += page.bytes().length;
+            progress.accept("saving the " + part.word() + ", " + (bytes >> 20) + " MiB so far");
+            cursor = page.next();
+        }
+        out.end(part, items, null);
+    }
+
+    /** Takes the part from the previous backup of this SwarmCluster, so that the newest one is always the best. Says what it did. */
+    private String copy(BackupPart part, BackupId id, BackupFile.Writer out) throws IOException {
+        var previous = store.list().keySet().stream().filter(other -> other.swarm().equals(id.swarm())).findFirst();
+        if (previous.isEmpty()) {
+            return "is left out.";
+        }
+        try (var file = store.open(previous.get().toString())) {
+            var stored = file.part(part);
+            if (stored == null) {
+                return "is left out.";
+            }
+            out.begin(part);
+            file.pages(part, (page, _) -> out.page(page));
+            var source = Objects.requireNonNullElse(stored.copiedFrom(), file.manifest().id());
+            out.end(part, stored.items(), source);
+            return "is that of " + source + ".";
+        }
+    }
+}

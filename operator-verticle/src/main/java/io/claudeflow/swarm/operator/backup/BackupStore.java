@@ -1,0 +1,138 @@
+package io.claudeflow.swarm.operator.backup;
+
+import io.claudeflow.swarm.kit.download.S3Storage;
+import io.claudeflow.swarm.kit.text.Sha256;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.DigestInputStream;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the files of a swarm's backups, on the pod's volume or in S3. With S3 the volume holds only the file that is being worked on. */
+public final class BackupStore {
+    private static final String SUFFIX = ".zip";
+
+    private final Path volume;
+    private final @Nullable Bucket bucket;
+
+    /**
+     * @param path {@code bucket/prefix}, without a slash at its end
+     * @param own  {@code namespace/name} of this swarm, the folder of its backups below the path
+     */
+    public record Bucket(S3Storage storage, String path, String own) {
+        /** @param id may begin with the folder of another swarm */
+        String object(String id) {
+            return path + "/" + (id.contains("/") ? id : own + "/" + id) + SUFFIX;
+        }
+    }
+
+    /** @param bucket null: the files stay on the volume */
+    public BackupStore(Path volume, @Nullable Bucket bucket) {
+        this.volume = volume;
+        this.bucket = bucket;
+    }
+
+    /** A file on the volume that is no backup. */
+    Path scratch(String name) throws IOException {
+        return Files.createDirectories(volume).resolve("." + name);
+    }
+
+    /** The sizes of this swarm's backups, the newest first. */
+    SequencedMap<BackupId, Long> list() throws IOException {
+        return list("");
+    }
+
+    /** @param folder {@code namespace/name/} of another swarm; empty: this one */
+    SequencedMap<BackupId, Long> list(String folder) throws IOException {
+        var found = new TreeMap<BackupId, Long>(BackupId.NEWEST_FIRST.thenComparing(BackupId::toString));
+        files(folder).forEach((name, size) -> {
+            if (name.endsWith(SUFFIX)) {
+                BackupId.parse(name.substring(0, name.length() - SUFFIX.length())).ifPresent(id -> found.put(id, size));
+            }
+        });
+        return found;
+    }
+
+    private Map<String, Long> files(String folder) throws IOException {
+        if (bucket != null) {
+            return bucket.storage().list(bucket.path() + "/" + (folder.isEmpty() ? bucket.own() + "/" : folder));
+        }
+        requireOwn(folder);
+        try (var files = Files.list(Files.createDirectories(volume))) {
+            return files
+                    .collect(Collectors.toMap(file -> file.getFileName().toString(), file -> file.toFile().length()));
+        }
+    }
+
+    private static void requireOwn(String id) throws IOException {
+        if (id.contains("/")) {
+            throw new IOException("the backups of another swarm are found only with spec.hiveMind.backup.path");
+        }
+    }
+
+    /** Checks a file and moves it into the store. From S3 it is read back, and deleted again if it differs. */
+    void add(BackupId id, Path file) throws IOException {
+        sync(file);
+        BackupFile.open(file).close();
+        if (bucket == null) {
+            Files.move(file, volume.resolve(id + SUFFIX), StandardCopyOption.ATOMIC_MOVE);
+            sync(volume);
+            return;
+        }
+        var object = bucket.object(id.toString());
+        bucket.storage().put(object, file);
+        if (!Arrays.equals(digest(Files.newInputStream(file)), digest(bucket.storage().open(object)))) {
+            bucket.storage().delete(object);
+            throw new IOException("S3 has returned other bytes for " + object + " than were sent");
+        }
+    }
+
+    private static byte[] digest(InputStream content) throws IOException {
+        try (var in = new DigestInputStream(content, Sha256.digest())) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return in.getMessageDigest().digest();
+        }
+    }
+
+    static void sync(Path path) throws IOException {
+        try (var channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+
+    /** Fetches and checks a backup. */
+    BackupFile open(String id) throws IOException {
+        if (bucket == null) {
+            requireOwn(id);
+            if (!Files.exists(volume.resolve(id + SUFFIX))) {
+                throw new IOException("the backup volume has no such file; see: swarm backup list");
+            }
+            return BackupFile.open(volume.resolve(id + SUFFIX));
+        }
+        var copy = scratch("download");
+        try (var in = bucket.storage().open(bucket.object(id))) {
+            Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
+            return BackupFile.open(copy);
+        } finally {
+            // An open file can still be read.
+            Files.deleteIfExists(copy);
+        }
+    }
+
+    void delete(BackupId id) throws IOException {
+        if (bucket == null) {
+            Files.deleteIfExists(volume.resolve(id + SUFFIX));
+        } else {
+            bucket.storage().delete(bucket.object(id.toString()));
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests. */
+@NullMarked
+package io.claudeflow.swarm.operator.backup;
+
+import org.jspecify.annotations.NullMarked;

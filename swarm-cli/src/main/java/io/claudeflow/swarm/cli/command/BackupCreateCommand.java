@@ -1,0 +1,95 @@
+package io.claudeflow.swarm.cli.command;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.api.v1alpha1.cluster.BackupStatus;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.task.TaskPaths;
+import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code swarm backup create}. */
+@Command(name = "create", description = {"Make a backup now, wait until it is stored and checked, and print its id.",
+    "It is never pruned. The exit code is 1 if it has failed or lacks a part."})
+public final class BackupCreateCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+    @Option(names = "--timeout", paramLabel = "TIME", converter = DurationConverter.class, description = "How long to wait. Default: 30m.")
+    private Duration timeout = Duration.ofMinutes(30);
+
+    public BackupCreateCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try (var api = where.api(context)) {
+            var cluster = where.cluster(api);
+            if (!cluster.text("spec.hiveMind.backupEnabled").equals("true")
+                    || cluster.text("spec.hiveMind.enabled").equals("false")) {
+                throw new SwarmException(ErrorCode.INVALID, "SwarmCluster " + cluster.name()
+                        + " makes no backups; set spec.hiveMind.backupEnabled: true, and do not set spec.hiveMind.enabled: false");
+            }
+            var path = TaskPaths.clusters(cluster.namespace()) + "/" + cluster.name();
+            var request = Instant.now().toString();
+            var patch = JsonNodeFactory.instance.objectNode();
+            patch.putObject("metadata").putObject("annotations").put(BackupStatus.ANNOTATION, request);
+            api.send("PATCH", path, "application/merge-patch+json", patch);
+            return report(await(api, path, request));
+        }
+    }
+
+    /** A later request of somebody else replaces this one, and its backup is at least as new. */
+    private KubeObject await(KubeApi api, String path, String request) throws InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
+        for (var shown = ""; System.nanoTime() - end < 0; Thread.sleep(Duration.ofMillis(200))) {
+            var now = new KubeObject(api.get(path));
+            var answered = now.text("status.backups.request");
+            if (answered.equals(request)
+                    || answered.equals(now.map("metadata.annotations").get(BackupStatus.ANNOTATION))) {
+                return now;
+            }
+            var activity = now.text("status.backups.activity");
+            var state = activity.isEmpty() ? obstacle(now) : activity;
+            if (!state.isEmpty() && !state.equals(shown)) {
+                context.terminal().say(state);
+                shown = state;
+            }
+        }
+        throw new SwarmException(ErrorCode.INDETERMINATE, "there is no backup after " + Durations.format(timeout)
+                + "; it is still wanted, see: swarm backup list");
+    }
+
+    private static String obstacle(KubeObject cluster) {
+        return cluster.conditions()
+                .stream()
+                .filter(condition -> condition.reason().equals("WaitingForBackupPod")
+                        || condition.reason().equals("Restoring"))
+                .findFirst()
+                .map(KubeObject.Condition::message)
+                .orElse("");
+    }
+
+    private int report(KubeObject cluster) {
+        var id = cluster.text("status.backups.requestedBackup");
+        if (!id.isEmpty()) {
+            context.terminal().line(id);
+        }
+        var problem = cluster.condition("BackupReady").filter(ready -> ready.reason().equals("BackupFailed"));
+        problem.ifPresent(ready -> context.terminal().say("swarm: " + ready.message()));
+        return id.isEmpty() || problem.isPresent() ? ExitCode.FAILED : ExitCode.OK;
+    }
+}

@@ -1,0 +1,60 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code swarm knowledge confirm}, {@code dispute} and {@code retract}. */
+public abstract sealed class KnowledgeReviewCommand implements Callable<Integer> {
+    private final CommandContext context;
+    private final String verb;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+    @Parameters(index = "0", paramLabel = "ID", description = "The id of a finding.")
+    private String id = "";
+    @Parameters(index = "1..*", paramLabel = "REASON", description = "Why.")
+    private List<String> reason = new ArrayList<>();
+
+    private KnowledgeReviewCommand(CommandContext context, String verb) {
+        this.context = context;
+        this.verb = verb;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try (var knowledge = where.knowledge(context)) {
+            context.terminal()
+                    .line(id + " is " + knowledge.review(id, verb, String.join(" ", reason)).path("status").asText());
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(name = "confirm", description = "Say that a finding is right. This outweighs the reviews of agents.")
+    public static final class Confirm extends KnowledgeReviewCommand {
+        public Confirm(CommandContext context) {
+            super(context, "confirm");
+        }
+    }
+
+    @Command(name = "dispute", description = "Say that a finding is wrong, and why. This outweighs the reviews of agents.")
+    public static final class Dispute extends KnowledgeReviewCommand {
+        public Dispute(CommandContext context) {
+            super(context, "dispute");
+        }
+    }
+
+    @Command(name = "retract", description = "Take a finding back for good. It is no longer recalled.")
+    public static final class Retract extends KnowledgeReviewCommand {
+        public Retract(CommandContext context) {
+            super(context, "retract");
+        }
+    }
+}
