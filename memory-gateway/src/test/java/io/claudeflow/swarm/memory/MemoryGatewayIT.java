@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.memory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
@@ -292,9 +292,11 @@ class MemoryGatewayIT {
             "vertx_http_server_requests_total{code=\"404\",route=\"GET /v1/memory/{namespace}/{key}\"} ",
             "vertx_eventbus_sent_total{address=\"hivemind.0\",side=\"local\"} ",
             "vertx_pool_in_use{pool_name=\"vert.x-worker-thread\",pool_type=\"worker\"} "}) {
-            assertTrue(metrics.contains("\n" + series), metrics);
+            assertTrue(metrics.contains("\n" + series), series);
         }
-        assertFalse(Pattern.compile("(?i)chosen|127\\.0|\\p{XDigit}{8}-").matcher(metrics).find(), metrics);
+        // Only labels count: a sample's value may be 127.0 or 1.2345678E-4.
+        var unbounded = Pattern.compile("(?i)\\{.*(chosen|127\\.0|\\p{XDigit}{8}-).*}").asPredicate();
+        assertEquals(List.of(), metrics.lines().filter(unbounded).toList());
     }
 
     @Test
