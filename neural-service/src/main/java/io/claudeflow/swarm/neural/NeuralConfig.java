@@ -36,7 +36,8 @@ record NeuralConfig(String cluster, String clusterUid, String host, int monitori
                 settings.optional(MeshVariables.POD_NAME, Replicas.PRIMARY,
                         pod -> Integer.valueOf(pod.substring(pod.lastIndexOf('-') + 1))),
                 settings.duration(NeuralVariables.SYNC_INTERVAL, Duration.ZERO),
-                S3Storage.from(settings, environment, NeuralVariables.PREFIX), Certificates.from(settings, environment),
+                S3Storage.from(settings, environment, NeuralVariables.PREFIX, "spec.neural.storage"),
+                Certificates.from(settings, environment),
                 OtlpTracer.from(settings, "swarm-neural"), TimeoutScale.from(settings));
         settings.check();
         return config;

@@ -51,7 +51,7 @@ public final class BackupVerticle extends ServiceVerticle {
                 settings.port(MeshVariables.MONITORING_PORT, MeshPorts.MONITORING), this::health,
                 new Metrics(List.of()));
         var volume = settings.required(BackupVariables.DATA, Path.of(""), environment::path);
-        var storage = S3Storage.from(settings, environment, BackupVariables.PREFIX);
+        var storage = S3Storage.from(settings, environment, BackupVariables.PREFIX, "spec.hiveMind.backup.storage");
         var path = settings.text(BackupVariables.PATH, "").replaceAll("^s3://|/+$", "");
         settings.check();
 

@@ -99,12 +99,10 @@ public final class OperatorVerticle extends ServiceVerticle {
                     threads().platform(), settings.leaseTimes(), this::leaseLost);
             OperatorMetrics.leading(metrics, heldLease()::holding);
             var swarm = settings.swarm();
-            if (swarm != null) {
-                heldLease().ownedBy(swarm.owner());
-            }
             if (swarm == null) {
                 clusterOperator = new ClusterOperator(settings, opened, threads(), this::fail);
             } else {
+                heldLease().ownedBy(swarm.owner());
                 meshOperator = new MeshOperator(settings, swarm, opened, vertx, threads(), this::fail);
                 OperatorMetrics.backups(metrics, mesh().backups());
             }

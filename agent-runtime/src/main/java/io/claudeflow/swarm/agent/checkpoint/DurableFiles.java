@@ -1,12 +1,11 @@
 package io.claudeflow.swarm.agent.checkpoint;
 
+import io.claudeflow.swarm.kit.io.Fsync;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,25 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class DurableFiles {
     private DurableFiles() {}
 
-    static void file(Path file) throws IOException {
-        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
-    }
-
-    /** Forces the entries of a folder to disk. */
-    static void folder(Path folder) throws IOException {
-        try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
-    }
-
     /** Forces the entries of a folder and of all folders below it to disk. */
     static void folders(Path folder) throws IOException {
         Files.walkFileTree(folder, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult postVisitDirectory(Path found, @Nullable IOException failure) throws IOException {
-                folder(found);
+                Fsync.force(found);
                 return FileVisitResult.CONTINUE;
             }
         });

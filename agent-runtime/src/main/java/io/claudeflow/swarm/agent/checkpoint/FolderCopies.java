@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.agent.checkpoint;
 
+import io.claudeflow.swarm.kit.io.Fsync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -81,9 +82,9 @@ final class FolderCopies {
             }
             DurableFiles.folders(fresh);
             Files.move(fresh, copies.resolve(Long.toString(number)), StandardCopyOption.ATOMIC_MOVE);
-            DurableFiles.folder(copies);
-            DurableFiles.folder(all);
-            DurableFiles.folder(path);
+            Fsync.force(copies);
+            Fsync.force(all);
+            Fsync.force(path);
         } catch (IOException e) {
             DurableFiles.removeIfPossible(fresh);
             throw e;
@@ -118,7 +119,7 @@ final class FolderCopies {
             Files.delete(to);
             link(previous, to);
         } else {
-            DurableFiles.file(to);
+            Fsync.force(to);
         }
     }
 
@@ -128,7 +129,7 @@ final class FolderCopies {
             Files.createLink(to, previous);
         } catch (UnsupportedOperationException | IOException noLinks) {
             Files.copy(previous, to, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
-            DurableFiles.file(to);
+            Fsync.force(to);
         }
     }
 
@@ -147,7 +148,7 @@ final class FolderCopies {
                 Files.createDirectories(target.getParent());
                 var fresh = copies.resolve(NEW + UUID.randomUUID());
                 Files.copy(copy, fresh, StandardCopyOption.COPY_ATTRIBUTES);
-                DurableFiles.file(fresh);
+                Fsync.force(fresh);
                 Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE);
                 restored++;
             }

@@ -49,7 +49,8 @@ public final class HttpTransfer {
         } catch (IOException e) {
             throw new IOException(uri.getHost() + " cannot be reached: " + e, e);
         }
-        if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_NO_CONTENT) {
+        boolean deleted = method.equals("DELETE") && status == HttpURLConnection.HTTP_NO_CONTENT;
+        if (status != HttpURLConnection.HTTP_OK && !deleted) {
             var answer = status + " " + Objects.requireNonNullElse(connection.getResponseMessage(), "");
             var code = s3ErrorCode(connection);
             connection.disconnect();

@@ -28,9 +28,10 @@ import software.amazon.awssdk.utils.http.SdkHttpUtils;
  * An S3 service, addressed in path style. Objects are named {@code bucket/key}. It uses no other credentials than those given, in
  * particular not those of the node.
  *
+ * @param field       of the SwarmCluster that describes it, for error messages
  * @param credentials a mounted Secret, which is read for each request; null: anonymous
  */
-public record S3Storage(String endpoint, String region, @Nullable Path credentials) {
+public record S3Storage(String field, String endpoint, String region, @Nullable Path credentials) {
     /** The ends of the names of a service's variables for it. */
     public static final String REGION = "S3_REGION";
     public static final String ENDPOINT = "S3_ENDPOINT";
@@ -40,13 +41,13 @@ public record S3Storage(String endpoint, String region, @Nullable Path credentia
     private static final int PART_BYTES = 16 << 20;
 
     /** Reads the variables with that prefix; null: there is no region among them. */
-    public static @Nullable S3Storage from(Settings settings, Environment environment, String prefix) {
+    public static @Nullable S3Storage from(Settings settings, Environment environment, String prefix, String field) {
         var region = settings.text(prefix + REGION, "");
         var endpoint = settings.text(prefix + ENDPOINT, "https://s3." + region + ".amazonaws.com");
         var credentials = settings.text(prefix + CREDENTIALS, "");
         return region.isEmpty()
                 ? null
-                : new S3Storage(endpoint, region, credentials.isEmpty() ? null : environment.path(credentials));
+                : new S3Storage(field, endpoint, region, credentials.isEmpty() ? null : environment.path(credentials));
     }
 
     /** Throws FileNotFoundException if the object is missing or forbidden. */
@@ -141,9 +142,9 @@ public record S3Storage(String endpoint, String region, @Nullable Path credentia
                 .headers();
     }
 
-    private static String read(Path secret, String key) throws IOException {
+    private String read(Path secret, String key) throws IOException {
         if (!Files.exists(secret.resolve(key))) {
-            throw new IOException("the Secret of storage.secretRef is missing, or has no key " + key);
+            throw new IOException("the Secret of " + field + ".secretRef is missing, or has no key " + key);
         }
         return Files.readString(secret.resolve(key)).strip();
     }

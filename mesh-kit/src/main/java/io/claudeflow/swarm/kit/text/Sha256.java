@@ -1,17 +1,29 @@
 package io.claudeflow.swarm.kit.text;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** SHA-256 of text in UTF-8. */
+/** SHA-256 of text in UTF-8, and of streams. */
 public final class Sha256 {
     private Sha256() {}
 
     /** As 64 lower-case hexadecimal digits. */
     public static String hex(String text) {
         return HexFormat.of().formatHex(digest().digest(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Reads a stream to its end, and closes it. */
+    public static String hex(InputStream content) throws IOException {
+        try (var in = new DigestInputStream(content, digest())) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return HexFormat.of().formatHex(in.getMessageDigest().digest());
+        }
     }
 
     /** For content that comes in parts. */

@@ -13,10 +13,8 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -106,12 +104,9 @@ final class BackupFile implements Closeable {
     }
 
     private static void check(ZipFile zip, String name, Part part) throws IOException {
-        var digest = Sha256.digest();
-        try (var in = new DigestInputStream(zip.getInputStream(entry(zip, part.entry())), digest)) {
-            if (in.transferTo(OutputStream.nullOutputStream()) != part.bytes()
-                    || !HexFormat.of().formatHex(digest.digest()).equals(part.sha256())) {
-                throw new ZipException("its part '" + name + "' has a wrong SHA-256");
-            }
+        var entry = entry(zip, part.entry());
+        if (entry.getSize() != part.bytes() || !Sha256.hex(zip.getInputStream(entry)).equals(part.sha256())) {
+            throw new ZipException("its part '" + name + "' has a wrong SHA-256");
         }
     }
 

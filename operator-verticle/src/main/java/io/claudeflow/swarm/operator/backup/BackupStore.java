@@ -1,16 +1,12 @@
 package io.claudeflow.swarm.operator.backup;
 
 import io.claudeflow.swarm.kit.download.S3Storage;
+import io.claudeflow.swarm.kit.io.Fsync;
 import io.claudeflow.swarm.kit.text.Sha256;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.DigestInputStream;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -81,31 +77,18 @@ public final class BackupStore {
 
     /** Checks a file and moves it into the store. From S3 it is read back, and deleted again if it differs. */
     void add(BackupId id, Path file) throws IOException {
-        sync(file);
+        Fsync.force(file);
         BackupFile.open(file).close();
         if (bucket == null) {
             Files.move(file, volume.resolve(id + SUFFIX), StandardCopyOption.ATOMIC_MOVE);
-            sync(volume);
+            Fsync.force(volume);
             return;
         }
         var object = bucket.object(id.toString());
         bucket.storage().put(object, file);
-        if (!Arrays.equals(digest(Files.newInputStream(file)), digest(bucket.storage().open(object)))) {
+        if (!Sha256.hex(Files.newInputStream(file)).equals(Sha256.hex(bucket.storage().open(object)))) {
             bucket.storage().delete(object);
             throw new IOException("S3 has returned other bytes for " + object + " than were sent");
-        }
-    }
-
-    private static byte[] digest(InputStream content) throws IOException {
-        try (var in = new DigestInputStream(content, Sha256.digest())) {
-            in.transferTo(OutputStream.nullOutputStream());
-            return in.getMessageDigest().digest();
-        }
-    }
-
-    static void sync(Path path) throws IOException {
-        try (var channel = FileChannel.open(path)) {
-            channel.force(true);
         }
     }
 

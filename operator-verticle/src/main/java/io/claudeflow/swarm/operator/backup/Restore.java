@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.backup;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.io.Fsync;
 import io.claudeflow.swarm.mesh.backup.BackupOrder;
 import io.claudeflow.swarm.mesh.backup.BackupPart;
 import io.claudeflow.swarm.mesh.backup.PartTransfer;
@@ -86,7 +87,7 @@ final class Restore {
 
     private void begin(Path marker, String id) throws IOException {
         var partial = Files.writeString(store.scratch("partial"), id);
-        BackupStore.sync(partial);
+        Fsync.force(partial);
         Files.move(partial, marker, StandardCopyOption.ATOMIC_MOVE);
     }
 

@@ -26,34 +26,42 @@ import java.util.function.Function;
  * @param key of the token itself
  * @param content derives the Secret's data from the token
  */
-record RandomSecret(String name, String component, String key, Function<String, Map<String, String>> content) {
+record RandomSecret(String name, String component, String key, Function<String, Map<String, String>> content,
+        Lifetime lifetime) {
     private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** What becomes of a Secret when its SwarmCluster is deleted. */
+    enum Lifetime {
+        /** It is deleted too. */
+        OWNED,
+        /** It is deleted too, unless it has lost its owner earlier: the backups of that time may still need it. */
+        OWNED_UNLESS_KEPT,
+        /** It has no owner and stays. The next SwarmCluster of that name takes it as it is. */
+        KEPT
+    }
 
     /** Secret with which the hive-mind's replicas authenticate to each other. */
     static RandomSecret peer(ClusterNames names) {
-        return new RandomSecret(names.peerSecret(), Labels.HIVEMIND, "token", token -> Map.of("token", token));
+        return new RandomSecret(names.peerSecret(), Labels.HIVEMIND, "token", token -> Map.of("token", token),
+                Lifetime.OWNED);
     }
 
     /** The memory gateway's password and the Redis users. */
     static RandomSecret memory(String name) {
         return new RandomSecret(name, Labels.MEMORY, MemoryVariables.PASSWORD,
                 password -> Map.of(MemoryVariables.PASSWORD, password, MemoryObjects.USERS, RedisUsers.acl(password),
-                        MemoryObjects.REPLICA, RedisUsers.replica(password)));
+                        MemoryObjects.REPLICA, RedisUsers.replica(password)),
+                Lifetime.OWNED);
     }
 
-    /** Key that encrypts values of the memory, unless the spec names a Secret. */
-    static RandomSecret memoryKey(ClusterNames names) {
-        return new RandomSecret(names.memoryKey(), Labels.MEMORY, MemoryKeys.NAME, key -> Map.of(MemoryKeys.NAME, key));
+    /** Key that encrypts values of the memory, unless the spec names a Secret. Backups are of no use without it. */
+    static RandomSecret memoryKey(ClusterNames names, boolean backups) {
+        return new RandomSecret(names.memoryKey(), Labels.MEMORY, MemoryKeys.NAME, key -> Map.of(MemoryKeys.NAME, key),
+                backups ? Lifetime.KEPT : Lifetime.OWNED_UNLESS_KEPT);
     }
 
     ApplyResult<Secret> apply(SwarmCluster cluster, KubernetesClient client) {
-        return apply(cluster, false, client);
-    }
-
-    /**
-     * @param kept whether the Secret has no owner, and so outlives the SwarmCluster. The next one of that name takes it as it is
-     */
-    ApplyResult<Secret> apply(SwarmCluster cluster, boolean kept, KubernetesClient client) {
+        boolean kept = lifetime == Lifetime.KEPT;
         try {
             var before = client.secrets().inNamespace(cluster.getMetadata().getNamespace()).withName(name).get();
             if (before != null && leftFor(cluster, before)) {
@@ -88,9 +96,8 @@ record RandomSecret(String name, String component, String key, Function<String, 
 
     private boolean leftFor(SwarmCluster cluster, Secret secret) {
         var meta = secret.getMetadata();
-        var names = new ClusterNames(meta.getNamespace(), cluster.getMetadata().getName());
-        return name.equals(names.memoryKey()) && meta.getOwnerReferences().isEmpty()
-                && names.cluster().equals(meta.getLabels().get(Labels.CLUSTER));
+        return lifetime != Lifetime.OWNED && meta.getOwnerReferences().isEmpty()
+                && cluster.getMetadata().getName().equals(meta.getLabels().get(Labels.CLUSTER));
     }
 
     ApplyResult<Secret> renewed(Secret before, KubernetesClient client) {

@@ -61,10 +61,7 @@ final class ResourceApplier {
         if (MemoryObjects.wanted(cluster.getSpec())) {
             first.add(() -> secret(RandomSecret.memory(names.memory())));
             if (MemoryKeys.made(cluster.getSpec())) {
-                // Backups are of no use without the key of their encrypted entries.
-                first.add(() -> note(RandomSecret.memoryKey(names)
-                        .apply(cluster, BackupSettings.of(cluster).enabled(), context.getClient()), "Secret",
-                        names.memoryKey()));
+                first.add(() -> secret(RandomSecret.memoryKey(names, BackupSettings.of(cluster).enabled())));
             }
         }
         objects.mesh().stream().filter(object -> !later(object)).forEach(object -> first.add(() -> one(object)));

@@ -197,7 +197,8 @@ class BackupTest {
                     .build();
             s3.start();
             try {
-                var storage = new S3Storage("http://127.0.0.1:" + s3.getPort(), "us-east-1", secret);
+                var storage = new S3Storage("spec.hiveMind.backup.storage", "http://127.0.0.1:" + s3.getPort(),
+                        "us-east-1", secret);
                 var store = new BackupStore(volume, new BackupStore.Bucket(storage, "bucket/größe+1", "team/demo"));
                 backUp(store, 0);
                 assertTrue(store.list().firstEntry().getValue() > 16 << 20, "it takes several parts");

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.adapter.raft;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import io.claudeflow.swarm.hivemind.ledger.RestoredLedger;
+import io.claudeflow.swarm.kit.io.Fsync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ final class FirstImage {
         var partial = Files.createDirectories(config.data()).resolve("first-image.new");
         SnapshotFiles.write(RestoredLedger.of(saved, config.epoch(), Instant.now()), partial);
         Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-        ReplicaVolume.force(config.data());
+        Fsync.force(config.data());
     }
 
     LedgerImage read() throws IOException {

@@ -2,12 +2,11 @@ package io.claudeflow.swarm.hivemind.adapter.raft;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.io.Fsync;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -184,7 +183,7 @@ final class ReplicaVolume {
             }
             Files.createDirectories(removed);
             Files.move(log, removed.resolve("peer-" + peer), StandardCopyOption.ATOMIC_MOVE);
-            force(removed);
+            Fsync.force(removed);
         }
     }
 
@@ -223,9 +222,9 @@ final class ReplicaVolume {
         try (var out = Files.newOutputStream(temporary)) {
             properties.store(out, null);
         }
-        force(temporary);
+        Fsync.force(temporary);
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        force(file.resolveSibling("."));
+        Fsync.force(file.resolveSibling("."));
     }
 
     /** Whether too little space is left for new tasks. Blocks on the disk. */
@@ -237,12 +236,5 @@ final class ReplicaVolume {
             throw new IOException("the file system does not say how large it is");
         }
         return folder.getUsableSpace() < Math.min(total / 10, ENOUGH_BYTES);
-    }
-
-    /** Forces a file's content, or a folder's entries, to the disk, so that they survive a power failure. */
-    static void force(Path path) throws IOException {
-        try (var channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
     }
 }

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.adapter.raft;
 
 import io.claudeflow.swarm.hivemind.codec.SnapshotCodec;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
+import io.claudeflow.swarm.kit.io.Fsync;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -73,7 +74,7 @@ final class SnapshotFiles {
         try (var out = new BufferedOutputStream(Files.newOutputStream(file), BUFFER)) {
             SnapshotCodec.write(image, out);
         }
-        ReplicaVolume.force(file);
+        Fsync.force(file);
     }
 
     /** Writes a snapshot and returns its index, or Ratis' invalid index when nothing was applied yet. */
@@ -93,7 +94,7 @@ final class SnapshotFiles {
             write(image, temporary);
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             md5 = MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
-            ReplicaVolume.force(file.resolveSibling("."));
+            Fsync.force(file.resolveSibling("."));
         } catch (IOException | RuntimeException e) {
             // The next snapshot has another name: on a full volume each leftover would leave less space for the next.
             Files.deleteIfExists(temporary);

@@ -15,6 +15,7 @@ import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
 import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
+import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -155,6 +157,30 @@ class RotationIT {
             var id = id(n);
             assertEquals(value(n), first.ask(() -> first.store.read(id)).orElseThrow().entry().value());
         }
+    }
+
+    @Test
+    void entriesThatARestoreHasWrittenWithOlderKeysAreRenewedOnceTheirKeysAreThere() {
+        first.have(NEW, OLD);
+        now = now.plus(Keyring.SETTLING);
+        first.ask(first.rotation::start);
+        Awaitility.await()
+                .until(() -> first.ask(() -> Future.succeededFuture(first.rotation.progress()))
+                        .equals(new MemoryReply.Encryption(true, true, 0)));
+        var versions = IntStream.of(0, 1)
+                .mapToLong(n -> first.ask(() -> first.store.read(id(n))).orElseThrow().version())
+                .toArray();
+        second.write(0, versions[0]);
+        second.have(LOST);
+        second.write(1, versions[1]);
+        assertEquals(Set.of(NEW.id(), OLD.id(), LOST.id()), first.needed());
+
+        first.rotation.again();
+        Awaitility.await()
+                .until(() -> first.needed().equals(Set.of(NEW.id(), LOST.id())) && first.rotation.outdated() == 1);
+        first.have(NEW, OLD, LOST);
+
+        Awaitility.await().until(() -> first.needed().equals(Set.of(NEW.id())));
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.StepDuration;
 import io.claudeflow.swarm.mesh.neural.NeuralCommand;
 import io.claudeflow.swarm.neural.assignment.CostTable;
+import io.claudeflow.swarm.neural.assignment.RecentSteps;
 import io.claudeflow.swarm.neural.inference.InferenceService;
 import io.claudeflow.swarm.neural.model.BuiltInModels;
 import io.claudeflow.swarm.neural.model.ModelRegistry;
@@ -14,23 +15,18 @@ import io.claudeflow.swarm.neural.training.Dataset;
 import io.claudeflow.swarm.neural.training.OutcomeDataset;
 import io.claudeflow.swarm.neural.work.Deadline;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Turns the durations of the swarm's steps into samples, and what was learned from them into costs for the scheduler. Blocks. */
 public final class SchedulerCosts {
-    /** As many as a leader keeps. */
-    private static final int KEPT = 1_000;
     private static final String MODEL = BuiltInModels.TASK_COSTS;
 
     private final HivemindLeader hivemind;
     private final ModelRegistry models;
     private final SampleStore samples;
     private final InferenceService inference;
+    private final RecentSteps recent = new RecentSteps();
     private List<StepDuration> steps = List.of();
-    private List<StepDuration> lastRead = List.of();
-    private List<StepDuration> ofEarlierLeaders = List.of();
 
     public SchedulerCosts(HivemindLeader hivemind, ModelRegistry models, SampleStore samples,
             InferenceService inference) {
@@ -42,14 +38,7 @@ public final class SchedulerCosts {
 
     void collect() {
         var read = hivemind.ask(new HivemindCommand.ReadDurations(), HivemindReply.StepDurations.class).await().steps();
-        // A new leader begins its list anew, and its few steps must not replace all earlier ones.
-        if (read.size() < KEPT && Collections.indexOfSubList(read, lastRead) != 0) {
-            ofEarlierLeaders = steps;
-        }
-        lastRead = read;
-        var now = Stream.concat(ofEarlierLeaders.stream(), read.stream())
-                .skip(Math.max(0, ofEarlierLeaders.size() + read.size() - KEPT))
-                .toList();
+        var now = recent.update(read);
         if (now.size() >= OutcomeDataset.FEWEST && !now.equals(steps)) {
             models.serve(models.find(MODEL, null), null).await();
             samples.replace(MODEL, new OutcomeDataset(now.stream()

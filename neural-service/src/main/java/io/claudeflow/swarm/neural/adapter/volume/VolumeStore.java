@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.io.Fsync;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.neural.model.Limits;
@@ -13,7 +14,6 @@ import io.claudeflow.swarm.neural.port.ModelStore;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -168,18 +168,12 @@ public final class VolumeStore implements ModelStore {
     }
 
     private Path publish(Path partial, Path file) throws IOException {
-        sync(partial);
+        Fsync.force(partial);
         Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
         for (var folder = file.getParent(); folder != null && folder.startsWith(root); folder = folder.getParent()) {
-            sync(folder);
+            Fsync.force(folder);
         }
         return file;
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (var channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 
     private static void remove(Path path) {

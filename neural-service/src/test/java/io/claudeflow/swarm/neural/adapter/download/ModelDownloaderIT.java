@@ -33,8 +33,9 @@ class ModelDownloaderIT {
             s3.start();
             try {
                 var downloader = new ModelDownloader(folder,
-                        new S3Storage("http://127.0.0.1:" + s3.getPort() + "/", "us-east-1", folder));
-                assertFails(downloader, key, "has no key accessKey");
+                        new S3Storage("spec.neural.storage", "http://127.0.0.1:" + s3.getPort() + "/", "us-east-1",
+                                folder));
+                assertFails(downloader, key, "spec.neural.storage.secretRef is missing, or has no key accessKey");
                 Files.writeString(folder.resolve("accessKey"), "me\n");
                 Files.writeString(folder.resolve("secretKey"), "wrong");
                 assertFails(downloader, key, "answers 403");
