@@ -5,10 +5,8 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.neural.Tensor;
 import io.claudeflow.swarm.neural.model.Engine;
 import io.claudeflow.swarm.neural.work.Deadline;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -68,19 +66,9 @@ final class Batcher {
         if (runners == 0 || session != null && runners < parallelism
                 && waiting.size() * Math.max(1, request.rows()) >= maxBatch) {
             runners++;
-            startRunner();
-        }
-        return request.result().future();
-    }
-
-    /** An event loop first queues the requests that it has already received, because waking a thread costs more than a small inference. */
-    private void startRunner() {
-        var context = Vertx.currentContext();
-        if (context != null && Context.isOnEventLoopThread()) {
-            context.runOnContext(_ -> threads.execute(this::runNext));
-        } else {
             threads.execute(this::runNext);
         }
+        return request.result().future();
     }
 
     /** Runs one batch and gives the thread back, so that busy models take turns. */
