@@ -74,9 +74,11 @@ public record Tensor(String name, DataType datatype, long[] shape, byte[] data) 
 
     /** The index of the first floating-point element that passes a test; -1 if there is none, as in tensors of other types. */
     public int indexOf(DoublePredicate test) {
-        var rest = buffer();
-        for (int at = 0; datatype.floating() && rest.hasRemaining(); at++) {
-            if (test.test(datatype == DataType.FP32 ? rest.getFloat() : datatype.get(rest).doubleValue())) {
+        var all = buffer();
+        int count = datatype.floating() ? data.length / datatype.bytes() : 0;
+        for (int at = 0; at < count; at++) {
+            // With an index, and without a position to advance, the loop for the usual type is several times as fast.
+            if (test.test(datatype == DataType.FP32 ? all.getFloat(at * Float.BYTES) : datatype.get(all).doubleValue())) {
                 return at;
             }
         }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.kit.trace;
 
+import java.util.stream.IntStream;
 import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,10 @@ public record TraceContext(String traceId, String spanId, boolean sampled) {
     public static final String HEADER = "traceparent";
 
     private static final int HEADER_LENGTH = 55;
+    private static final int NO_DIGIT = 16;
+    private static final int[] VALUES = IntStream.rangeClosed(0, 'f')
+            .map(c -> HexFormat.isHexDigit(c) && !Character.isUpperCase(c) ? HexFormat.fromHexDigit(c) : NO_DIGIT)
+            .toArray();
 
     public TraceContext {
         if (!isId(traceId, 32) || !isId(spanId, 16)) {
@@ -65,17 +70,23 @@ public record TraceContext(String traceId, String spanId, boolean sampled) {
 
     /** Without streams and patterns, because every request on the bus comes through here twice. */
     private static boolean isId(String text, int digits) {
-        boolean hex = text.length() == digits;
-        boolean zero = true;
-        for (int at = 0; hex && at < digits; at++) {
-            hex = isLowerHex(text.charAt(at));
-            zero &= text.charAt(at) == '0';
+        if (text.length() != digits) {
+            return false;
         }
-        return hex && !zero;
+        int highest = 0;
+        for (int at = 0; at < digits; at++) {
+            highest = Math.max(highest, value(text.charAt(at)));
+        }
+        return highest > 0 && highest < NO_DIGIT;
     }
 
     private static boolean isLowerHex(char c) {
-        return HexFormat.isHexDigit(c) && !Character.isUpperCase(c);
+        return value(c) < NO_DIGIT;
+    }
+
+    /** By a table, because the processor cannot predict whether the next one of random digits is a letter. */
+    private static int value(char c) {
+        return c < VALUES.length ? VALUES[c] : NO_DIGIT;
     }
 
     /** 16 digits, not all zero. IDs are no secrets. */
