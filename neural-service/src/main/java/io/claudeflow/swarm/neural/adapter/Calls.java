@@ -23,13 +23,13 @@ public final class Calls {
     }
 
     /**
-     * Starts the work. The future completes on the present Vert.x context, by the deadline at the latest.
+     * Starts the work. The future completes on any thread, by the deadline at the latest.
      *
      * @param parent null: no span is recorded, because there are too many such requests
      */
     public <T> Future<T> run(String name, @Nullable TraceContext parent, Deadline deadline, Supplier<Future<T>> work) {
         var span = parent != null && parent.sampled() ? tracer.start("neural " + name, parent, Map.of()) : null;
-        var answer = within(deadline, Future.succeededFuture().compose(_ -> work.get()));
+        var answer = limited(deadline, Future.succeededFuture().compose(_ -> work.get()));
         return span == null
                 ? answer
                 : answer.onComplete(_ -> span.end(), cause -> span.fail(String.valueOf(cause.getMessage())));
@@ -37,14 +37,25 @@ public final class Calls {
 
     /** The result of the work, on the present Vert.x context and by the deadline at the latest. */
     public <T> Future<T> within(Deadline deadline, Future<T> work) {
-        var context = vertx.getOrCreateContext();
+        return onContext(limited(deadline, work));
+    }
+
+    private <T> Future<T> limited(Deadline deadline, Future<T> work) {
         var answer = Promise.<T>promise();
         long timer = vertx.setTimer(deadline.millis(), _ -> answer.tryFail(deadline.exceeded()));
-        work.onComplete(result -> context.runOnContext(_ -> {
+        work.onComplete(result -> {
             if (vertx.cancelTimer(timer)) {
                 answer.handle(result);
             }
-        }));
+        });
+        return answer.future();
+    }
+
+    /** The same result on the present Vert.x context. A reply on the bus does not need that, and is faster without it. */
+    public <T> Future<T> onContext(Future<T> result) {
+        var context = context();
+        var answer = Promise.<T>promise();
+        result.onComplete(done -> context.runOnContext(_ -> answer.handle(done)));
         return answer.future();
     }
 

@@ -102,15 +102,15 @@ public final class GrpcApiServer implements Handler<HttpServerRequest> {
                             : Deadline.USUAL);
                     call.errorHandler(_ -> deadline.cancel());
                     var parent = call.headers().get(TraceContext.HEADER);
-                    calls.run(name, parent == null ? null : TraceContext.parse(parent), deadline, () -> {
+                    var answer = calls.run(name, parent == null ? null : TraceContext.parse(parent), deadline, () -> {
                         var agent = name.startsWith("Model")
                                 ? Calls.agent(callers.of(BearerToken.require(call.headers())))
                                 : null;
                         return call.last()
                                 .compose(request -> method.answer(Objects.requireNonNullElse(request, kind), agent,
                                         deadline));
-                    })
-                            .compose(call.response()::end, cause -> refuse(call.response(), cause))
+                    });
+                    calls.onContext(answer).compose(call.response()::end, cause -> refuse(call.response(), cause))
                             .onFailure(cause -> LOG.atDebug().setCause(cause).log("answer not sent"));
                 });
     }
