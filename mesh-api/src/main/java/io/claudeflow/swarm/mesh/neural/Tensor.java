@@ -78,7 +78,8 @@ public record Tensor(String name, DataType datatype, long[] shape, byte[] data) 
         int count = datatype.floating() ? data.length / datatype.bytes() : 0;
         for (int at = 0; at < count; at++) {
             // With an index, and without a position to advance, the loop for the usual type is several times as fast.
-            if (test.test(datatype == DataType.FP32 ? all.getFloat(at * Float.BYTES) : datatype.get(all).doubleValue())) {
+            if (test.test(
+                    datatype == DataType.FP32 ? all.getFloat(at * Float.BYTES) : datatype.get(all).doubleValue())) {
                 return at;
             }
         }

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.kit.trace;
 
-import java.util.stream.IntStream;
 import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**

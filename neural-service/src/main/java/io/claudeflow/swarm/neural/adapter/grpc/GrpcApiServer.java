@@ -110,7 +110,8 @@ public final class GrpcApiServer implements Handler<HttpServerRequest> {
                                 .compose(request -> method.answer(Objects.requireNonNullElse(request, kind), agent,
                                         deadline));
                     });
-                    calls.onContext(answer).compose(call.response()::end, cause -> refuse(call.response(), cause))
+                    calls.onContext(answer)
+                            .compose(call.response()::end, cause -> refuse(call.response(), cause))
                             .onFailure(cause -> LOG.atDebug().setCause(cause).log("answer not sent"));
                 });
     }
