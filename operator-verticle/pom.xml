@@ -20,7 +20,6 @@
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-rbac</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-coordination</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-autoscaling</artifactId></dependency>
-    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-metrics</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-jdk</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId><scope>runtime</scope></dependency>

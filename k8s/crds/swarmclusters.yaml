@@ -719,6 +719,21 @@ spec:
                     maxLength: 1024
                     pattern: ^https?://[^?#@ ]+$
                     type: string
+                  secretRef:
+                    description: 'A Secret with the credentials for prometheusUrl:
+                      a bearer token under the key token, or username and password.'
+                    properties:
+                      key:
+                        description: 'Key in the Secret; default: the one that its
+                          reader expects.'
+                        type: string
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        type: string
+                    required:
+                    - name
+                    type: object
                   targetUtilization:
                     description: Share of busy agents to aim at, in percent, 1 to
                       100. Default 80, or none with prediction.

@@ -1,8 +1,10 @@
 package io.claudeflow.swarm.autoscaler;
 
 import io.claudeflow.swarm.autoscaler.adapter.BusApiServer;
+import io.claudeflow.swarm.autoscaler.adapter.ForecastRegister;
 import io.claudeflow.swarm.autoscaler.adapter.HttpApiServer;
 import io.claudeflow.swarm.autoscaler.adapter.NeuralForecasts;
+import io.claudeflow.swarm.autoscaler.adapter.PrometheusCredentials;
 import io.claudeflow.swarm.autoscaler.adapter.PrometheusQueries;
 import io.claudeflow.swarm.autoscaler.decision.Autoscaler;
 import io.claudeflow.swarm.autoscaler.decision.DecisionLog;
@@ -15,8 +17,10 @@ import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
 import io.claudeflow.swarm.kit.tls.Certificates;
+import io.claudeflow.swarm.mesh.autoscaler.AutoscalerVariables;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
+import io.claudeflow.swarm.mesh.hivemind.HivemindLeader;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
 import io.claudeflow.swarm.mesh.token.CredentialsFeed;
 import io.claudeflow.swarm.mesh.token.JwtVerifier;
@@ -39,6 +43,7 @@ public final class AutoscalerVerticle extends ServiceVerticle {
         var host = settings.text(MeshVariables.POD_IP);
         var certificates = Certificates.from(settings, environment);
         int monitoringPort = settings.port(MeshVariables.MONITORING_PORT, MeshPorts.MONITORING);
+        var secret = environment.variables().get(AutoscalerVariables.PROMETHEUS_SECRET);
         settings.check();
 
         var clock = InstantSource.system();
@@ -50,7 +55,15 @@ public final class AutoscalerVerticle extends ServiceVerticle {
         var bus = new Bus(vertx);
         var busApi = new BusApiServer(vertx, clusterUid, autoscaler,
                 sample -> trace.observe(seconds.getAsDouble(), sample));
-        var prometheus = new PrometheusQueries(vertx, autoscaler::report);
+        var prometheus = new PrometheusQueries(
+                vertx, secret == null
+                        ? null
+                        : new PrometheusCredentials(environment.path(secret),
+                                environment.variables()
+                                        .getOrDefault(AutoscalerVariables.PROMETHEUS_TOKEN_KEY, "token")),
+                autoscaler::report);
+        var hivemind = new HivemindLeader(bus, clusterUid);
+        var register = new ForecastRegister(vertx, hivemind, autoscaler, clock);
         var neural = new NeuralForecasts(vertx, bus, clusterUid, autoscaler, log);
         var callers = new CallerAuthenticator(cluster, new JwtVerifier(clock), clock);
         var credentials = new CredentialsFeed(bus, clusterUid, callers);
@@ -60,11 +73,13 @@ public final class AutoscalerVerticle extends ServiceVerticle {
 
         steps.server("monitoring", monitoring::listen)
                 .step("credentials", credentials::start, _ -> credentials.stop(), callers::known)
+                .step("hive-mind", hivemind::start, _ -> hivemind.stop())
                 .step("bus", busApi::start, _ -> busApi.stop())
                 .step("prometheus", Future::succeededFuture, _ -> prometheus.close())
                 .every("sources", Duration.ofSeconds(Forecaster.STEP), () -> busApi.policy().ifPresent(policy -> {
                     prometheus.poll(policy);
                     neural.poll(policy);
+                    register.sync(policy);
                 }))
                 .server("http", () -> http.listen(host, certificates));
     }

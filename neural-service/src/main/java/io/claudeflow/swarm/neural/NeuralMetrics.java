@@ -26,7 +26,7 @@ final class NeuralMetrics implements InferenceMetrics, SyncMetrics {
     static final List<Family> FAMILIES = List.of(DURATION, FAILURES, SYNC, REFUSED);
 
     private final Metrics metrics = new Metrics(FAMILIES);
-    /** As labels. A new string for each inference would have to be hashed each time. */
+    /** Label values are cached, because a new string for each inference would have to be hashed each time. */
     private final Map<Integer, String> versions = new ConcurrentHashMap<>();
     private final String acceleration;
 

@@ -153,7 +153,7 @@ public final class NeuralVerticle extends ServiceVerticle {
                 .every("synchronisation", config.primary() ? config.syncInterval() : Duration.ZERO, sync::tick)
                 .server("http", () -> http.listen(config.host(), MeshPorts.NEURAL, config.certificates()))
                 .step("warm-up", () -> {
-                    // If it fails, so does the first model, whose condition says why.
+                    // A failure is ignored here. The first model will fail too, and its condition gives the cause.
                     var _ = vertx.timer(config.timeoutScale().of(WARMUP_MILLIS))
                             .compose(_ -> loaders.run(engine::warmUp));
                     return Future.succeededFuture();

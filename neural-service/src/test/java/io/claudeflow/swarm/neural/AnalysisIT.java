@@ -8,6 +8,7 @@ import io.claudeflow.swarm.mesh.neural.NeuralCommand;
 import io.claudeflow.swarm.mesh.neural.NeuralReply;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -84,6 +85,51 @@ class AnalysisIT {
         assertEquals(1_299 % 288, forecast(1_000, 300, at -> at % 288).get(1)[299], 1e-2);
     }
 
+    private static double week(int day) {
+        return day % 7 < 5 ? 20 : 5;
+    }
+
+    private static List<Integer> anomalies(int length, IntToDoubleFunction value) {
+        return patterns(length, value).anomalies().stream().map(NeuralReply.Anomaly::index).toList();
+    }
+
+    @Test
+    void anOutlierDisturbsNeitherSeasonNorForecast() {
+        IntToDoubleFunction days = day -> day == 10 ? 400 : week(day);
+        assertEquals(7, patterns(140, days).season());
+        assertArrayEquals(new float[]{20, 20, 20, 20, 20, 5, 5}, forecast(140, 7, days).get(1), 0.01f);
+    }
+
+    @Test
+    void growthContinues() {
+        assertArrayEquals(new float[]{1_868, 1_961, 2_059},
+                forecast(60, 3, at -> Math.rint(100 * Math.pow(1.05, at))).get(1), 2);
+    }
+
+    @Test
+    void aSeasonIsFoundInTwoAndAHalfCyclesAndCanBeStatedForFewer() {
+        double[] year = {10, 12, 15, 20, 30, 45, 60, 55, 35, 20, 12, 10};
+        assertArrayEquals(new float[]{60, 55, 35, 20}, forecast(30, 4, at -> year[at % 12]).get(1), 0.01f);
+        var stated = service
+                .post("/v1/forecasts",
+                        Map.of("series", IntStream.range(0, 18).mapToDouble(at -> year[at % 12]).toArray(), "horizon",
+                                2, "season", 12))
+                .ok();
+        assertEquals("seasonal-naive [60.0,55.0]", stated.path("method").asText() + " " + stated.at("/quantiles/0.5"));
+    }
+
+    @Test
+    void anEarlyOutlierHidesNoLaterOne() {
+        assertEquals(List.of(150), anomalies(200, at -> at == 0 || at == 150 ? 0 : 100 + at % 3));
+        assertEquals(List.of(50, 1_500), anomalies(2_000, at -> at == 50 ? 1_000 : at == 1_500 ? 400 : 100 + at % 3));
+    }
+
+    @Test
+    void aStuckValueIsAnAnomalyAndTheReturnFromASpikeIsNone() {
+        assertEquals(List.of(100), anomalies(140, day -> day >= 100 ? 12 : week(day)));
+        assertEquals(List.of(50), anomalies(61, at -> at == 50 ? 7 : 0));
+    }
+
     @Test
     void theBandOfEightyPercentHoldsAboutAsMany() {
         int inside = 0;
@@ -105,6 +151,7 @@ class AnalysisIT {
             /v1/forecasts   | {'series': [1,2,3,4,5,6,7,8]}                           | 400 | horizon: is missing
             /v1/forecasts   | {'series': [], 'horizon': 1}                            | 400 | series: has 0 elements, allowed are 8 to 100000
             /v1/forecasts   | {'metric': 'queued', 'horizon': 1, 'quantiles': []}     | 400 | quantiles: has 0 elements
+            /v1/forecasts   | {'series': [1,2,3,4,5,6,7,8], 'horizon': 1, 'season': 8} | 400 | season: is 8
             /v1/patterns    | {'series': [1,2,null]}                                  | 400 | series[2]: is null
             /v1/patterns    | {'series': [1,2,3,4,5,6,7,1e999]}                       | 400 | series[7]: is Infinity
             /v1/patterns    | {'series': [1,2,'NaN']}                                 | 400 | series[2]: is

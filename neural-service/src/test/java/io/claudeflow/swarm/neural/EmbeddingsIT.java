@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.neural;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.mesh.neural.NeuralCommand;
 import io.claudeflow.swarm.mesh.neural.NeuralReply;
@@ -15,12 +17,14 @@ import io.claudeflow.swarm.neural.adapter.onnx.GraphBuilder;
 import io.claudeflow.swarm.neural.adapter.onnx.v1.Onnx;
 import io.claudeflow.swarm.neural.model.Signature;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +47,23 @@ class EmbeddingsIT {
 
     @TempDir
     private Path folder = Path.of("");
+
+    /** {@code need_model_clients} of .ci/programs installs the clients. */
+    @Test
+    @EnabledIfEnvironmentVariable(named = "SWARM_TEST_MODEL_CLIENTS", matches = ".+")
+    void theStandardClientsWorkWithTheirDefaults() throws Exception {
+        try (var service = new TestService(folder, model("words", INT64, VOCABULARY))) {
+            service.post("/v1/models/twice/versions", TestService.times(2)).ok();
+            service.post("/v1/models/lower/versions", TestModel.lowerCase()).ok();
+            assertAll(Stream.of("tritonclient.http", "tritonclient.grpc", "kserve", "openai").map(module -> () -> {
+                var client = new ProcessBuilder(System.getenv("SWARM_TEST_MODEL_CLIENTS"), "src/test/python/clients.py",
+                        service.host + ":" + MeshPorts.NEURAL, TestService.PERSON, module).redirectErrorStream(true)
+                        .start();
+                var said = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                assertEquals(0, client.waitFor(), module + ": " + said);
+            }));
+        }
+    }
 
     private DeclaredModel model(String name, int idType, String vocabulary) throws IOException {
         var graph = new GraphBuilder();

@@ -54,7 +54,8 @@ class ProtocolIT {
 
     @Test
     void aLongBodyIsRefused() {
-        service.post("/v2/models/twice/infer", new byte[(4 << 20) + 1]).refused(413, "allowed are 4194304");
+        service.post("/v2/models/twice/infer", new byte[(64 << 20) + 1]).refused(413, "allowed are 67108864");
+        service.post("/v1/forecasts", new byte[(4 << 20) + 1]).refused(413, "allowed are 4194304");
     }
 
     @Test

@@ -184,7 +184,7 @@ final class TestService implements AutoCloseable {
                     .header("Authorization", "Bearer " + token)
                     .method(method, HttpRequest.BodyPublishers.ofByteArray(bytes))
                     .build(), HttpResponse.BodyHandlers.ofString());
-            return new Answer(response.statusCode(), response.body());
+            return OpenApi.checked(method, uri, new Answer(response.statusCode(), response.body()));
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
         }

@@ -117,7 +117,14 @@ class MeshOperatorIT {
         swarm.desire(5);
 
         await().until(() -> swarm.pods().size() == 5 && Objects.equals(5, swarm.cluster().getStatus().replicas()));
-        assertEquals(5, views.list().getItems().getFirst().getStatus().getDesiredReplicas());
+        // Without a metrics server, Kubernetes would warn of the view.
+        var shown = admin.raw("/apis/metrics.k8s.io/v1beta1") == null ? List.of() : List.of(5);
+        await().until(() -> views.list()
+                .getItems()
+                .stream()
+                .map(view -> view.getStatus().getDesiredReplicas())
+                .toList()
+                .equals(shown));
         assertEquals(SwarmClusterStatus.Phase.READY, swarm.cluster().getStatus().phase());
         swarm.patch("{'autoscaling': {'enabled': false}}");
         await().until(() -> views.list().getItems().isEmpty() && swarm.cluster().autoscaling().isEmpty());

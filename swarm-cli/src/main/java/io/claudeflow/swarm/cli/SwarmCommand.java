@@ -38,8 +38,10 @@ import io.claudeflow.swarm.cli.command.MemoryListCommand;
 import io.claudeflow.swarm.cli.command.MemoryPutCommand;
 import io.claudeflow.swarm.cli.command.MemorySearchCommand;
 import io.claudeflow.swarm.cli.command.MemoryWatchCommand;
+import io.claudeflow.swarm.cli.command.ModelAnomaliesCommand;
 import io.claudeflow.swarm.cli.command.ModelCommand;
 import io.claudeflow.swarm.cli.command.ModelDeleteCommand;
+import io.claudeflow.swarm.cli.command.ModelForecastCommand;
 import io.claudeflow.swarm.cli.command.ModelInferCommand;
 import io.claudeflow.swarm.cli.command.ModelListCommand;
 import io.claudeflow.swarm.cli.command.ModelPushCommand;
@@ -150,6 +152,8 @@ final class SwarmCommand implements Callable<Integer> {
                 .addSubcommand(new ModelShowCommand(context))
                 .addSubcommand(new ModelPushCommand(context))
                 .addSubcommand(new ModelInferCommand(context))
+                .addSubcommand(new ModelForecastCommand(context))
+                .addSubcommand(new ModelAnomaliesCommand(context))
                 .addSubcommand(new ModelTrainCommand(context))
                 .addSubcommand(new ModelRoundsCommand(context))
                 .addSubcommand(new ModelRollbackCommand(context))

@@ -24,10 +24,13 @@ public final class PrometheusQueries {
 
     private final Vertx vertx;
     private final BiConsumer<String, Reading> report;
+    private final @Nullable PrometheusCredentials credentials;
     private @Nullable HttpClient client;
 
     /** @param report may block */
-    public PrometheusQueries(Vertx vertx, BiConsumer<String, Reading> report) {
+    public PrometheusQueries(Vertx vertx, @Nullable PrometheusCredentials credentials,
+            BiConsumer<String, Reading> report) {
+        this.credentials = credentials;
         this.vertx = vertx;
         this.report = report;
     }
@@ -48,13 +51,27 @@ public final class PrometheusQueries {
         if (url.isEmpty()) {
             return Future.succeededFuture(new Reading.Missing("its query needs spec.autoscaling.prometheusUrl"));
         }
+        var secret = credentials;
+        return secret == null
+                ? query(url, query, null)
+                : vertx.executeBlocking(secret::authorization)
+                        .compose(header -> query(url, query, header),
+                                cause -> Future
+                                        .succeededFuture(new Reading.Missing(String.valueOf(cause.getMessage()))));
+    }
+
+    private Future<Reading> query(String url, String query, @Nullable String authorization) {
+        var options = new RequestOptions().setTimeout(TIMEOUT_MILLIS);
+        if (authorization != null) {
+            options.putHeader("Authorization", authorization);
+        }
         var http = Objects.requireNonNullElseGet(client, vertx::createHttpClient);
         client = http;
         return Future
                 .succeededFuture(url.replaceFirst("/$", "") + "/api/v1/query?limit=2&query="
                         + URLEncoder.encode(query, StandardCharsets.UTF_8))
                 .compose(address -> http
-                        .request(new RequestOptions().setAbsoluteURI(address).setTimeout(TIMEOUT_MILLIS)))
+                        .request(options.setAbsoluteURI(address)))
                 .compose(request -> request.send().compose(response -> {
                     var body = Buffer.buffer();
                     response.handler(chunk -> body.appendBuffer(chunk, 0,
@@ -67,6 +84,10 @@ public final class PrometheusQueries {
     }
 
     private static Reading reading(int status, Buffer body) {
+        if (status == 401 || status == 403) {
+            return new Reading.Missing("Prometheus answers with status " + status
+                    + "; check the credentials in spec.autoscaling.secretRef");
+        }
         try {
             var answer = Json.MAPPER.readTree(body.getBytes());
             var result = answer.at("/data/result");
@@ -83,7 +104,8 @@ public final class PrometheusQueries {
                     : new Reading.Missing(
                             result.isEmpty() ? "its query has no result" : "its query has several series; use sum()");
         } catch (IOException e) {
-            return new Reading.Missing("prometheusUrl answers with status " + status + ", but not with one series");
+            return new Reading.Missing(
+                    "prometheusUrl answers with status " + status + ", but not with the JSON of a Prometheus query");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.autoscaler.decision;
 
+import io.claudeflow.swarm.autoscaler.forecast.Learned;
 import io.claudeflow.swarm.autoscaler.forecast.Quantiles;
 import io.claudeflow.swarm.autoscaler.metric.Reading;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -14,7 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.DoubleSupplier;
 
-/** What the running service knows. Any thread but an event loop: a decision may take some tenths of a second to fit a model. */
+/** The state of the running service. Do not call it on an event loop, because a decision may take some tenths of a second to fit a model. */
 public final class Autoscaler {
     private final Evaluator evaluator = new Evaluator();
     private final DecisionLog log;
@@ -46,7 +47,7 @@ public final class Autoscaler {
         return decision;
     }
 
-    /** Takes a value from an agent or a person. Throws NotFound unless the policy waits for it. */
+    /** Takes a value from an agent or a person. Throws NotFound unless the policy has a custom metric of that name without a query. */
     public synchronized void push(String name, double value) {
         if (log.latest().isEmpty()) {
             throw new SwarmException(ErrorCode.UNAVAILABLE,
@@ -54,7 +55,8 @@ public final class Autoscaler {
         }
         if (!pushable.contains(name)) {
             throw new SwarmException(ErrorCode.NOT_FOUND,
-                    "spec.autoscaling.metrics has no custom metric '" + name + "' to be sent; it has " + pushable);
+                    "spec.autoscaling.metrics has no custom metric '" + name + "' without a query; you can send "
+                            + pushable);
         }
         report(name, Reading.of(value));
     }
@@ -69,5 +71,13 @@ public final class Autoscaler {
 
     public synchronized void offer(String source, Quantiles forecast) {
         evaluator.forecaster().offer(source, forecast);
+    }
+
+    public synchronized Learned learned(int season) {
+        return evaluator.forecaster().learned(season);
+    }
+
+    public synchronized void restore(Learned learned, long missedSeconds) {
+        evaluator.forecaster().restore(learned, missedSeconds);
     }
 }

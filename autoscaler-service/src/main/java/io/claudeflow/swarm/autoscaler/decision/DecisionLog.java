@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The last 10,000 decisions that say something new: another size or limit, or the same after a minute. Any thread. */
+/** The last 10,000 decisions. One is kept if its size or limit differs from the previous one, or if a minute has passed. Any thread. */
 public final class DecisionLog {
     private static final int KEPT = 10_000;
 
@@ -45,7 +45,7 @@ public final class DecisionLog {
                 .orElseThrow(() -> entries.isEmpty()
                         ? new SwarmException(ErrorCode.UNAVAILABLE, "nothing has been decided yet; try again")
                         : new SwarmException(ErrorCode.NOT_FOUND,
-                                "at: the oldest decision that this autoscaler knows is of "
+                                "at: the oldest decision that this autoscaler knows was made at  "
                                         + entries.element().time()));
     }
 }

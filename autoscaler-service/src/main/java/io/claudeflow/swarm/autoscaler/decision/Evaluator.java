@@ -3,6 +3,7 @@ package io.claudeflow.swarm.autoscaler.decision;
 import io.claudeflow.swarm.autoscaler.forecast.Forecaster;
 import io.claudeflow.swarm.autoscaler.hpa.Stabilizer;
 import io.claudeflow.swarm.autoscaler.metric.MetricStore;
+import io.claudeflow.swarm.autoscaler.metric.ServableLoad;
 import io.claudeflow.swarm.mesh.autoscaler.Fleet;
 import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingDecision;
@@ -10,19 +11,22 @@ import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the largest proposal, and applies each limit in turn. The service and the simulator both decide with it. One thread at a time. */
+/** Takes the largest proposal, and applies each limit in turn. The service and the simulator both use it. One thread at a time. */
 public final class Evaluator {
-    /** After so many seconds without a decision the windows begin anew, because nothing is known of that time. */
+    /** After this many seconds without a decision, the stabilization windows start again, because nothing is known of that time. */
     private static final int GAP = 60;
     private static final int HOURS_OF_A_DAY = 24;
 
     private final MetricStore metrics = new MetricStore();
     private @Nullable Forecaster forecaster;
     private @Nullable Stabilizer stabilizer;
+    private @Nullable ServableLoad servable;
+    private @Nullable LoadSample latest;
 
     /** A size, and the last limit that has changed it. */
     private record Limited(int agents, ScalingDecision.Limit limit) {
@@ -36,22 +40,34 @@ public final class Evaluator {
         return metrics;
     }
 
-    /** It learns from the first call on. */
+    /** The forecaster is created by the first call, so a swarm without a forecast does not pay for its history. */
     public Forecaster forecaster() {
         forecaster = Objects.requireNonNullElseGet(forecaster, Forecaster::new);
         return forecaster;
     }
 
     public void observe(double now, LoadSample sample) {
-        metrics.observe(now, sample);
+        latest = sample;
+        var load = servable == null ? sample : servable.of(sample);
+        metrics.observe(now, load);
         if (forecaster != null) {
-            forecaster.observe(sample);
+            forecaster.observe(load);
         }
     }
 
     public ScalingDecision decide(double now, ScalingPolicy policy, Fleet fleet) {
+        var types = new ServableLoad(fleet.firstSizes().keySet());
+        if (!types.equals(servable)) {
+            servable = types;
+            metrics.restrict(types);
+        }
         var asked = new Proposals(metrics, now, policy, fleet);
-        var proposals = new ArrayList<>(policy.metrics().stream().map(asked::of).toList());
+        var proposals = new ArrayList<ScalingDecision.Proposal>();
+        int useful = 0;
+        for (var metric : policy.metrics()) {
+            proposals.add(asked.of(metric));
+            useful = Math.max(useful, Math.min(agents(proposals.getLast()), asked.mostWithWork(metric)));
+        }
         var forecast = policy.prediction() == null ? null : forecaster().forecast(policy.prediction(), fleet);
         if (forecast != null) {
             proposals.add(asked.forecast(forecaster(), forecast));
@@ -60,6 +76,10 @@ public final class Evaluator {
             proposals.add(asked.warm());
         }
         asked.agentType().ifPresent(proposals::add);
+        int withWork = proposals.stream()
+                .skip(policy.metrics().size())
+                .mapToInt(Evaluator::agents)
+                .reduce(useful, Math::max);
         var largest = Collections.max(proposals,
                 Comparator.comparingInt(one -> Objects.requireNonNullElse(one.agents(), -1)));
         boolean missing = proposals.stream().anyMatch(one -> one.agents() == null);
@@ -68,9 +88,11 @@ public final class Evaluator {
                 : stabilizer;
         stabilizer = windows;
 
-        var result = new Limited(Objects.requireNonNullElse(largest.agents(), 0), ScalingDecision.Limit.NONE)
+        var result = new Limited(agents(largest), ScalingDecision.Limit.NONE)
+                .by(ScalingDecision.Limit.NO_WORK, _ -> withWork)
                 .by(ScalingDecision.Limit.MIN_AGENTS, agents -> Math.max(agents, policy.min()))
                 .by(ScalingDecision.Limit.METRIC_MISSING, agents -> missing ? Math.max(agents, fleet.size()) : agents)
+                .by(ScalingDecision.Limit.MAX_AGENTS, agents -> Math.min(agents, policy.max()))
                 .by(ScalingDecision.Limit.BUDGET,
                         agents -> Math.min(agents, affordable(fleet.budget(), policy.min())))
                 .by(ScalingDecision.Limit.STABILIZATION,
@@ -79,11 +101,20 @@ public final class Evaluator {
                 .by(ScalingDecision.Limit.MANUAL, agents -> fleet.held() ? fleet.size() : agents)
                 .by(ScalingDecision.Limit.MIN_AGENTS, agents -> Math.max(agents, policy.min()))
                 .by(ScalingDecision.Limit.MAX_AGENTS, agents -> Math.min(agents, policy.max()));
+        var message = new ArrayList<>(List.of(message(largest, result.limit(), fleet)));
+        message.addAll(latest == null ? List.of() : types.explain(latest));
         return new ScalingDecision(fleet.size(), fleet.ready(), fleet.budget(), proposals, forecast, result.limit(),
-                result.agents(), message(largest, result.limit(), fleet));
+                result.agents(), String.join("; ", message));
     }
 
-    /** Sets aside what minAgents and the warm ones cost until the month ends; the rest has to last a day. So growth slows as the money runs out. */
+    private static int agents(ScalingDecision.Proposal proposal) {
+        return Objects.requireNonNullElse(proposal.agents(), 0);
+    }
+
+    /**
+     * The largest size that the budget allows. The cost of minAgents and the warm agents is set aside until the month ends, and the rest
+     * has to pay the other agents for a day. So growth slows down as the money runs out.
+     */
     private static int affordable(Fleet.@Nullable Budget budget, int min) {
         if (budget == null || budget.limit() == null || budget.price() <= 0) {
             return Integer.MAX_VALUE;

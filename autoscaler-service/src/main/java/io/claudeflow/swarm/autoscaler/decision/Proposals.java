@@ -5,6 +5,7 @@ import io.claudeflow.swarm.autoscaler.hpa.ReplicaCalculator;
 import io.claudeflow.swarm.autoscaler.metric.MetricStore;
 import io.claudeflow.swarm.autoscaler.metric.Reading;
 import io.claudeflow.swarm.mesh.autoscaler.Fleet;
+import io.claudeflow.swarm.mesh.autoscaler.LedgerMetric;
 import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingDecision;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
@@ -19,6 +20,29 @@ import org.jspecify.annotations.Nullable;
 /** The number of agents that each part of a policy asks for at one moment. */
 record Proposals(MetricStore metrics, double now, ScalingPolicy policy, Fleet fleet) {
     ScalingDecision.Proposal of(ScalingPolicy.Metric metric) {
+        var proposal = calculate(metric);
+        return metric.warning() == null
+                ? proposal
+                : new ScalingDecision.Proposal(proposal.metric(), proposal.agents(),
+                        proposal.detail() + "; " + metric.warning());
+    }
+
+    /**
+     * The largest size that this metric may ask for. Slow steps, errors and busy processors are no work for a further agent, so they add
+     * one only for each step that waits. Utilization keeps a reserve on purpose, and a custom amount announces work from outside.
+     */
+    int mostWithWork(ScalingPolicy.Metric metric) {
+        boolean external = !metric.query().isEmpty() || LedgerMetric.of(metric.name()).isEmpty();
+        if (metric.name().equals(ScalingPolicy.UTILIZATION)
+                || external && metric.kind() == ScalingPolicy.Target.AVERAGE_VALUE) {
+            return Integer.MAX_VALUE;
+        }
+        return metrics.load(now)
+                .map(load -> Math.max(fleet.size(), fleet.ready() + Math.ceilDiv(load.queued(), fleet.slots())))
+                .orElse(fleet.size());
+    }
+
+    private ScalingDecision.Proposal calculate(ScalingPolicy.Metric metric) {
         if (metric.target() <= 0) {
             return missing(metric.name(), "its target has to be above 0");
         }
@@ -38,11 +62,11 @@ record Proposals(MetricStore metrics, double now, ScalingPolicy policy, Fleet fl
         };
     }
 
-    /** Ordinary agents for all running steps, so that the warm ones become free again. */
+    /** Asks for an ordinary agent for each running step, so that the warm agents become free again. */
     ScalingDecision.Proposal warm() {
         return fromLoad("warm",
                 load -> new ScalingDecision.Proposal("warm", withReserves(Math.ceilDiv(load.running(), fleet.slots())),
-                        load.running() + " steps run, " + policy.warm() + " warm agents are to be free"));
+                        load.running() + " steps run, " + policy.warm() + " warm agents should stay free"));
     }
 
     /** Warm agents are part of the reserve, unless steps wait: then they are busy, or cannot take these steps. */
@@ -55,7 +79,7 @@ record Proposals(MetricStore metrics, double now, ScalingPolicy policy, Fleet fl
                                 + forecast.horizonSeconds() + "s, " + load.queued() + " queued"));
     }
 
-    /** A small swarm lacks some types, or the voters of a consensus task, and a single such task moves no metric. */
+    /** Asks for the size that has the type or the voters that a task needs, because a single such task would not move any metric. */
     Optional<ScalingDecision.Proposal> agentType() {
         return metrics.load(now)
                 .stream()
@@ -67,7 +91,7 @@ record Proposals(MetricStore metrics, double now, ScalingPolicy policy, Fleet fl
                         + (wanted.getKey().isEmpty() ? " of any type" : " of type " + wanted.getKey())));
     }
 
-    /** The smallest size that has so many agents of that type; 0: none. */
+    /** The smallest size that has that number of agents of that type, or 0 if no size has. */
     private int firstSize(Map.Entry<String, Integer> wanted) {
         var type = wanted.getKey();
         int agents = wanted.getValue();
@@ -78,7 +102,7 @@ record Proposals(MetricStore metrics, double now, ScalingPolicy policy, Fleet fl
         return agents <= sizes.size() ? sizes.get(agents - 1) : 0;
     }
 
-    /** It ends at 100 %, which may be within the tolerance; so a full swarm with a queue gets at least one more agent. */
+    /** Utilization cannot exceed 100 %, which may be within the tolerance. So a full swarm with a queue gets at least one more agent. */
     private ScalingDecision.Proposal utilization(ScalingPolicy.Metric metric) {
         return fromLoad(metric.name(), load -> {
             var ready = slots(fleet.ready());

@@ -4,18 +4,33 @@ import java.util.DoubleSummaryStatistics;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** Demand and arrivals of the last 36 hours, and the features of each moment. */
+/** The demand and the arrivals of each second of the last 36 hours, and the features from which a regression forecasts. */
 final class DemandHistory {
-    /** How far features look back. */
+    /** How many seconds the features look back. */
     static final int LOOKBACK = 300;
-    private static final int KEPT = 1 << 17;
+    /** The number of seconds that are kept. It is more than the longest season, which is a day. */
+    static final int KEPT = 1 << 17;
+    /** Peaks are those of means over this many seconds, because a shorter peak makes no step late. */
+    private static final int SMOOTHING = 10;
+    private static final int MINUTE = 60;
+    /** The periods, in seconds, over which demand and arrivals are averaged. Each is about twice the previous one. */
+    private static final int[] DEMAND_PERIODS = {1, 5, 15, 30, MINUTE, 2 * MINUTE, LOOKBACK};
+    private static final int[] ARRIVAL_PERIODS = {5, 15, 30, MINUTE};
+    /** A season repeats only roughly, so the features look this many seconds around the same time of the last one. */
+    private static final int SLACK = 30;
+    /** The last season is scaled to today's level, but at most by this factor. */
+    private static final double MOST_SCALED = 3;
+    /** Keeps a quotient or a root of an idle period finite. */
+    private static final double TINY = 0.01;
+    /** {@link #needed} examines a horizon at this many points, which bounds its time. */
+    private static final int POINTS = 32;
 
-    /** Rings of the sums over all seconds before each one. */
+    /** Rings with the sum over all seconds before each one. */
     private final double[] demand = new double[KEPT];
     private final double[] arrivals = new double[KEPT];
     private int now;
 
-    void add(double steps, int arrived) {
+    void add(double steps, double arrived) {
         demand[(now + 1) % KEPT] = demand[now % KEPT] + steps;
         arrivals[(now + 1) % KEPT] = arrivals[now % KEPT] + arrived;
         now++;
@@ -29,23 +44,28 @@ final class DemandHistory {
         return Math.max(0, now - KEPT + 1);
     }
 
-    /** The mean demand of so many seconds before {@code end}. */
+    /** The mean demand in that number of seconds before {@code end}. */
     double mean(int end, int seconds) {
         return sum(demand, end - seconds, end) / seconds;
     }
 
-    /** Of the means of ten seconds each. */
+    /** The mean number of arrivals per second in the last minute. */
+    double arrivalRate() {
+        return sum(arrivals, now - MINUTE, now) / MINUTE;
+    }
+
+    /** The lowest and the highest smoothed demand in that number of seconds before {@code end}. */
     DoubleSummaryStatistics range(int end, int seconds) {
         var means = new DoubleSummaryStatistics();
-        for (int back = 0; back < seconds; back += 10) {
-            means.accept(mean(end - back, 10));
+        for (int back = 0; back < seconds; back += SMOOTHING) {
+            means.accept(mean(end - back, SMOOTHING));
         }
         return means;
     }
 
-    /** The slots with which no step of that period would have waited more than a second, if work were a fluid. */
+    /** The number of slots with which no step of that period would have waited more than a second, if steps could be split freely. */
     double needed(int begin, int horizon) {
-        int stride = Math.ceilDiv(horizon, 32);
+        int stride = Math.ceilDiv(horizon, POINTS);
         double most = 0;
         for (int from = begin; from < begin + horizon; from += stride) {
             for (int to = begin + horizon; to > from; to -= stride) {
@@ -55,23 +75,25 @@ final class DemandHistory {
         return most;
     }
 
-    /** @param season its length; 0: none */
+    /** @param season its length in seconds, or 0 if there is none */
     double[] features(int at, int horizon, int season) {
         var features = DoubleStream.builder();
-        IntStream.of(1, 5, 15, 30, 60, 120, LOOKBACK).forEach(seconds -> features.add(mean(at, seconds)));
-        IntStream.of(5, 15, 30, 60).forEach(seconds -> features.add(sum(arrivals, at - seconds, at) / seconds));
-        var minute = range(at, 60);
+        IntStream.of(DEMAND_PERIODS).forEach(seconds -> features.add(mean(at, seconds)));
+        IntStream.of(ARRIVAL_PERIODS).forEach(seconds -> features.add(sum(arrivals, at - seconds, at) / seconds));
+        var minute = range(at, MINUTE);
+        // The root is there because random arrivals vary with the root of their mean.
         features.add(minute.getMax())
                 .add(minute.getMin())
                 .add(range(at, LOOKBACK).getMax())
-                .add(Math.sqrt(mean(at, 15) + 0.01));
-        if (season >= horizon + 30) {
+                .add(Math.sqrt(mean(at, SLACK / 2) + TINY));
+        if (season >= horizon + SLACK) {
             int then = at - season;
-            double known = then - 120 >= oldest() ? 1 : 0;
-            double ahead = mean(then + horizon + 15, 40);
+            double known = then - 2 * MINUTE >= oldest() ? 1 : 0;
+            double ahead = mean(then + horizon + SLACK / 2, SLACK + SMOOTHING);
+            double scale = Math.min(MOST_SCALED, mean(at, 2 * MINUTE) / (mean(then, 2 * MINUTE) + TINY));
             DoubleStream
-                    .of(1, ahead, ahead * Math.min(3, mean(at, 120) / (mean(then, 120) + 0.01)), mean(then, 60),
-                            range(then + horizon + 30, 70).getMax())
+                    .of(1, ahead, ahead * scale, mean(then, MINUTE),
+                            range(then + horizon + SLACK, 2 * SLACK + SMOOTHING).getMax())
                     .forEach(value -> features.add(known * value));
         }
         return features.build().toArray();

@@ -3,31 +3,54 @@ package io.claudeflow.swarm.autoscaler.forecast;
 import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import java.util.List;
 
-/** Chooses the quantile to order agents for: a higher one while too many steps wait more than 2 s, and when agents start slowly. */
-final class ErrorBudget {
-    private static final double LATE = 2;
+/**
+ * Chooses the quantile of the forecast that agents are ordered for. It rises while too many steps are late, and when agents start slowly.
+ * Levels are counted in {@link Quantiles#nines}. The constants were chosen with benchmarks/autoscaling, on a seed that is not reported.
+ */
+public final class ErrorBudget {
+    /** A step is late if it waits for more seconds than this. */
+    public static final double LATE = 2;
+    /** The share of late steps to aim at. It is a little below the 1 % that is promised. */
     private static final double ALLOWED = 0.009;
+    /** The weight of a step falls to 1/e in this many seconds. At a few steps a second, that is enough to measure a share of 1 %. */
     private static final int MEMORY = 6_400;
-    private static final int QUICK_START = 10;
+    /** The level of a swarm that is on budget, and whose agents start in {@link StartupDelay#ASSUMED} seconds. */
+    private static final double USUAL = 1.7;
+    /** The rise of the level when agents start e times as slowly, because each mistake then lasts longer. */
+    private static final double PER_SLOWNESS = 0.4;
+    /** The rise of the level when twice the allowed share is late. */
+    private static final double PER_EXCESS = 0.6;
+    /** Below this level most steps would wait, and above the highest one the forecast is only extrapolated. */
+    private static final double LOWEST = 0.7;
+    private static final double HIGHEST = 4;
 
-    private double steps;
-    private double late;
-    private double seconds;
+    private Counts counts = new Counts(0, 0, 0);
+
+    /** Sums in which older seconds count less. */
+    public record Counts(double steps, double late, double seconds) {}
 
     void observe(List<LoadSample.Timing> ends) {
         double decay = 1 - 1.0 / MEMORY;
-        steps = steps * decay + ends.size();
-        late = late * decay + ends.stream().filter(step -> step.waited() > LATE).count();
-        seconds = seconds * decay + 1;
+        counts = new Counts(counts.steps() * decay + ends.size(),
+                counts.late() * decay + ends.stream().filter(step -> step.waited() > LATE).count(),
+                counts.seconds() * decay + 1);
     }
 
-    /** The level, in {@link Quantiles#nines}. */
     double nines(int startupDelay) {
         // The time before the first sample counts as on budget.
-        double excess = steps < 1 ? 0 : (late / steps / ALLOWED - 1) * seconds / MEMORY;
-        double slowness = 0.55 * Math.log(startupDelay / 20.0) / Math.log(3);
-        return startupDelay <= QUICK_START
-                ? Math.clamp(2.05 + slowness + 0.6 * excess, 0.8, 3)
-                : Math.clamp(2.95 + slowness + 0.3 * excess, 1.25, 4);
+        double excess = counts.steps() < 1
+                ? 0
+                : (counts.late() / counts.steps() / ALLOWED - 1) * counts.seconds() / MEMORY;
+        return Math.clamp(
+                USUAL + PER_SLOWNESS * Math.log((double) startupDelay / StartupDelay.ASSUMED) + PER_EXCESS * excess,
+                LOWEST, HIGHEST);
+    }
+
+    Counts counts() {
+        return counts;
+    }
+
+    void restore(Counts saved) {
+        counts = saved;
     }
 }

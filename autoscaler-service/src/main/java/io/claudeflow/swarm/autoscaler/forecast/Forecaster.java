@@ -9,21 +9,39 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Asks several sources for the demand until a new agent could be there, and follows the one with the least recent error. */
+/** Forecasts the demand for the time until a new agent could be ready. Of several sources, it follows the one with the least recent error. */
 public final class Forecaster {
-    /** The length of a step of {@link #series}. */
+    /** The length of a step of {@link #series}, in seconds. */
     public static final int STEP = 10;
     private static final String REACTIVE = "reactive";
+    /** The horizon is this many seconds longer than the start of an agent, for the decision and its way to Kubernetes. */
     private static final int MARGIN = 8;
-    private static final int LONGEST_HORIZON = 3_600;
+    /** In seconds. It is also the length of {@link #series}, and the longest time between two fits. */
+    private static final int HOUR = 3_600;
+    /** A regression is fitted to at most this many moments, which bounds the time of a decision. */
     private static final int MOST_ROWS = 3_000;
+    /** Moments that are closer than this many seconds tell a regression nothing new. */
+    private static final int LEAST_STRIDE = 5;
+    /** The first regression needs this many seconds of moments whose outcome is known. */
+    private static final int FIRST_FIT = 30;
+    /** The weight of a forecast's error falls to 1/e in this many seconds. */
     private static final int ERROR_MEMORY = 1_800;
-    /** The time in which a backlog is to be worked off. */
+    /** A backlog should be worked off in this many seconds. */
     private static final int DRAIN = 15;
+    /** The reactive forecast is the higher of the demand of the last two seconds and the peak of the last minute. */
+    private static final int MOMENT = 2;
+    private static final int MINUTE = 60;
+    /** A forecast of more than this many times the highest demand so far comes from a broken model, and is ignored. */
+    private static final int IMPLAUSIBLE = 10;
+    /** This part of a step is the noise of the fit, which would keep an idle swarm from shrinking to zero. */
+    private static final double NOISE = 0.1;
+    /** A queued step counts as at least this part of a slot, however short steps are. */
+    private static final double LEAST_SHARE = 1e-3;
 
     private final DemandHistory history = new DemandHistory();
     private final ServiceTimes serviceTimes = new ServiceTimes();
@@ -34,10 +52,13 @@ public final class Forecaster {
     private Made offered = new Made(0, 0, Map.of());
     private @Nullable Fit fit;
     private double peak;
+    /** The second from which the history was observed. Earlier seconds were restored, and are too coarse for a fit. */
+    private int observedFrom;
 
     private record Made(int time, int horizon, Map<String, Quantiles> bySource) {}
 
-    private record Fit(int time, int horizon, int season, QuantileRegression model) {}
+    /** @param seconds the length of the history that it was fitted to */
+    private record Fit(int time, int seconds, int horizon, int season, QuantileRegression model) {}
 
     public void observe(LoadSample sample) {
         sample.ends().forEach(step -> serviceTimes.add(step.ran()));
@@ -55,9 +76,9 @@ public final class Forecaster {
         }
     }
 
-    /** What was needed in each step of the last hour, for other forecasters. */
+    /** The slots that were needed in each step of the last hour, as input for other sources. */
     public double[] series() {
-        int steps = Math.min(360, history.now() / STEP);
+        int steps = Math.min(HOUR / STEP, history.now() / STEP);
         return IntStream.range(-steps, 0)
                 .mapToDouble(step -> history.needed(history.now() + step * STEP, STEP))
                 .toArray();
@@ -71,16 +92,20 @@ public final class Forecaster {
     public ScalingDecision.Forecast forecast(ScalingPolicy.Prediction settings, Fleet fleet) {
         int now = history.now();
         delay.observe(now, fleet);
-        int horizon = Math.min(LONGEST_HORIZON, settings.horizon() > 0 ? settings.horizon() : delay.seconds() + MARGIN);
+        int horizon = Math.min(HOUR, settings.horizon() > 0 ? settings.horizon() : delay.seconds() + MARGIN);
         var forecasts = new LinkedHashMap<String, Quantiles>();
-        forecasts.put(REACTIVE, Quantiles.around(Math.max(history.mean(now, 2), history.range(now, 60).getMax())));
-        if (now > DemandHistory.LOOKBACK + Math.max(30, horizon)) {
-            var fitted = fitted(horizon, settings.season());
+        forecasts.put(REACTIVE,
+                Quantiles.around(Math.max(history.mean(now, MOMENT), history.range(now, MINUTE).getMax())));
+        if (due(horizon, settings.season())) {
+            fit = fit(horizon, settings.season());
+        }
+        var fitted = fit;
+        if (fitted != null) {
             forecasts.put("regression",
                     fitted.model().predict(history.features(now, fitted.horizon(), fitted.season())));
         }
         forecasts.putAll(now <= offered.time() + offered.horizon() ? offered.bySource() : Map.of());
-        forecasts.values().removeIf(forecast -> !forecast.within(10 * peak + 10));
+        forecasts.values().removeIf(forecast -> !forecast.within(IMPLAUSIBLE * (peak + 1)));
         unscored.add(new Made(now, horizon, forecasts));
 
         var best = forecasts.entrySet()
@@ -95,15 +120,14 @@ public final class Forecaster {
                 quantiles.at(nines), Map.copyOf(errors), delay.seconds());
     }
 
-    /** The agents for a forecast, and for the backlog that those under way will not take. */
+    /** The number of agents for a forecast, and for the part of the backlog that the starting agents will not take. */
     public int agents(ScalingDecision.Forecast forecast, LoadSample load, Fleet fleet) {
-        // Less than a tenth of a step is the noise of the fit, and would keep an idle swarm from going to zero.
-        double slots = forecast.high() - 0.1;
+        double slots = forecast.high() - NOISE;
         if (load.queued() > 0) {
             double backlog = Math.max(0, load.queued() - fleet.starting() * fleet.slots());
             double underWay = load.queued() - backlog;
             slots = Math.max(slots, load.running() + underWay)
-                    + backlog * Math.clamp(serviceTimes.mean() / DRAIN, 1e-3, 1);
+                    + backlog * Math.clamp(serviceTimes.mean() / DRAIN, LEAST_SHARE, 1);
         }
         return (int) Math.ceil(slots / fleet.slots());
     }
@@ -113,20 +137,53 @@ public final class Forecaster {
         return errors.getOrDefault(source, errors.getOrDefault(REACTIVE, 0.0));
     }
 
-    /** Fits anew when the history has grown by a third, after an hour, or when the question has changed much. */
-    private Fit fitted(int horizon, int season) {
-        int now = history.now();
-        var last = fit;
-        if (last == null || now - last.time() > Math.min(3_600, last.time() / 3) || last.season() != season
-                || Math.abs(last.horizon() - horizon) > horizon / 4) {
-            int first = history.oldest() + DemandHistory.LOOKBACK;
-            int stride = Math.max(5, Math.ceilDiv(now - first, MOST_ROWS));
-            var times = IntStream.iterate(now - horizon, at -> at >= first, at -> at - stride).toArray();
-            last = new Fit(now, horizon, season, new QuantileRegression(
-                    IntStream.of(times).mapToObj(at -> history.features(at, horizon, season)).toArray(double[][]::new),
-                    IntStream.of(times).mapToDouble(at -> history.needed(at, horizon)).toArray()));
-            fit = last;
+    /** A new fit is due when the history has grown by a third, after an hour, and when the horizon or the season has changed much. */
+    private boolean due(int horizon, int season) {
+        int observed = history.now() - observedFrom;
+        if (observed <= DemandHistory.LOOKBACK + Math.max(FIRST_FIT, horizon)) {
+            return false;
         }
-        return last;
+        var last = fit;
+        return last == null || last.season() != season || Math.abs(last.horizon() - horizon) > horizon / 4
+                || history.now() - last.time() > Math.min(HOUR, last.seconds() / 3) && observed >= last.seconds();
+    }
+
+    private Fit fit(int horizon, int season) {
+        int now = history.now();
+        int begin = Math.max(observedFrom, history.oldest());
+        int first = begin + DemandHistory.LOOKBACK;
+        int stride = Math.max(LEAST_STRIDE, Math.ceilDiv(now - first, MOST_ROWS));
+        var times = IntStream.iterate(now - horizon, at -> at >= first, at -> at - stride).toArray();
+        return new Fit(now, now - begin, horizon, season, new QuantileRegression(
+                IntStream.of(times).mapToObj(at -> history.features(at, horizon, season)).toArray(double[][]::new),
+                IntStream.of(times).mapToDouble(at -> history.needed(at, horizon)).toArray()));
+    }
+
+    /** What {@link #restore} needs. */
+    public Learned learned(int season) {
+        var last = fit;
+        return new Learned(Learned.FORMAT, Map.copyOf(errors), peak, delay.seconds(),
+                Double.isFinite(serviceTimes.mean()) ? serviceTimes.mean() : null, budget.counts(),
+                Learned.History.of(history, season),
+                last == null
+                        ? null
+                        : new Learned.Regression(last.seconds(), last.horizon(), last.season(), last.model().saved()));
+    }
+
+    /** Continues where an earlier process has stopped. Its regression serves until this one has observed as long a history. */
+    public void restore(Learned learned, long missedSeconds) {
+        learned.history().replay(history, missedSeconds);
+        observedFrom = history.now();
+        unscored.clear();
+        errors.putAll(learned.errors());
+        peak = Math.max(peak, learned.peak());
+        delay.restore(learned.startSeconds());
+        budget.restore(learned.budget());
+        Optional.ofNullable(learned.stepSeconds()).ifPresent(serviceTimes::add);
+        var saved = learned.regression();
+        if (saved != null) {
+            fit = new Fit(history.now(), saved.seconds(), saved.horizon(), saved.season(),
+                    new QuantileRegression(saved.weights()));
+        }
     }
 }

@@ -1,16 +1,25 @@
 package io.claudeflow.swarm.autoscaler.forecast;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.ejml.data.DMatrixRMaj;
 import org.ejml.dense.row.CommonOps_DDRM;
 
 /** Linear quantile regression by iteratively reweighted least squares (Hunter and Lange, 2000), on standardised features with a ridge. */
 final class QuantileRegression {
+    /** Iterations per level. Each level starts from the previous one's weights, so few are needed. */
     private static final int ROUNDS = 25;
+    /** The penalty on the weights, which keeps the equations solvable when features are nearly equal. */
     private static final double RIDGE = 1e-3;
+    /** A feature that varies less is not scaled up, because that would amplify its noise. */
+    private static final double LEAST_SCALE = 0.01;
+    /** Residuals count as at least this share of the targets' deviation, plus {@link #LEAST_RESIDUAL}, which bounds a row's weight. */
+    private static final double SMOOTHING = 0.005;
+    private static final double LEAST_RESIDUAL = 1e-3;
 
     private final double[] means;
     private final double[] scales;
@@ -21,7 +30,8 @@ final class QuantileRegression {
         scales = new double[means.length];
         Arrays.setAll(means, column -> Stream.of(features).mapToDouble(row -> row[column]).sum() / features.length);
         Arrays.setAll(scales,
-                column -> Math.max(0.01, deviation(Stream.of(features).mapToDouble(row -> row[column]).toArray())));
+                column -> Math.max(LEAST_SCALE,
+                        deviation(Stream.of(features).mapToDouble(row -> row[column]).toArray())));
         var rows = Stream.of(features).map(this::standardised).toArray(double[][]::new);
         double spread = deviation(targets) + 1e-9;
         var fitted = new double[means.length + 1];
@@ -31,6 +41,25 @@ final class QuantileRegression {
             }
             weights.add(fitted);
         }
+    }
+
+    /** Reads what {@link #saved} has written. */
+    QuantileRegression(byte[] saved) {
+        var values = ByteBuffer.wrap(saved).asFloatBuffer();
+        int features = (values.remaining() - Quantiles.LEVELS.size()) / (Quantiles.LEVELS.size() + 2);
+        means = DoubleStream.generate(values::get).limit(features).toArray();
+        scales = DoubleStream.generate(values::get).limit(features).toArray();
+        Quantiles.LEVELS.forEach(_ -> weights.add(DoubleStream.generate(values::get).limit(features + 1L).toArray()));
+    }
+
+    /** The means, the scales and the weights of each level, as big-endian floats. */
+    byte[] saved() {
+        var values = Stream.concat(Stream.of(means, scales), weights.stream())
+                .flatMapToDouble(Arrays::stream)
+                .toArray();
+        var bytes = ByteBuffer.allocate(values.length * Float.BYTES);
+        Arrays.stream(values).forEach(value -> bytes.putFloat((float) value));
+        return bytes.array();
     }
 
     Quantiles predict(double[] features) {
@@ -43,7 +72,7 @@ final class QuantileRegression {
         var right = new double[fitted.length];
         for (int n = 0; n < rows.length; n++) {
             var row = rows[n];
-            double weight = 1 / (0.005 * spread + 1e-3 + Math.abs(targets[n] - dot(fitted, row)));
+            double weight = 1 / (SMOOTHING * spread + LEAST_RESIDUAL + Math.abs(targets[n] - dot(fitted, row)));
             for (int i = 0; i < row.length; i++) {
                 right[i] += row[i] * (weight * targets[n] + 2 * level - 1);
                 var sums = left[i];
@@ -62,7 +91,7 @@ final class QuantileRegression {
         return CommonOps_DDRM.solveSPD(matrix, new DMatrixRMaj(right), solution) ? solution.data : fitted;
     }
 
-    /** With a 1 in front. */
+    /** The standardised features, after a 1 for the intercept. */
     private double[] standardised(double[] features) {
         var row = new double[features.length + 1];
         Arrays.setAll(row, at -> at == 0 ? 1 : (features[at - 1] - means[at - 1]) / scales[at - 1]);

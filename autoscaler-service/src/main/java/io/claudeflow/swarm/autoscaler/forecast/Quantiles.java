@@ -7,9 +7,12 @@ import java.util.stream.IntStream;
 /** A forecast: one value for each of the {@link #LEVELS}. */
 public record Quantiles(double[] values) {
     public static final List<Double> LEVELS = List.of(0.3, 0.5, 0.7, 0.8, 0.9, 0.95, 0.98, 0.99, 0.995);
+    /** The standard normal distribution at those levels. */
     private static final double[] NORMAL = {-0.52, 0, 0.52, 0.84, 1.28, 1.64, 2.05, 2.33, 2.58};
+    /** Beyond the last level, a value grows by this share for each further nine. */
+    private static final double TAIL = 0.3;
 
-    /** Of a Poisson distribution, roughly. */
+    /** The approximate quantiles of a Poisson distribution with that mean. */
     static Quantiles around(double mean) {
         return rising(Arrays.stream(NORMAL).map(deviations -> mean + deviations * Math.sqrt(mean)).toArray());
     }
@@ -25,7 +28,7 @@ public record Quantiles(double[] values) {
         return -Math.log10(1 - level);
     }
 
-    /** Interpolated; beyond the last level it grows by 30 % for each nine. */
+    /** The value at a level, interpolated between the known ones. */
     double at(double nines) {
         int upper = 1;
         while (upper < values.length - 1 && nines > nines(LEVELS.get(upper))) {
@@ -34,7 +37,7 @@ public record Quantiles(double[] values) {
         double from = nines(LEVELS.get(upper - 1));
         double to = nines(LEVELS.get(upper));
         return nines > to
-                ? values[upper] * (1 + 0.3 * (nines - to))
+                ? values[upper] * (1 + TAIL * (nines - to))
                 : values[upper - 1] + (values[upper] - values[upper - 1]) * Math.max(0, nines - from) / (to - from);
     }
 

@@ -5,6 +5,7 @@ import java.util.Arrays;
 
 /** How long the last steps ran. */
 final class ServiceTimes {
+    /** Enough steps to show the rare long ones. */
     private static final int KEPT = 2_048;
 
     private final double[] recent = new double[KEPT];
@@ -21,7 +22,7 @@ final class ServiceTimes {
         }
     }
 
-    /** Infinite while no step has ended. */
+    /** The mean in seconds, which is infinite while no step has ended. */
     double mean() {
         return Arrays.stream(sorted).average().orElse(Double.POSITIVE_INFINITY);
     }

@@ -6,8 +6,9 @@ import java.util.Deque;
 
 /** Measures the time from the order of an agent until it is ready. Agents start in order, and scale-in cancels the last orders. */
 final class StartupDelay {
-    /** Until an agent has started. */
-    private static final int ASSUMED = 20;
+    /** The delay in seconds that is assumed until an agent has started. It is usual on a node that has the image. */
+    static final int ASSUMED = 20;
+    /** The number of starts whose median counts. */
     private static final int KEPT = 15;
 
     private final Deque<Integer> orders = new ArrayDeque<>();
@@ -27,6 +28,12 @@ final class StartupDelay {
             if (measured.size() > KEPT) {
                 measured.remove();
             }
+        }
+    }
+
+    void restore(int seconds) {
+        if (measured.isEmpty()) {
+            measured.add(seconds);
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.function.ToDoubleBiFunction;
 /**
  * The size that one metric asks for.
  *
- * @param size the present one
+ * @param size the present number of agents
  * @param down the tolerance below the target
  * @param up the tolerance above it
  */
@@ -40,7 +40,7 @@ public record ReplicaCalculator(int size, double down, double up) {
         return Math.floor(100 * used / of.requested() + 1e-9);
     }
 
-    /** Agents without a measurement count as whatever speaks against the change. */
+    /** Agents without a measurement count as idle if the swarm would grow, and as busy if it would shrink. */
     private int perAgent(Fleet.Usage usage, ToDoubleBiFunction<Double, Fleet.Group> ratio, double usedByMissing) {
         double first = ratio.applyAsDouble(usage.used(), usage.measured());
         boolean grows = first > 1;

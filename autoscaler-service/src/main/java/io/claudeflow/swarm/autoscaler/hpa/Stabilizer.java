@@ -11,8 +11,12 @@ import org.jspecify.annotations.Nullable;
  * uses up nothing, and growth that somebody else has ordered holds for a window too.
  */
 public final class Stabilizer {
+    /** Kubernetes' controller decides every so many seconds, and may double the size each time. */
     private static final int SYNC_PERIOD = 15;
+    /** The longest {@code periodSeconds} that Kubernetes allows. */
     private static final int LONGEST_PERIOD = 1_800;
+    /** Without a {@code behavior}, Kubernetes lets a small size jump to this one. */
+    private static final int FIRST_JUMP = 4;
 
     private final Deque<Entry> recommendations = new ArrayDeque<>();
     private final Deque<Entry> changes = new ArrayDeque<>();
@@ -30,7 +34,7 @@ public final class Stabilizer {
         return present.time();
     }
 
-    /** Records a recommendation, and returns the size that all in the windows allow. */
+    /** Records a recommendation, and returns the size that all recommendations in the windows allow. */
     public int stabilize(double now, int size, int recommended, ScalingPolicy.@Nullable Behavior behavior) {
         if (size != present.agents()) {
             changes.add(new Entry(present.time(), size - present.agents()));
@@ -57,7 +61,7 @@ public final class Stabilizer {
     public int limitRate(int wanted, ScalingPolicy.@Nullable Behavior behavior) {
         int size = present.agents();
         if (behavior == null) {
-            return Math.min(wanted, Math.max(size, Math.max(2 * sizeBefore(SYNC_PERIOD), 4)));
+            return Math.min(wanted, Math.max(size, Math.max(2 * sizeBefore(SYNC_PERIOD), FIRST_JUMP)));
         }
         int direction = wanted > size ? 1 : -1;
         var rules = direction > 0 ? behavior.up() : behavior.down();

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -13,9 +14,13 @@ import java.util.stream.Stream;
 
 /** The metrics of the ledger's last minute, and the last value of each custom one. */
 public final class MetricStore {
+    /** Means of durations and rates are over this many samples, one per second. */
     private static final int WINDOW = 60;
+    /** Utilization is averaged over this many samples, which is the period of Kubernetes' own autoscaler. */
     private static final int UTILIZATION_WINDOW = 15;
+    /** After this many seconds without a sample, the ledger's metrics are missing. A change of leader takes less. */
     private static final int LEDGER_SILENT = 10;
+    /** A custom value holds for this many seconds, as a sample does in Prometheus. */
     private static final int CUSTOM_EXPIRES = 300;
 
     private final Deque<LoadSample> samples = new ArrayDeque<>();
@@ -32,6 +37,13 @@ public final class MetricStore {
         heard = now;
     }
 
+    /** Removes from the samples so far what the swarm cannot serve. */
+    public void restrict(ServableLoad servable) {
+        var all = List.copyOf(samples);
+        samples.clear();
+        all.forEach(sample -> samples.add(servable.of(sample)));
+    }
+
     public void report(double now, String name, Reading reading) {
         custom.values().removeIf(old -> now - old.time() > CUSTOM_EXPIRES);
         custom.put(name, new Reported(now, reading));
@@ -42,7 +54,10 @@ public final class MetricStore {
         return now - heard > LEDGER_SILENT ? Optional.empty() : Optional.of(samples.getLast());
     }
 
-    /** The mean number of slots that steps took or waited for, of so many. Only while there is a {@link #load}. */
+    /**
+     * The recent mean of the running and queued steps, where each second counts with at most {@code slots}. Call it only while there is a
+     * {@link #load}.
+     */
     public double wantedSlots(int slots) {
         return samples.reversed()
                 .stream()
@@ -63,7 +78,7 @@ public final class MetricStore {
             return reported.reading();
         }
         return new Reading.Missing(metric.query().isEmpty()
-                ? "nobody has sent it in 5 minutes; see swarm-agent metric"
+                ? "no value was sent in the last 5 minutes; see swarm-agent metric"
                 : "Prometheus has not answered yet");
     }
 

@@ -32,7 +32,11 @@ interface Scaler {
 
     /** A HorizontalPodAutoscaler at 80 % utilisation; or, as KEDA sets it up, at 10 queued steps per agent, polled every 30 s. */
     final class Hpa implements Scaler {
+        /** The controller decides every so many seconds. */
         private static final int SYNC = 15;
+        private static final double TOLERANCE = 0.1;
+        private static final int PERCENT = 80;
+        private static final int QUEUED_PER_AGENT = 10;
         private static final ScalingPolicy.Behavior DEFAULTS = ScalingPolicy.Behavior.DEFAULT;
 
         private final boolean keda;
@@ -54,8 +58,10 @@ interface Scaler {
             if (!keda && usage.measured().agents() == 0) {
                 return Math.max(1, swarm.size());
             }
-            var calculator = new ReplicaCalculator(swarm.size(), 0.1, 0.1);
-            int wanted = keda ? calculator.averageValue(queued, 10) : Math.max(1, calculator.utilization(usage, 80));
+            var calculator = new ReplicaCalculator(swarm.size(), TOLERANCE, TOLERANCE);
+            int wanted = keda
+                    ? calculator.averageValue(queued, QUEUED_PER_AGENT)
+                    : Math.max(1, calculator.utilization(usage, PERCENT));
             return stabilizer.limitRate(stabilizer.stabilize(now, swarm.size(), wanted, DEFAULTS), DEFAULTS);
         }
     }
@@ -64,6 +70,7 @@ interface Scaler {
     final class Kpa implements Scaler {
         private static final int STABLE = 60;
         private static final int PANIC = 6;
+        private static final double UTILIZATION = 0.7;
 
         private final Deque<Double> concurrency = new ArrayDeque<>();
         private int panicUntil;
@@ -89,7 +96,7 @@ interface Scaler {
 
         private int wanted(int window, Fleet fleet) {
             return (int) Math.ceil(concurrency.stream().limit(window).mapToDouble(mean -> mean).average().orElse(0)
-                    / (0.7 * fleet.slots()));
+                    / (UTILIZATION * fleet.slots()));
         }
     }
 }

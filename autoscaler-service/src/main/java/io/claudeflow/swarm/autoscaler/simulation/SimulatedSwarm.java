@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
-/** One queue, first in first out. A step goes to the emptiest ready agent, else to a warm one; scale-in cancels starting agents, then drains the emptiest. */
+/**
+ * A swarm with one queue, first in first out. A step goes to the emptiest ready agent, or else to a warm one. A smaller size first cancels
+ * agents that are starting, and then drains the emptiest ones.
+ */
 final class SimulatedSwarm {
     private final List<Trace.Arrival> steps;
     private final int slots;
@@ -158,7 +161,7 @@ final class SimulatedSwarm {
         }
     }
 
-    /** Of those with a free slot; among equals the lowest number. */
+    /** The pod with the fewest steps, if it has a free slot. Among equals it is the one with the lowest number. */
     private Optional<Pod> emptiest(List<Pod> pods) {
         Pod best = null;
         for (var pod : pods) {
@@ -169,7 +172,7 @@ final class SimulatedSwarm {
         return Optional.ofNullable(best).filter(pod -> pod.busy < slots);
     }
 
-    /** As a metrics server would report it since the last call, which was that long ago. */
+    /** The usage that a metrics server would report for the window since the last call. */
     Fleet.Usage usage(int window) {
         double used = 0;
         int measured = 0;

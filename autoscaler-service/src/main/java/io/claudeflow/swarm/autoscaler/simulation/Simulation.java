@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.autoscaler.simulation;
 
+import io.claudeflow.swarm.autoscaler.forecast.ErrorBudget;
 import io.claudeflow.swarm.mesh.autoscaler.LedgerMetric;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
 import java.util.ArrayList;
@@ -7,27 +8,30 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * One trace under several policies, all within the bounds of ours.
+ * Replays one trace under several policies, all within the bounds of the given one.
  *
  * @param delay seconds from the order of an agent until it is ready
  * @param initial the agents that are ready at first
  * @param warmUp the first seconds, which do not count
  */
 public record Simulation(Trace trace, ScalingPolicy policy, double delay, int slots, int initial, int warmUp) {
-    private static final double LATE = 2;
-    /** How long it goes on after the last arrival, at most. */
+    /** The best fixed size is the smallest with which at most this share of the steps is late. */
+    private static final double ON_TIME = 0.01;
+    /** A simulation ends at the latest this many seconds after the last arrival. */
     private static final int TAIL = 86_400;
 
     /**
      * @param late the share of steps that waited more than 2 s
      * @param standbyHours those of the agent hours in which warm agents had nothing to do
+      * @param starts the number of pods that were started after the first ones
      * @param sizes in each second
      * @param queued in each second
      */
-    public record Result(String policy, double late, double agentHours, double standbyHours, int changes, int[] sizes,
+    public record Result(String policy, double late, double agentHours, double standbyHours, int changes, int starts,
+            int[] sizes,
             int[] queued) {}
 
-    /** The metrics of the policy that a trace says nothing about; they are left out. */
+    /** The metrics of the policy that cannot be computed from a trace, and are left out. */
     public List<ScalingPolicy.Metric> unknown() {
         return policy.metrics()
                 .stream()
@@ -39,26 +43,46 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
     public Result own() {
         var known = new ArrayList<>(policy.metrics());
         known.removeAll(unknown());
-        return run("spec", policy.warm(),
+        return run("spec", initial, policy.warm(),
                 new Scaler.Own(new ScalingPolicy(policy.min(), policy.max(), known, "", policy.warm(),
                         policy.prediction(), policy.behavior())));
     }
 
     public List<Result> all() {
-        return List.of(own(), run("HPA", 0, new Scaler.Hpa(false, initial)),
-                run("KEDA", 0, new Scaler.Hpa(true, initial)),
-                run("KPA", 0, new Scaler.Kpa()));
+        return List.of(own(), run("HPA", initial, 0, new Scaler.Hpa(false, initial)),
+                run("KEDA", initial, 0, new Scaler.Hpa(true, initial)),
+                run("KPA", initial, 0, new Scaler.Kpa()), bestFixed());
     }
 
-    private Result run(String name, int warm, Scaler scaler) {
+    /** The smallest fixed size that is on time, or else the largest allowed one. Nobody could know it beforehand. */
+    private Result bestFixed() {
+        int tooSmall = Math.max(1, policy.min()) - 1;
+        int enough = policy.max();
+        while (enough - tooSmall > 1) {
+            int size = (tooSmall + enough) / 2;
+            if (fixed(size).late() <= ON_TIME) {
+                enough = size;
+            } else {
+                tooSmall = size;
+            }
+        }
+        return fixed(enough);
+    }
+
+    private Result fixed(int size) {
+        return run("fixed " + size, size, 0, (_, _, _) -> size);
+    }
+
+    private Result run(String name, int first, int warm, Scaler scaler) {
         var steps = trace.steps();
         var swarm = new SimulatedSwarm(trace, slots, warm);
-        swarm.scale(initial, 0);
+        swarm.scale(first, 0);
         var sizes = IntStream.builder();
         var queued = IntStream.builder();
         double paidBefore = 0;
         double standbyBefore = 0;
         int changes = 0;
+        int starts = 0;
         for (int now = 1; !swarm.done() && now < steps.getLast().time() + TAIL; now++) {
             var load = swarm.runUntil(now);
             int size = Math.clamp(scaler.size(now, load, swarm), policy.min(), policy.max());
@@ -67,6 +91,7 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
                 standbyBefore = swarm.standingBy();
             } else {
                 changes += size == swarm.size() ? 0 : 1;
+                starts += Math.max(0, size - swarm.size());
                 sizes.add(size);
                 queued.add(load.queued());
             }
@@ -74,11 +99,11 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
         }
         double late = IntStream.range(0, steps.size())
                 .filter(at -> steps.get(at).time() >= warmUp)
-                .map(at -> swarm.waited(at) > LATE ? 1 : 0)
+                .map(at -> swarm.waited(at) > ErrorBudget.LATE ? 1 : 0)
                 .average()
                 .orElse(0);
         return new Result(name, late, (swarm.paid() - paidBefore) / 3_600, (swarm.standingBy() - standbyBefore) / 3_600,
-                changes, sizes.build().toArray(),
+                changes, starts, sizes.build().toArray(),
                 queued.build().toArray());
     }
 }

@@ -34,7 +34,7 @@ class PrometheusQueriesIT {
                 .directory(folder.toFile())
                 .redirectError(folder.resolve("log").toFile())
                 .start();
-        var queries = new PrometheusQueries(vertx, (_, _) -> {});
+        var queries = new PrometheusQueries(vertx, null, (_, _) -> {});
         Function<String, Reading> read = query -> queries.read("http://" + ADDRESS, query).await();
         try {
             Awaitility.await().until(() -> read.apply("vector(1 + 1.5)"), new Reading.Value(2.5)::equals);

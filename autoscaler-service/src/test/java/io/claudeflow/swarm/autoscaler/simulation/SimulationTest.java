@@ -1,18 +1,15 @@
 package io.claudeflow.swarm.autoscaler.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.DoubleUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulationTest {
     /** Poisson arrivals at a rate by time, and exponential durations of 2 s. */
@@ -41,7 +38,7 @@ class SimulationTest {
     void underWavesTheForecastIsOnTimeAndCheaperThanAnHpa() {
         var rules = new ScalingPolicy.Rules(0, 0.1, ScalingPolicy.Select.MAX, List.of());
         var policy = new ScalingPolicy(3, 100, List.of(), "", 0,
-                new ScalingPolicy.Prediction(null, 0, 0, 0), new ScalingPolicy.Behavior(rules, rules));
+                new ScalingPolicy.Prediction(null, 0, 0, 0.995), new ScalingPolicy.Behavior(rules, rules));
 
         var results = new Simulation(trace(4_000, time -> 22 + 18 * Math.sin(time / 100)), policy, 5, 4, 3, 1_500)
                 .all();
@@ -50,16 +47,22 @@ class SimulationTest {
                 results::toString);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"arrival,duration\n100,1.5\n102.5,3\n",
-        "\"Arrival\";\"Duration\"\r\n102,5;3\r\n100;1,5\r\n;\r\n", "100\t1.5\n\n 102.5 , 3"})
-    void aTraceIsReadAsSpreadsheetsSaveIt(String csv) {
-        assertEquals(List.of(new Trace.Arrival(0, 1.5), new Trace.Arrival(2.5, 3)), Trace.parse(csv).steps());
+    @Test
+    void theBestFixedSizeIsTheSmallestThatIsOnTime() {
+        var steps = IntStream.range(0, 500).mapToObj(second -> new Trace.Arrival(second, 6.5)).toList();
+        var results = new Simulation(Trace.of(steps),
+                new ScalingPolicy(1, 50, List.of(), "", 0, new ScalingPolicy.Prediction(null, 0, 0, 0), null), 5, 1, 1,
+                0).all();
+        assertEquals(List.of("fixed 7", 0), List.of(results.getLast().policy(), results.getLast().starts()));
+        assertTrue(results.getFirst().starts() >= 6);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", "duration,arrival\n1,2", "1,", "1,-2", "1,2d", "1,5,3", "0,1\n1e9,1"})
-    void anythingElseIsRefused(String csv) {
-        assertThrows(SwarmException.class, () -> Trace.parse(csv));
+    @Test
+    void oneSlowStepThatHasEndedAddsNoAgents() {
+        var slow = new ScalingPolicy.Metric("avg_task_duration", ScalingPolicy.Target.VALUE, 30, "");
+        var trace = Trace.of(List.of(new Trace.Arrival(0, 50), new Trace.Arrival(600, 1)));
+        var result = new Simulation(trace, new ScalingPolicy(5, 100, List.of(slow), "", 0, null, null), 5, 1, 5, 0)
+                .own();
+        assertEquals(5, IntStream.of(result.sizes()).max().orElseThrow());
     }
 }

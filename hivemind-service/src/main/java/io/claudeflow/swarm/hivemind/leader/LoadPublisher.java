@@ -49,7 +49,7 @@ final class LoadPublisher {
         if (after != null) {
             for (var step : after.stepsUnlike(before)) {
                 if (counts(after, step)) {
-                    meter.open(after.key(step), agentType(after.spec().at(step.path())),
+                    meter.open(after.key(step), after.about().name(), agentType(after.spec().at(step.path())),
                             step.phase().held(), now);
                 }
             }

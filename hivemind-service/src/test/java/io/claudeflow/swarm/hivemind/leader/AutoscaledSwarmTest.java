@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
@@ -42,6 +43,13 @@ class AutoscaledSwarmTest extends TestLeader {
         commit();
         assertEquals(2, nextLoad().running());
         assertEquals(Map.of("tester", 1), nextLoad().agentTypes());
+    }
+
+    @Test
+    void theLoadNamesTheTasksThatWaitForAType() {
+        join("one", "coder");
+        submit("stranded", "", FOR_TESTERS);
+        assertEquals(Map.of("tester", new LoadSample.Queue(1, List.of("stranded"))), nextLoad().queues());
     }
 
     @Test

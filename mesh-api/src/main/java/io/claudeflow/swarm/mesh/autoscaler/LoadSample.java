@@ -2,6 +2,8 @@ package io.claudeflow.swarm.mesh.autoscaler;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One second of the steps that wait for an agent, or run on one that counts towards {@code spec.replicas}. Times are in seconds.
@@ -11,9 +13,32 @@ import java.util.Map;
  * @param open up to 1,000 of the queued and running steps, evenly chosen
  * @param ends the first 1,000 of the attempts that have ended
  * @param agentTypes those that tasks ask for (an empty one: any), with the most agents that one task needs: 1, or its voters
+ * @param queues the steps that wait for a type of agent, by that type
  */
 public record LoadSample(int arrived, double mean, int queued, int running, int pendingTasks, int ended, int failed,
-        List<Timing> open, List<Timing> ends, Map<String, Integer> agentTypes) {
-    /** @param age since it began to wait, at the end of the second */
-    public record Timing(double age, double waited, double ran) {}
+        List<Timing> open, List<Timing> ends, Map<String, Integer> agentTypes, Map<String, Queue> queues) {
+    public LoadSample {
+        // A hive-mind of an older release sends none.
+        queues = Objects.requireNonNullElse(queues, Map.of());
+    }
+
+    /** A sample in which no step waits for a type. */
+    public LoadSample(int arrived, double mean, int queued, int running, int pendingTasks, int ended, int failed,
+            List<Timing> open, List<Timing> ends, Map<String, Integer> agentTypes) {
+        this(arrived, mean, queued, running, pendingTasks, ended, failed, open, ends, agentTypes, Map.of());
+    }
+
+    /**
+     * @param age since it began to wait, at the end of the second
+     * @param awaits the type of agent that it still waits for; null if it runs, or takes any type
+     */
+    public record Timing(double age, double waited, double ran, @Nullable String awaits) {
+        /** A step that waits for no type. */
+        public Timing(double age, double waited, double ran) {
+            this(age, waited, ran, null);
+        }
+    }
+
+    /** @param tasks the names of the first few */
+    public record Queue(int steps, List<String> tasks) {}
 }

@@ -31,13 +31,14 @@ public record ScalingDecision(int size, int ready, Fleet.@Nullable Budget budget
 
     public enum Limit {
         NONE(""), //
-        METRIC_MISSING("a missing metric forbids fewer"), //
+        METRIC_MISSING("the swarm does not shrink while a metric is missing"), //
         BUDGET("monthlyBudget allows no more"), //
         STABILIZATION("the stabilization window has not passed"), //
         RATE("behavior allows no faster change"), //
         MANUAL("the size was set by hand"), //
         MIN_AGENTS("minAgents allows no fewer"), //
-        MAX_AGENTS("maxAgents allows no more");
+        MAX_AGENTS("maxAgents allows no more"), //
+        NO_WORK("a further agent would get no work");
 
         private final String words;
 

@@ -16,8 +16,16 @@ public record ScalingPolicy(int min, int max, List<Metric> metrics, String prome
     /** The metric behind {@code targetUtilization}. */
     public static final String UTILIZATION = "utilization";
 
-    /** @param query for Prometheus; empty: none */
-    public record Metric(String name, Target kind, double target, String query) {}
+    /**
+     * @param query for Prometheus; empty: none
+     * @param warning says how an ambiguous target was read; null if the target is clear
+     */
+    public record Metric(String name, Target kind, double target, String query, @Nullable String warning) {
+        /** A metric with a clear target. */
+        public Metric(String name, Target kind, double target, String query) {
+            this(name, kind, target, query, null);
+        }
+    }
 
     /** What a metric's target is compared with. */
     public enum Target {
@@ -39,9 +47,9 @@ public record ScalingPolicy(int min, int max, List<Metric> metrics, String prome
     public record Prediction(@Nullable String model, int horizon, int season, double confidence) {}
 
     public record Behavior(Rules up, Rules down) {
-        /** A forecast has its own reserve, so it needs only a short window against flutter. */
+        /** A forecast has its own reserve, so its window only has to keep the size from following every swing of the load. */
         public static final Behavior PREDICTIVE = new Behavior(new Rules(0, 0.1, Select.MAX, List.of()),
-                new Rules(5, 0.1, Select.MAX, List.of()));
+                new Rules(120, 0.1, Select.MAX, List.of()));
         /** That of Kubernetes. */
         public static final Behavior DEFAULT = new Behavior(
                 new Rules(0, 0.1, Select.MAX, List.of(new RateLimit(false, 4, 15), new RateLimit(true, 100, 15))),

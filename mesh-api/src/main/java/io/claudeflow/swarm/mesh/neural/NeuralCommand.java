@@ -23,8 +23,18 @@ public sealed interface NeuralCommand {
     /** Finds anomalies, trend, season and change points. Answer: Patterns. */
     record FindPatterns(@Nullable String model, Series series) implements NeuralCommand {}
 
-    /** Forecasts the next {@code horizon} values. Answer: Quantiles. */
-    record Forecast(@Nullable String model, Series series, int horizon, double[] quantiles) implements NeuralCommand {}
+    /**
+     * Forecasts the next {@code horizon} values. Answer: Quantiles.
+     *
+     * @param season its length in steps; null to have it detected
+     */
+    record Forecast(@Nullable String model, Series series, int horizon, double[] quantiles,
+            @Nullable Integer season) implements NeuralCommand {
+        /** Has the season detected. */
+        public Forecast(@Nullable String model, Series series, int horizon, double[] quantiles) {
+            this(model, series, horizon, quantiles, null);
+        }
+    }
 
     /** Plans which agent does which tasks. Answer: Plan. */
     record Assign(@Nullable String model, List<Task> tasks, List<Agent> agents) implements NeuralCommand {}

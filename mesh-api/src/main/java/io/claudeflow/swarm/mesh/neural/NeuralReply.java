@@ -30,8 +30,20 @@ public sealed interface NeuralReply {
     /** @param score from 0.5, barely unusual, to 1 */
     record Anomaly(int index, double value, double expected, double score) {}
 
-    /** @param quantiles for each requested level, one value per step */
-    record Quantiles(String model, int version, Map<Double, float[]> quantiles) implements NeuralReply {}
+    /**
+     * @param quantiles for each requested level, one value per step
+     * @param method the method with the largest weight; null from an older release
+     * @param weights the share of each method in the median; null from an older release
+     * @param season its length in steps; null if there is none
+     */
+    record Quantiles(String model, int version, Map<Double, float[]> quantiles, @Nullable String method,
+            @Nullable Map<String, Double> weights, @Nullable Integer season) implements NeuralReply {
+        /** @deprecated use the constructor with all components */
+        @Deprecated
+        public Quantiles(String model, int version, Map<Double, float[]> quantiles) {
+            this(model, version, quantiles, null, null, null);
+        }
+    }
 
     /** @param assignments by agent, and in the order in which it should do them */
     record Plan(String model, int version, List<Assignment> assignments) implements NeuralReply {}

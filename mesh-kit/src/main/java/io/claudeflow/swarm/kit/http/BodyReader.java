@@ -27,7 +27,7 @@ public final class BodyReader {
             + most;
     /** Time for the answer to be sent before the connection is closed, in milliseconds. */
     private static final long PARTING = 1_000;
-    /** In bytes. Longer bodies are not read to their end, unless they are refused at once; the connection is closed after the answer. */
+    /** A body that exceeds its limit by more bytes is not read to its end, unless it is refused at once. Its connection is closed after the answer. */
     private static final long ABANDONED = 16L << 20;
 
     private final Vertx vertx;
@@ -134,7 +134,7 @@ public final class BodyReader {
             }
             if (length > most && refusal.atOnce()) {
                 fail(tooLarge());
-            } else if (length > ABANDONED) {
+            } else if (length > most + ABANDONED) {
                 fail(tooLarge());
                 abandon();
             } else if (length <= most && !full) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public final class CostTable {
     private static final int FEWEST_STEPS = 4;
-    /** In the logarithm of seconds: a tenth. */
+    /** A difference in the logarithm of seconds, which is about a tenth of a duration. */
     private static final double LEAST_GAIN = 0.1;
     private static final double STANDARD_ERRORS = 3;
 

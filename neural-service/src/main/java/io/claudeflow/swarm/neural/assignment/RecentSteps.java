@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** The last finished steps of a swarm, across changes of its leader. */
 public final class RecentSteps {
-    /** As many as a leader keeps. */
+    /** The number of steps that a leader keeps. */
     private static final int KEPT = 1_000;
 
     private List<StepDuration> lastRead = List.of();

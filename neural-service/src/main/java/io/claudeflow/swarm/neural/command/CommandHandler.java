@@ -15,12 +15,9 @@ import io.claudeflow.swarm.neural.model.Signature;
 import io.claudeflow.swarm.neural.replication.ReplicaCommand;
 import io.claudeflow.swarm.neural.replication.ReplicaReply;
 import io.claudeflow.swarm.neural.replication.Replicas;
-import io.claudeflow.swarm.neural.series.AnomalyDetector;
-import io.claudeflow.swarm.neural.series.ChangePoints;
-import io.claudeflow.swarm.neural.series.Decomposition;
 import io.claudeflow.swarm.neural.series.Forecaster;
 import io.claudeflow.swarm.neural.series.LoadHistory;
-import io.claudeflow.swarm.neural.series.Seasonality;
+import io.claudeflow.swarm.neural.series.Patterns;
 import io.claudeflow.swarm.neural.work.Deadline;
 import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
@@ -121,22 +118,25 @@ public final class CommandHandler {
     }
 
     private NeuralReply patterns(ServedModel model, double[] series, Deadline deadline) {
-        var anomalies = AnomalyDetector.find(inference.predictor(model, deadline), series);
-        // A spike would hide the season, and look like two changes.
-        var usual = AnomalyDetector.withoutSpikes(series, anomalies);
-        int period = Seasonality.period(usual);
-        var parts = Decomposition.fit(usual, period);
-        return new NeuralReply.Patterns(model.name(), model.version().number(), anomalies, parts.slope(),
-                period == Seasonality.NONE ? null : period, ChangePoints.find(parts.remainder(usual)));
+        var found = Patterns.of(inference.predictor(model, deadline), series);
+        return new NeuralReply.Patterns(model.name(), model.version().number(), found.anomalies(), found.trend(),
+                found.season(), found.changePoints());
     }
 
     private NeuralReply forecast(ServedModel model, NeuralCommand.Forecast command, Deadline deadline) {
         Limits.range("horizon", command.horizon(), 1, ModelType.WIDEST);
         Limits.count("quantiles", command.quantiles().length, 1, MOST_QUANTILES);
         Arrays.stream(command.quantiles()).forEach(level -> Limits.range("quantiles", level, 0.01, 0.99));
+        var series = values(command.series());
+        var season = command.season();
+        if (season != null && (season < 1 || season >= series.length)) {
+            throw Limits.invalid("season", "is " + season + "; it has to be at least 1, and less than the "
+                    + series.length + " values of the series");
+        }
+        var forecaster = new Forecaster(inference.predictor(model, deadline), series, command.horizon(), season);
         return new NeuralReply.Quantiles(model.name(), model.version().number(),
-                new Forecaster(inference.predictor(model, deadline), values(command.series()), command.horizon())
-                        .quantiles(command.quantiles()));
+                forecaster.quantiles(command.quantiles()),
+                forecaster.method(), forecaster.weights(), forecaster.season());
     }
 
     private double[] values(Series series) {

@@ -12,7 +12,11 @@ public final class InferenceProtocol {
     public static final String SERVER = "swarm-neural";
     public static final String VERSION = "2";
     public static final String PLATFORM = "onnx_onnxv1";
-    /** Of any request, in bytes. */
+    /** The protocol's extensions that this server supports. */
+    public static final List<String> EXTENSIONS = List.of("binary_tensor_data");
+    /** The limit of a request for an inference, in bytes. It has room for a batch of images. */
+    public static final int LONGEST_INFERENCE = 64 << 20;
+    /** The limit of any other request, in bytes. */
     public static final int LONGEST_REQUEST = 4 << 20;
 
     private InferenceProtocol() {}

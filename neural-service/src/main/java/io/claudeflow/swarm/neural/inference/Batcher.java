@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue and the session of one model file. A run takes what waits and never waits for more, so a single caller loses no time. The
+ * The queue and the session of one model file. A run takes the requests that are queued and never waits for more, so a single caller loses no time. The
  * session is opened by the first run.
  */
 final class Batcher {
@@ -62,7 +62,7 @@ final class Batcher {
         waiting.add(request);
         waitingBytes += request.bytes();
         lastUsed = System.nanoTime();
-        // A further thread pays only if it gets a full batch, and need not wait for the session.
+        // A further thread is worth starting only if it gets a full batch and the session is open.
         if (runners == 0 || session != null && runners < parallelism
                 && waiting.size() * Math.max(1, request.rows()) >= maxBatch) {
             runners++;
@@ -113,7 +113,7 @@ final class Batcher {
         }
     }
 
-    /** False: it has failed, perhaps because of a single request, which must not fail the others. */
+    /** Returns false if the run has failed. A single request may be the cause, and must not fail the others. */
     private boolean runTogether(List<Request> batch) {
         long rows = batch.stream().mapToLong(Request::rows).sum();
         List<Tensor> outputs;
@@ -169,7 +169,7 @@ final class Batcher {
         return runners == 0 && System.nanoTime() - lastUsed >= time.toNanos();
     }
 
-    /** Fails what waits and aborts what runs; the session is closed after the last run. Blocks. */
+    /** Fails the queued requests and aborts the running ones; the session is closed after the last run. Blocks. */
     void close() {
         List<Request> dropped;
         synchronized (this) {

@@ -95,7 +95,7 @@ public final class ModelRegistry {
         return states;
     }
 
-    /** A model that has moved to other agents with the same path is theirs when its path changes. The next declaration repeats a failed write. */
+    /** Records the new agents of a model whose path is the same, so that it stays theirs when the path changes. A failed write is repeated later. */
     private void recordAgents(DeclaredModel model) {
         UnaryOperator<VersionHistory> moved = history -> history.source().equals(source(model))
                 && !model.path().isEmpty()
@@ -120,7 +120,7 @@ public final class ModelRegistry {
         declared = all;
     }
 
-    /** Why a declaration cannot have its name: it would take a model from others, or get the versions of theirs. */
+    /** Explains why a declaration is refused: its name belongs to a model of other agents, or to their stored versions. */
     private Optional<String> taken(DeclaredModel model) {
         if (!model.agents().isEmpty() && BuiltInModels.named(model.name()).isPresent()) {
             return Optional.of("a built-in model has this name; choose another one");
@@ -249,7 +249,7 @@ public final class ModelRegistry {
         }
     }
 
-    /** The version that gets the requests that no newer one is tried on. Throws NotFound. */
+    /** The main version, which gets all requests except the share of a newer one on trial. Throws NotFound. */
     public ServedModel serving(String name) {
         var history = history(name);
         return new ServedModel(name, history.version(String.valueOf(history.serving())), 1);
@@ -316,7 +316,7 @@ public final class ModelRegistry {
         var source = known.filter(model -> !model.path().isEmpty()).map(ModelRegistry::source).orElse("");
         versions.update(name, history -> {
             var next = history.with(importer.accept(name, its, file, history.nextNumber(), null), percent);
-            // Only a version that gets all requests stands in for a path that cannot be fetched.
+            // A failed download stops counting as a problem only if the pushed version gets all requests.
             return known.isPresent() && percent < VersionHistory.ALL && !history.versions().isEmpty()
                     ? next
                     : next.from(source, known.map(DeclaredModel::agents).orElse(Set.of()));
@@ -324,7 +324,7 @@ public final class ModelRegistry {
         changed.run();
     }
 
-    /** Lets a trained version serve. Throws Conflict if the one that it was compared with serves no longer. */
+    /** Lets a trained version serve. Throws Conflict if the version that it was compared with no longer serves. */
     public void promote(String name, byte[] file, Comparison comparison) {
         versions.update(name, history -> {
             if (history.serving() != comparison.servingVersion()) {

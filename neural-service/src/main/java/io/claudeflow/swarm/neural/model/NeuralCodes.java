@@ -12,7 +12,7 @@ public final class NeuralCodes {
     public static final ErrorCode MODEL_NOT_LOADED = new ErrorCode("ModelNotLoaded", Blame.USER);
     /** A model cannot compute a result for an input of the right shape. */
     public static final ErrorCode INFERENCE_FAILED = new ErrorCode("InferenceFailed", Blame.USER);
-    /** The request does not go with the state of the model or its training. */
+    /** The request conflicts with the state of the model or its training. */
     public static final ErrorCode CONFLICT = new ErrorCode("Conflict", Blame.USER);
     public static final ErrorCode DEADLINE_EXCEEDED = Deadline.EXCEEDED;
     public static final ErrorCode VOLUME_FAILED = new ErrorCode("VolumeFailed", Blame.RESOURCE);

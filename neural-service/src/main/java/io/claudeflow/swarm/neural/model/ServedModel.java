@@ -10,7 +10,7 @@ import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 public record ServedModel(String name, ModelVersion version, int maxBatch) {
     private static final int BATCH = 64;
 
-    /** The rows of an unknown model may depend on each other, and those of an embedding model cost as much together as apart. */
+    /** Requests are not batched by default for an unknown model, whose rows may depend on each other, or for embeddings, where it saves nothing. */
     static ServedModel of(DeclaredModel model, ModelVersion version) {
         int usual = version.type() == ModelType.OTHER || version.type() == ModelType.EMBEDDING ? 1 : BATCH;
         int asked = model.maxBatch() > 0 ? model.maxBatch() : usual;

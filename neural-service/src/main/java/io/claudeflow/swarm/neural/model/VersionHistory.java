@@ -36,7 +36,7 @@ public record VersionHistory(String source, Set<String> agents, List<ModelVersio
         served = List.copyOf(served);
     }
 
-    /** 0: there is no version. */
+    /** Returns 0 if there is no version. */
     int serving() {
         return served.isEmpty() ? 0 : served.getLast();
     }
@@ -76,7 +76,7 @@ public record VersionHistory(String source, Set<String> agents, List<ModelVersio
                 Stream.concat(served.stream().takeWhile(number -> number != version), Stream.of(version)).toList(), 0);
     }
 
-    /** Without its oldest versions if they are too many or too large, trained ones first. The newest one and the last two that served stay. */
+    /** Drops the oldest versions, trained ones first, while there are too many or too large ones. The newest and the last two that served stay. */
     VersionHistory trimmed(ToLongFunction<ModelVersion> bytes) {
         var kept = new ArrayList<>(versions);
         var needed = served.reversed().stream().limit(2).toList();

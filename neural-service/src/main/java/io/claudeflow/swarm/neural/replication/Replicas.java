@@ -7,15 +7,15 @@ import java.util.stream.IntStream;
 
 /** The pods of this service, by ordinal. */
 public interface Replicas {
-    /** The only one that changes models. */
+    /** The ordinal of the only replica that changes models. */
     int PRIMARY = 0;
 
-    /** There are no more. Asking one that is not there fails at once, so nobody needs to know their number. */
+    /** The highest number of replicas. A request to one that does not exist fails at once, so nobody needs to know the actual number. */
     int MOST = 9;
 
     <R extends ReplicaReply> Future<R> ask(int replica, ReplicaCommand command, Class<R> answer, Duration deadline);
 
-    /** Asks all of them, this one too. Completes when each has answered or failed. */
+    /** Asks all replicas, including this one. Completes when each has answered or failed. */
     default <R extends ReplicaReply> Future<List<Future<R>>> askAll(ReplicaCommand command, Class<R> answer,
             Duration deadline) {
         var answers = IntStream.range(0, MOST).mapToObj(replica -> ask(replica, command, answer, deadline)).toList();

@@ -7,17 +7,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reports where a series, or the model's error on it, leaves the range that it has kept until then: in one value, or in the mean of 8 or
- * 32. Each value is judged by earlier ones only. No distribution is assumed, because those of machines' metrics have heavy tails.
+ * Reports where a series, or a model's error on it, leaves its {@link UsualRange}, and where the series is stuck. Each value is judged by
+ * earlier ones only. No distribution is assumed, because the metrics of machines have heavy tails.
  */
-public final class AnomalyDetector {
+final class AnomalyDetector {
+    /** Single values are judged, and the means of this many, which show small but lasting changes. */
     private static final int[] SPANS = {1, 8, 32};
+    /** The first values are not judged. */
     private static final int FEWEST_EARLIER = 16;
-    /** By which share of its width a range may be exceeded. */
-    private static final double TOLERANCE = 0.05;
-    /** A range of n independent values may be exceeded by this / n more: records are common at first. */
+    /** A range may be exceeded by this share of its width. */
+    private static final double TOLERANCE = 0.1;
+    /** A range of n independent values may be exceeded by this number divided by n more, because new records are common at first. */
     private static final double EARLY_TOLERANCE = 8;
-    /** Within so many steps an excess belongs to the last anomaly, unless it is {@link #STRONGER} times as large. */
+    /** Within this many steps an excess belongs to the last anomaly, unless it is {@link #STRONGER} times as large. */
     private static final int REST = 48;
     private static final double STRONGER = 3;
     /** The relative precision of a model that computes with 32 bits. */
@@ -25,13 +27,13 @@ public final class AnomalyDetector {
 
     private AnomalyDetector() {}
 
-    public static List<Anomaly> find(Predictor model, double[] series) {
+    static List<Anomaly> find(Predictor model, double[] series) {
         var expected = new double[series.length];
         Autoregression.forecast(model, series.length, at -> Autoregression.window(series, at, model.inputs()), 1,
                 (next, at) -> expected[at] = next[0]);
         var errors = new double[series.length];
         Arrays.setAll(errors, at -> Math.abs(series[at] - expected[at]));
-        var excess = new double[series.length];
+        var excess = StuckValues.excess(series);
         for (int span : SPANS) {
             raise(excess, series, span, series);
             raise(excess, errors, span, series);
@@ -52,35 +54,22 @@ public final class AnomalyDetector {
         return anomalies;
     }
 
-    /** The series with each anomaly and its successor replaced by the median of five values, which leaves steps as they are. */
-    public static double[] withoutSpikes(double[] series, List<Anomaly> anomalies) {
-        var usual = series.clone();
-        for (var anomaly : anomalies) {
-            for (int at = anomaly.index(); at <= anomaly.index() + 1 && at < series.length; at++) {
-                int end = Math.min(at + 3, series.length);
-                usual[at] = Arrays.stream(series, end - 5, end).sorted().toArray()[2];
-            }
-        }
-        return usual;
-    }
-
-    /** Raises each excess to that of the signal's moving mean over its earlier range, in tolerances. */
+    /** Raises each excess to the distance of the signal's moving mean from its usual range, as a multiple of the tolerance. */
     private static void raise(double[] excess, double[] signal, int span, double[] series) {
         var means = new double[signal.length];
-        double lowest = Double.POSITIVE_INFINITY;
-        double highest = Double.NEGATIVE_INFINITY;
+        var range = new UsualRange(span + FEWEST_EARLIER / 2);
+        double largest = 0;
         for (int at = 0; at < signal.length; at++) {
+            largest = Math.max(largest, Math.abs(series[at]));
             for (int back = 0; back < span; back++) {
                 means[at] += signal[Math.max(0, at - back)] / span;
             }
             if (at >= span) {
-                lowest = Math.min(lowest, means[at - span]);
-                highest = Math.max(highest, means[at - span]);
+                range.add(means[at - span]);
             }
             if (at >= FEWEST_EARLIER + 4 * (span - 1)) {
-                double width = Math.max(highest - lowest,
-                        ROUNDING * Math.max(Math.abs(series[at]), Math.abs(series[0])) + Float.MIN_NORMAL);
-                double beyond = Math.max(means[at] - highest, lowest - means[at]);
+                double width = Math.max(range.highest() - range.lowest(), ROUNDING * largest + Float.MIN_NORMAL);
+                double beyond = Math.max(means[at] - range.highest(), range.lowest() - means[at]);
                 excess[at] = Math.max(excess[at], beyond / width / (TOLERANCE + EARLY_TOLERANCE * span / at));
             }
         }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.function.IntFunction;
 import java.util.function.ObjIntConsumer;
 
-/** Continues series with a model, further than its own horizon if necessary: then it reads its own forecasts. */
+/** Continues series with a model, which reads its own forecasts to go beyond its horizon. */
 public final class Autoregression {
     private static final int ROWS = 256;
 

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Finds where level or trend change: binary segmentation into straight lines (Truong et al., 2020, section 5.2.2). */
-public final class ChangePoints {
+final class ChangePoints {
     private static final int SHORTEST_SEGMENT = 8;
     private static final int DEPTH = 4;
-    /** Times log n; twice that of the Bayesian information criterion for place, level and slope. */
+    /** The cost of a split, in multiples of log n. It is twice that of the Bayesian information criterion for place, level and slope. */
     private static final double PENALTY = 6;
-    /** A split has to explain this share of all variation: in a long series, trifles are significant too. */
+    /** A split has to explain this share of all variation, because in a long series even tiny changes are significant. */
     private static final double LEAST_GAIN = 0.05;
 
     private final double[] sums;
@@ -28,7 +28,7 @@ public final class ChangePoints {
     }
 
     /** The first index after each change, ascending; at most 15. */
-    public static List<Integer> find(double[] series) {
+    static List<Integer> find(double[] series) {
         var found = new ArrayList<Integer>();
         new ChangePoints(series).split(0, series.length, DEPTH, found);
         return found;

@@ -6,11 +6,11 @@ import java.util.stream.IntStream;
 /**
  * A straight line and a repeating profile, fitted to a series by least squares.
  *
- * @param profile by index modulo its length
+ * @param profile the season's value at each index, modulo its length
  */
-public record Decomposition(double slope, double[] profile) {
+record Decomposition(double slope, double[] profile) {
     /** Fits the last {@code cycles} seasons before {@code end}; at least two. A period of 1 gives only the line. */
-    public static Decomposition fit(double[] series, int end, int period, int cycles) {
+    static Decomposition fit(double[] series, int end, int period, int cycles) {
         int begin = end - cycles * period;
         double covariance = 0;
         double variance = 0;
@@ -27,7 +27,7 @@ public record Decomposition(double slope, double[] profile) {
         return new Decomposition(slope, profile);
     }
 
-    public static Decomposition fit(double[] series, int period) {
+    static Decomposition fit(double[] series, int period) {
         return fit(series, series.length, period, series.length / period);
     }
 
@@ -36,7 +36,7 @@ public record Decomposition(double slope, double[] profile) {
     }
 
     /** What line and profile do not explain, without rounding errors. */
-    public double[] remainder(double[] series) {
+    double[] remainder(double[] series) {
         double rounding = 1e-10 * Arrays.stream(series).map(Math::abs).max().orElse(0);
         return IntStream.range(0, series.length)
                 .mapToDouble(index -> series[index] - at(index))

@@ -4,23 +4,41 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /** Finds the length of a season by autocorrelation. */
-public final class Seasonality {
+final class Seasonality {
     /** The period of a series without a season. */
-    public static final int NONE = 1;
+    static final int NONE = 1;
+    /** Only this many of the newest values are searched, because the time grows with their square. */
     private static final int RECENT = 4_096;
+    /** A season raises the correlation by at least this much above its lowest value at shorter lags. */
     private static final double WEAKEST_PEAK = 0.3;
+    /** The correlation of white noise stays within this many standard errors, up to {@link #CERTAIN_PEAK}. */
+    private static final double NOISE = 3.5;
+    private static final double CERTAIN_PEAK = 0.55;
+    /** Two bursts look like a season, so a third cycle has to have begun. */
+    private static final double FEWEST_CYCLES = 2.25;
+    /** A season that is seen only twice has to repeat this exactly: the share of the variance that it may leave unexplained. */
+    private static final double EXACT = 0.1;
 
     private Seasonality() {}
 
-    /** The period of the strongest season that the recent values show at least three times. */
-    public static int period(double[] series) {
+    /** The period of the strongest season. Spikes are ignored, unless the season consists of nothing else. */
+    static int period(double[] series) {
+        int period = strongest(Outliers.removed(series, NONE));
+        return period == NONE ? strongest(series) : period;
+    }
+
+    private static int strongest(double[] series) {
         var recent = Arrays.copyOfRange(series, Math.max(0, series.length - RECENT), series.length);
         var rest = Decomposition.fit(recent, NONE).remainder(recent);
+        int period = seenThreeTimes(rest);
+        return period == NONE ? seenTwice(rest) : period;
+    }
+
+    private static int seenThreeTimes(double[] rest) {
         int longest = rest.length / 3;
         var correlation = new double[longest + 2];
         Arrays.setAll(correlation, lag -> product(rest, lag));
-        // White noise stays within a few 1 / sqrt(n).
-        double least = Math.max(WEAKEST_PEAK, Math.min(0.55, 3.5 / Math.sqrt(rest.length))) * correlation[0];
+        double least = Math.clamp(NOISE / Math.sqrt(rest.length), WEAKEST_PEAK, CERTAIN_PEAK) * correlation[0];
         int best = NONE;
         double valley = correlation[0];
         for (int lag = 2; lag <= longest; lag++) {
@@ -33,6 +51,19 @@ public final class Seasonality {
         // Longer lags have fewer pairs. That prefers a season to its multiples, but moves a broad peak forward.
         while (best != NONE && best < longest && mismatch(rest, best + 1) < mismatch(rest, best)) {
             best++;
+        }
+        return best;
+    }
+
+    private static int seenTwice(double[] rest) {
+        double least = Math.min(EXACT * product(rest, 0) / rest.length, mismatch(rest, 1));
+        int best = NONE;
+        for (int lag = Math.max(2, rest.length / 3); lag <= rest.length / FEWEST_CYCLES; lag++) {
+            double mismatch = mismatch(rest, lag);
+            if (mismatch < least) {
+                least = mismatch;
+                best = lag;
+            }
         }
         return best;
     }

@@ -23,7 +23,7 @@ public record Round(long number, String model, State state, List<Integer> contri
     public enum Refusal {
         /** No answer by the deadline. */
         LATE,
-        /** Computed beside a version that serves no longer. */
+        /** It was computed for a version that no longer serves. */
         STALE,
         /** Not finite, of the wrong size, or not computed at all. */
         INVALID,

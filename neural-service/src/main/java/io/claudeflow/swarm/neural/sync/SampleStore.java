@@ -17,7 +17,7 @@ public final class SampleStore {
 
     private final ModelStore store;
     private final ModelRegistry models;
-    /** Spares idle rounds from reading the samples. */
+    /** A cache, so that a round without new samples need not read them. */
     private final Map<String, Summary> summaries = new HashMap<>();
 
     record Samples(String revision, Dataset data) {}

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 public record SeriesDataset(List<double[]> series, int inputs, int outputs) implements Dataset {
     public static final int MOST_SERIES = 1_024;
     private static final int FEWEST_SAMPLES = 8;
-    /** Window and horizon together; the sums that replicas exchange grow with the square. */
+    /** The limit of window plus horizon in a round, because the sums that replicas exchange grow with its square. */
     public static final int WIDEST_IN_ROUNDS = 256;
     private static final int KEPT_VALUES = 200_000;
-    /** In each part; of more, a random choice is taken. */
+    /** The most samples in each part. If there are more, a random subset is used. */
     private static final double MOST_SAMPLES = 65_536;
 
     /** The length at which each part of a series has some samples. */
@@ -38,7 +38,8 @@ public record SeriesDataset(List<double[]> series, int inputs, int outputs) impl
             var field = "series[" + at + "]";
             if (series.get(at).length < shortest(inputs, outputs)) {
                 throw Limits.invalid(field, "has " + series.get(at).length + " values; window " + inputs
-                        + " and horizon " + outputs + " need " + shortest(inputs, outputs) + ", smaller ones fewer");
+                        + " and horizon " + outputs + " need " + shortest(inputs, outputs)
+                        + ". Use a longer series, or a smaller window or horizon");
             }
             Limits.series(field, series.get(at), 0);
         }
@@ -96,7 +97,7 @@ public record SeriesDataset(List<double[]> series, int inputs, int outputs) impl
         return type == ModelType.PREDICTION || type == ModelType.PATTERN_RECOGNITION;
     }
 
-    /** 1 for a constant series. */
+    /** The standard deviation, or 1 for a constant series. */
     private static double deviation(double[] values) {
         var all = Arrays.stream(values).summaryStatistics();
         return all.getMin() == all.getMax()

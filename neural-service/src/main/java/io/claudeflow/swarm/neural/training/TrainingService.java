@@ -182,7 +182,7 @@ public final class TrainingService implements AutoCloseable {
                 ifCurrent(() -> {
                     runs.remove(model);
                     training = training.failed(String.valueOf(e.getMessage()));
-                    // The volume may be what has failed.
+                    // This can fail too, if the volume has caused the first failure.
                     trainings.put(model, training);
                     store.write(model, PROGRESS, training);
                 });

@@ -6,7 +6,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode.Blame;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
 
-/** Until when somebody waits for an answer. */
+/** The time until which the caller waits for an answer. */
 public final class Deadline {
     public static final ErrorCode EXCEEDED = new ErrorCode("DeadlineExceeded", Blame.RESOURCE);
     public static final Duration USUAL = Duration.ofSeconds(30);

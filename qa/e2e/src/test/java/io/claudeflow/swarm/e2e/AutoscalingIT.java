@@ -20,6 +20,10 @@ class AutoscalingIT {
                     "kubectl delete pod -l component=autoscaler; kubectl scale swarmcluster research-swarm --replicas=6")
                     .ok();
             wave.await("swarm autoscale explain", "6 agents desired.*set by hand");
+            wave.keepRunningSteps();
+            wave.patch("{metrics: [{type: custom, name: age, target: 5m}]}");
+            wave.await("kubectl get events", "AmbiguousTarget.*means 0.005; for minutes, write 300s");
+            wave.patch("{metrics: []}");
             wave.patch("{manualHold: 1s,  prediction: {}, cost: {prices: {default: 3600}}}");
             wave.await("swarm autoscale explain", "3 agents desired, 3 ordered.*Forecast: .*Cost this month: [1-9]");
 

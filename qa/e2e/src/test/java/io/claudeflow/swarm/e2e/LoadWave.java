@@ -51,6 +51,31 @@ record LoadWave(Function<String, Command.Answer> bash) {
         bash.apply("kubectl delete swarmtask long").ok();
     }
 
+    /** Neither the same manifest without {@code replicas} nor a smaller size by hand interrupts a step. Ends with three agents. */
+    void keepRunningSteps() {
+        bash.apply(
+                """
+                        kubectl scale swarmcluster research-swarm --replicas=5
+                        for n in 1 2 3 4; do
+                          printf 'apiVersion: swarm.claudeflow.io/v1alpha1\\nkind: SwarmTask\\nmetadata: {name: kept-%s}\\nspec: {task: sleep 900}\\n---\\n' $n
+                        done | kubectl apply -f -
+                        """)
+                .ok();
+        var steps = "kubectl get swarmtask kept-{1..4} -o 'jsonpath={range .items[*]}{.status.phase} {.status.attempts},{end}'";
+        var size = "kubectl get swarmcluster research-swarm -o 'jsonpath={.spec.replicas} {.status.replicas} {.status.autoscaling.scale.replicas}'";
+        await(steps, "^(Running 1,){4}$");
+        var before = bash.apply(size).ok().out();
+        bash.apply("""
+                kubectl patch swarmcluster research-swarm --type=json -p '[{"op": "remove", "path": "/spec/replicas"}]'
+                """).ok();
+        await(size, "^" + before + "$");
+        bash.apply("kubectl scale swarmcluster research-swarm --replicas=3").ok();
+        await(size, "^3 [45] 3$");
+        assertEquals("Running 1,".repeat(4), bash.apply(steps).ok().out());
+        bash.apply("kubectl delete swarmtask kept-{1..4}").ok();
+        await(size, "^3 3 3$");
+    }
+
     /** Each type is within one agent of its share, unless the operator is just creating or deleting some. */
     private void checkRatios() {
         var words = List

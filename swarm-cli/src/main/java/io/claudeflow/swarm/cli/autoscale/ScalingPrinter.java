@@ -38,9 +38,10 @@ public final class ScalingPrinter {
     }
 
     public static void results(Terminal terminal, List<Simulation.Result> results) {
-        var rows = new ArrayList<>(List.of(List.of("POLICY", "WAITED OVER 2s", "AGENT HOURS", "CHANGES")));
+        var rows = new ArrayList<>(
+                List.of(List.of("POLICY", "WAITED OVER 2s", "AGENT HOURS", "CHANGES", "POD STARTS")));
         results.forEach(one -> rows.add(List.of(one.policy(), number(100 * one.late()) + "%", number(one.agentHours()),
-                String.valueOf(one.changes()))));
+                String.valueOf(one.changes()), String.valueOf(one.starts()))));
         Columns.print(terminal, rows);
         results.stream()
                 .filter(one -> one.standbyHours() > 0)

@@ -3,20 +3,17 @@ package io.claudeflow.swarm.cli.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
 import io.claudeflow.swarm.autoscaler.simulation.Simulation;
-import io.claudeflow.swarm.autoscaler.simulation.Trace;
 import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
 import io.claudeflow.swarm.cli.autoscale.ScalingPrinter;
 import io.claudeflow.swarm.cli.autoscale.SimulationChart;
+import io.claudeflow.swarm.cli.csv.TraceFile;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
-import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.operator.mesh.autoscaling.ScalingPolicies;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +24,20 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code swarm autoscale simulate}. */
-@Command(name = "simulate", description = "Replay a trace under a spec, and under HPA, KEDA and KPA. Needs no swarm.")
+@Command(name = "simulate", description = "Replay a trace under a spec, under HPA, KEDA and KPA, and at the best fixed size. Needs no swarm.")
 public final class AutoscaleSimulateCommand implements Callable<Integer> {
     private final CommandContext context;
 
     @Mixin
     private CommonOptions common = new CommonOptions();
-    @Option(names = "--trace", required = true, paramLabel = "FILE", description = "CSV of arrival,duration in seconds, up to 16 MiB; - for standard input.")
+    @Option(names = "--trace", required = true, paramLabel = "FILE", description = "CSV with the arrival and duration of each step, up to 16 MiB; - for standard input.")
     private String trace = "";
+    @Option(names = "--arrival", paramLabel = "COLUMN", description = "The column with the arrivals, by name or number.")
+    private @Nullable String arrival;
+    @Option(names = "--duration", paramLabel = "COLUMN", description = "The column with the durations, by name or number.")
+    private @Nullable String duration;
+    @Mixin
+    private FileOptions files = new FileOptions();
     @Option(names = {"-f",
         "--filename"}, paramLabel = "FILE", description = "A SwarmCluster. Default: one with prediction and 3 to 100 agents.")
     private @Nullable String file;
@@ -53,17 +56,15 @@ public final class AutoscaleSimulateCommand implements Callable<Integer> {
         simulation.unknown()
                 .forEach(metric -> context.terminal()
                         .say("left out, because a trace does not have it: " + metric.name()));
+        simulation.policy()
+                .metrics()
+                .stream()
+                .filter(metric -> metric.warning() != null)
+                .forEach(metric -> context.terminal().say(metric.name() + ": " + metric.warning()));
         context.terminal().say("simulating " + simulation.trace().steps().size() + " steps");
         var results = simulation.all();
         ScalingPrinter.results(context.terminal(), results);
-        if (svg != null) {
-            try {
-                Files.writeString(context.resolve(svg), SimulationChart.svg(results));
-            } catch (IOException e) {
-                throw new SwarmException(ErrorCode.INVALID,
-                        "--svg: " + svg + " cannot be written; does its folder exist?", e);
-            }
-        }
+        FileOptions.draw(context, svg, () -> SimulationChart.svg(results));
         return ExitCode.OK;
     }
 
@@ -73,7 +74,7 @@ public final class AutoscaleSimulateCommand implements Callable<Integer> {
             if (policy.min() < 0 || policy.max() > 10_000) {
                 throw new IllegalArgumentException("minAgents and maxAgents have to be 0 to 10000");
             }
-            return new Simulation(Trace.parse(TextDecoder.read(context.read(trace, 16 << 20))), policy,
+            return new Simulation(TraceFile.read(files.table(context, trace), arrival, duration), policy,
                     Durations.parseOrSeconds(delay).toMillis() / 1e3, 1, policy.min(), 0);
         } catch (IllegalArgumentException e) {
             throw new SwarmException(ErrorCode.INVALID,

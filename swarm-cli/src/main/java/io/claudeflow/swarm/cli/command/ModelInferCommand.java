@@ -1,13 +1,15 @@
 package io.claudeflow.swarm.cli.command;
 
 import io.claudeflow.swarm.cli.adapter.http.Json;
-import io.claudeflow.swarm.cli.model.JsonInput;
+import io.claudeflow.swarm.cli.csv.RowsFile;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm model infer}. */
@@ -24,8 +26,13 @@ public final class ModelInferCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "MODEL", description = "Its name.")
     private String model = "";
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "JSON: the values of its only input, or a request of the Open Inference Protocol; - for standard input.")
+    @Parameters(index = "1", paramLabel = "FILE", description = "CSV with rows of numbers, or JSON: the values of its only input, or a request of the Open Inference Protocol; - for standard input.")
     private String file = "";
+
+    @Mixin
+    private FileOptions files = new FileOptions();
+    @Option(names = "--column", paramLabel = "NAME", description = "Read only this column of a CSV.")
+    private @Nullable String column;
 
     public ModelInferCommand(CommandContext context) {
         this.context = context;
@@ -33,7 +40,7 @@ public final class ModelInferCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var input = JsonInput.read(context, file);
+        var input = files.jsonOrTable(context, file, table -> RowsFile.read(table, column));
         try (var neural = where.neural(context)) {
             context.terminal().line(new String(Json.bytes(neural.infer(model, input)), StandardCharsets.UTF_8));
             return ExitCode.OK;

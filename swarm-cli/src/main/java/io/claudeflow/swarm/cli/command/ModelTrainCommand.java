@@ -3,7 +3,8 @@ package io.claudeflow.swarm.cli.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.model.JsonInput;
+import io.claudeflow.swarm.cli.csv.CsvTable;
+import io.claudeflow.swarm.cli.csv.SeriesFile;
 import io.claudeflow.swarm.cli.model.ModelPrinter;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -11,7 +12,9 @@ import io.claudeflow.swarm.cli.service.NeuralClient;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,9 +38,13 @@ public final class ModelTrainCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "MODEL", description = "Its name.")
     private String model = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "JSON: a list of numbers, a list of such series, or a list of outcomes; - for standard input.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "CSV with a series in each column, or JSON: a list of numbers, a list of such series, or a list of outcomes; - for standard input.")
     private @Nullable String file;
 
+    @Mixin
+    private FileOptions files = new FileOptions();
+    @Option(names = "--column", paramLabel = "NAME", description = "Read only this column of a CSV.")
+    private @Nullable String column;
     @Option(names = "--metric", paramLabel = "NAME", description = "Train on the swarm's own queued, running or agents.")
     private @Nullable String metric;
 
@@ -83,10 +90,20 @@ public final class ModelTrainCommand implements Callable<Integer> {
                 .put("epochs", epochs)
                 .removeNulls();
         if (file != null) {
-            var data = JsonInput.read(context, file);
+            var data = files.jsonOrTable(context, file, this::series);
             request.set(data.path(0).isObject() ? "outcomes" : "series", data);
         }
         return request;
+    }
+
+    private List<double[]> series(CsvTable table) {
+        var all = new SeriesFile(table).all(column);
+        if (all.size() > 1) {
+            context.terminal()
+                    .say("training on the columns "
+                            + all.stream().map(SeriesFile.Series::name).collect(Collectors.joining(", ")));
+        }
+        return all.stream().map(SeriesFile.Series::values).toList();
     }
 
     private int follow(NeuralClient neural, JsonNode first) throws InterruptedException {

@@ -56,22 +56,31 @@ public final class NeuralClient implements AutoCloseable {
         return send("POST", path(1, model) + "/training/" + verb, NOTHING);
     }
 
-    /** @param input a whole request, or the values of the first input; a single row needs no list around it */
+    /** @param input a whole request, or the values of the first input; a single row or column needs no inner lists */
     public JsonNode infer(String model, JsonNode input) throws InterruptedException {
         var request = input;
         if (!input.isObject() && send("GET", path(2, model), NOTHING).at("/inputs/0") instanceof ObjectNode tensor) {
             int rank = tensor.path("shape").size();
+            boolean column = rank == 2 && tensor.at("/shape/1").asInt() == 1;
             var shape = tensor.putArray("shape");
             for (var level = input; level.isArray(); level = level.path(0)) {
                 shape.add(level.size());
             }
             if (shape.size() == rank - 1) {
-                shape.insert(0, 1);
+                shape.insert(column ? 1 : 0, 1);
             }
             tensor.set("data", input);
             request = tensor.objectNode().set("inputs", tensor.arrayNode().add(tensor));
         }
         return send("POST", path(2, model) + "/infer", Json.bytes(request));
+    }
+
+    public JsonNode forecast(JsonNode request) throws InterruptedException {
+        return send("POST", "/v1/forecasts", Json.bytes(request));
+    }
+
+    public JsonNode patterns(JsonNode request) throws InterruptedException {
+        return send("POST", "/v1/patterns", Json.bytes(request));
     }
 
     private JsonNode send(String method, String path, byte[] body) throws InterruptedException {

@@ -56,7 +56,7 @@ public final class BusApiServer {
         if (!clusterUid.equals(request.clusterUid())) {
             throw new SwarmException(ErrorCode.UNAVAILABLE, "this is the neural service of another SwarmCluster");
         }
-        // A little earlier than the caller gives up, so that it learns why.
+        // The deadline is a little earlier than the caller's, so that the caller gets the reason.
         var deadline = new Deadline(NeuralChannels.SERVICE.deadline().minusSeconds(1));
         return calls.run(request.command().getClass().getSimpleName(), trace, deadline,
                 () -> commands.handle(request.command(), null, deadline));

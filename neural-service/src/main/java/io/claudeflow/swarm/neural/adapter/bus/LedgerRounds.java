@@ -16,7 +16,7 @@ import java.util.List;
 /** Keeps rounds in a register of the ledger. */
 public record LedgerRounds(HivemindLeader hivemind) implements RoundLog {
     private static final String REGISTER = "neural";
-    /** As many as fit into a register. */
+    /** The number of rounds that fit into a register. */
     private static final int KEPT = 7;
 
     @Override

@@ -25,11 +25,11 @@ import org.slf4j.LoggerFactory;
 /** Records the swarm's load from the states that the hive-mind publishes, reports its anomalies, and trains its forecaster. */
 public final class LoadMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(LoadMonitor.class);
-    /** In steps of the history: a minute, an hour, and the half hour that shows what is usual. */
+    /** In steps of the history. The load is checked every minute after the first half hour, and its model is trained every hour. */
     private static final int CHECK_EVERY = 6;
     private static final int TRAIN_EVERY = 360;
     private static final int FIRST_CHECK = 180;
-    /** Fewer tasks or agents than this are no news, however quiet the swarm was. */
+    /** A deviation of fewer tasks or agents than this is not reported, however quiet the swarm was. */
     private static final double LEAST_SURPRISE = 3;
 
     private final Bus bus;

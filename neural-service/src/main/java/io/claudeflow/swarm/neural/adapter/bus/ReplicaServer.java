@@ -85,7 +85,7 @@ public final class ReplicaServer {
             // Rights change at once, however long the files take.
             models.follow(from.catalog().declared());
             try {
-                // One copy runs and one waits; that one will see this change too.
+                // If one copy is running and another is queued, the queued one will see this change too.
                 if (copies.incrementAndGet() <= 2) {
                     from.copy();
                     copied.tryComplete();

@@ -23,11 +23,13 @@ import io.claudeflow.swarm.neural.model.ServedModel;
 import io.claudeflow.swarm.neural.work.Deadline;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.grpc.common.GrpcMessageDecoder;
 import io.vertx.grpc.common.GrpcMessageEncoder;
 import io.vertx.grpc.common.GrpcStatus;
+import io.vertx.grpc.common.MessageSizeOverflowException;
 import io.vertx.grpc.common.ServiceMethod;
 import io.vertx.grpc.common.ServiceName;
 import io.vertx.grpc.server.GrpcServer;
@@ -73,7 +75,8 @@ public final class GrpcApiServer implements Handler<HttpServerRequest> {
         this.models = models;
         this.callers = callers;
         this.calls = calls;
-        server = GrpcServer.server(vertx, new GrpcServerOptions().setMaxMessageSize(InferenceProtocol.LONGEST_REQUEST));
+        server = GrpcServer.server(vertx,
+                new GrpcServerOptions().setMaxMessageSize(InferenceProtocol.LONGEST_INFERENCE));
         var name = Oip.ModelName.getDefaultInstance();
         serve("ServerLive", name, (_, _, _) -> Future.succeededFuture(healthy(true)));
         serve("ServerReady", name, (_, _, _) -> Future.succeededFuture(healthy(models.declared() && callers.known())));
@@ -101,12 +104,19 @@ public final class GrpcApiServer implements Handler<HttpServerRequest> {
                             ? Duration.ofMillis(Math.min(call.timeout(), Deadline.LONGEST.toMillis()))
                             : Deadline.USUAL);
                     call.errorHandler(_ -> deadline.cancel());
+                    var message = Promise.<Q>promise();
+                    call.invalidMessageHandler(cause -> message.tryFail(cause instanceof MessageSizeOverflowException
+                            ? new SwarmException(ErrorCode.TOO_LARGE,
+                                    "the request has more than the allowed " + InferenceProtocol.LONGEST_INFERENCE
+                                            + " bytes")
+                            : Limits.invalid("request", "is not a message of the Open Inference Protocol")));
                     var parent = call.headers().get(TraceContext.HEADER);
                     var answer = calls.run(name, parent == null ? null : TraceContext.parse(parent), deadline, () -> {
                         var agent = name.startsWith("Model")
                                 ? Calls.agent(callers.of(BearerToken.require(call.headers())))
                                 : null;
-                        return call.last()
+                        call.last().onComplete(message::tryComplete, message::tryFail);
+                        return message.future()
                                 .compose(request -> method.answer(Objects.requireNonNullElse(request, kind), agent,
                                         deadline));
                     });

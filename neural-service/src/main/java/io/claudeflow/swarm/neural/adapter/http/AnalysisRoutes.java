@@ -8,6 +8,7 @@ import io.claudeflow.swarm.mesh.neural.Tensor;
 import io.claudeflow.swarm.neural.assignment.Planner;
 import io.claudeflow.swarm.neural.command.CommandHandler;
 import io.claudeflow.swarm.neural.embedding.Embedder;
+import io.claudeflow.swarm.neural.model.Limits;
 import io.claudeflow.swarm.neural.model.ModelType;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Patterns, forecasts, assignments and embeddings: models without tensors. */
@@ -70,7 +72,8 @@ public final class AnalysisRoutes {
         var levels = body.value("quantiles");
         return new NeuralCommand.Forecast(model(body), series(body),
                 Objects.requireNonNullElse(body.number("horizon", 1, ModelType.WIDEST), 1),
-                levels == null ? QUANTILES : Bodies.numbers(body, "quantiles", levels));
+                levels == null ? QUANTILES : Bodies.numbers(body, "quantiles", levels),
+                body.number("season", 1, Integer.MAX_VALUE));
     }
 
     private static NeuralCommand assign(JsonFields body) {
@@ -88,16 +91,33 @@ public final class AnalysisRoutes {
                 ? List.of(body.textOrEmpty("input"))
                 : body.list("input", Embedder.MOST_TEXTS, Embedder.LONGEST_TEXT);
         boolean base64 = Boolean.TRUE.equals(body.word("encoding_format", BASE64));
+        var dimensions = body.number("dimensions", 1, Integer.MAX_VALUE);
         var _ = body.value("user");
         return handle(request, body, new NeuralCommand.Embed(model(body), texts))
                 .map(NeuralReply.Embeddings.class::cast)
                 .map(reply -> {
                     var data = new ArrayList<Embedding>();
                     reply.vectors()
+                            .stream()
+                            .map(vector -> shortened(vector, dimensions))
                             .forEach(vector -> data.add(new Embedding("embedding", data.size(),
                                     base64 ? Tensor.of("", vector).data() : vector)));
                     return new EmbeddingList("list", reply.model(), data,
                             Map.of("prompt_tokens", reply.tokens(), "total_tokens", reply.tokens()));
                 });
+    }
+
+    /** As in OpenAI's API, a shorter vector consists of the first values, scaled to length 1. */
+    private static float[] shortened(float[] vector, @Nullable Integer dimensions) {
+        if (dimensions == null || dimensions == vector.length) {
+            return vector;
+        }
+        Limits.range("dimensions", dimensions, 1, vector.length);
+        double length = Math.sqrt(IntStream.range(0, dimensions).mapToDouble(at -> vector[at] * vector[at]).sum());
+        var first = new float[dimensions];
+        for (int at = 0; at < dimensions && length > 0; at++) {
+            first[at] = (float) (vector[at] / length);
+        }
+        return first;
     }
 }

@@ -19,7 +19,7 @@ final class Bodies {
 
     private Bodies() {}
 
-    /** Empty if it is missing, which is reported. */
+    /** Returns the text. If the field is missing, reports that and returns an empty one. */
     static String required(JsonFields fields, String name, String what) {
         fields.require(name, what);
         return optional(fields, name);
@@ -66,7 +66,7 @@ final class Bodies {
         return Objects.requireNonNullElse(fields.text(name, NAME), "");
     }
 
-    /** Reads this last field, and throws the errors of all. */
+    /** Reads the outcomes. Call it last, because it throws the errors of all fields. */
     static Dataset outcomes(JsonFields body) {
         var outcomes = new ArrayList<OutcomeDataset.Outcome>();
         for (var outcome : body.objects("outcomes", OutcomeDataset.MOST)) {
@@ -84,7 +84,7 @@ final class Bodies {
         return new OutcomeDataset(outcomes);
     }
 
-    /** Reads this last field, and throws the errors of all. */
+    /** Reads the series. Call it last, because it throws the errors of all fields. */
     static List<double[]> series(JsonFields body) {
         var given = body.value("series");
         var series = new ArrayList<double[]>();

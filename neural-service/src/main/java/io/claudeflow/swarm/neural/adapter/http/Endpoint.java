@@ -5,6 +5,7 @@ import io.claudeflow.swarm.kit.http.QueryParameters;
 import io.claudeflow.swarm.neural.command.InferenceProtocol;
 import io.claudeflow.swarm.neural.work.Deadline;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +30,8 @@ public record Endpoint(Access access, int longestBody, Set<String> parameters,
      * @param path its parameters: the model, and perhaps the version
      * @param agent null: a person
      */
-    record Request(List<String> path, QueryParameters query, Buffer body, @Nullable String agent, Deadline deadline) {
+    record Request(List<String> path, QueryParameters query, MultiMap headers, Buffer body, @Nullable String agent,
+            Deadline deadline) {
         String model() {
             return path.getFirst();
         }

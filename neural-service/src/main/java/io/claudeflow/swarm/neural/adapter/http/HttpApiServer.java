@@ -1,15 +1,11 @@
 package io.claudeflow.swarm.neural.adapter.http;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.BodyReader;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.OpenApiDocument;
 import io.claudeflow.swarm.kit.http.ProblemHandler;
-import io.claudeflow.swarm.kit.http.ProblemMapper;
-import io.claudeflow.swarm.kit.http.ProblemMapper.Kind;
 import io.claudeflow.swarm.kit.http.QueryParameters;
 import io.claudeflow.swarm.kit.http.Routes;
 import io.claudeflow.swarm.kit.http.Servers;
@@ -21,7 +17,7 @@ import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
 import io.claudeflow.swarm.neural.adapter.Calls;
-import io.claudeflow.swarm.neural.model.NeuralCodes;
+import io.claudeflow.swarm.neural.command.InferenceProtocol;
 import io.claudeflow.swarm.neural.work.Deadline;
 import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
@@ -41,11 +37,8 @@ import java.util.stream.Stream;
 
 /** Authenticates and routes requests, and hands gRPC calls on the same port over. */
 public final class HttpApiServer {
-    private static final ProblemMapper PROBLEMS = new ProblemMapper("the neural service", Map.of(
-            NeuralCodes.CONFLICT, new Kind(409), NeuralCodes.MODEL_NOT_LOADED, new Kind(409), ErrorCode.EXHAUSTED,
-            new Kind(429),
-            NeuralCodes.DEADLINE_EXCEEDED, new Kind(504), NeuralCodes.VOLUME_FAILED, new Kind(507)));
-    private static final long ALL_BODIES = 32L << 20;
+
+    private static final long ALL_BODIES = 2L * InferenceProtocol.LONGEST_INFERENCE;
     /** Longer bodies are parsed on a worker thread. */
     private static final int SHORT_BODY = 16 << 10;
 
@@ -79,7 +72,7 @@ public final class HttpApiServer {
         });
         Routes.add(router, "GET " + OpenApiDocument.PATH).handler(new OpenApiDocument(HttpApiServer.class));
         Routes.refuseOthers(router, OpenApiDocument.PATH + " lists all paths");
-        ProblemHandler.install(router, (_, cause) -> problem(cause));
+        ProblemHandler.install(router, ErrorReplies::forClient);
     }
 
     public Future<HttpServer> listen(String pod, int port, Certificates certificates) {
@@ -119,7 +112,8 @@ public final class HttpApiServer {
             }
         });
         var asked = new Endpoint.Request(
-                Stream.of("name", "version").map(routing::pathParam).filter(Objects::nonNull).toList(), query, body,
+                Stream.of("name", "version").map(routing::pathParam).filter(Objects::nonNull).toList(), query,
+                routing.request().headers(), body,
                 endpoint.access() == Endpoint.Access.NONE ? null : Calls.agent(token.caller(routing)), deadline);
         var work = body.length() <= SHORT_BODY
                 ? Future.succeededFuture(asked).compose(endpoint.answer())
@@ -128,12 +122,4 @@ public final class HttpApiServer {
         return work.otherwiseEmpty();
     }
 
-    /** Clients of the Open Inference Protocol read the member {@code error}. */
-    static HttpReply problem(Throwable cause) {
-        var problem = PROBLEMS.of(cause);
-        var body = Json.MAPPER.<ObjectNode>valueToTree(problem).put("error", problem.detail());
-        var reply = new HttpReply(problem.status(), HttpReply.problem(problem).headers(),
-                Buffer.buffer(body.toString()));
-        return problem.status() == 429 ? reply.with(HttpReply.RETRY_AFTER, "1") : reply;
-    }
 }

@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The Open Inference Protocol, version 2, with tensors in JSON. */
+/** The Open Inference Protocol, version 2, with tensors in JSON or as bytes. */
 public final class InferenceRoutes {
     private static final int MOST_TENSORS = 256;
 
@@ -30,7 +32,8 @@ public final class InferenceRoutes {
     private record Metadata(String name, List<String> versions, String platform, List<Signature.TensorSpec> inputs,
             List<Signature.TensorSpec> outputs) {}
 
-    private record Output(String name, DataType datatype, long[] shape, Object data) {}
+    private record Output(String name, DataType datatype, long[] shape, @Nullable Object data,
+            @Nullable Map<String, Integer> parameters) {}
 
     private record Response(@JsonProperty("model_name") String model, @JsonProperty("model_version") String version,
             @Nullable String id, List<Output> outputs) {}
@@ -44,7 +47,7 @@ public final class InferenceRoutes {
     public Map<String, Endpoint> routes(BooleanSupplier ready) {
         var routes = new HashMap<String, Endpoint>();
         routes.put("GET /v2", Endpoint.open(() -> reply(true, Map.of("name", InferenceProtocol.SERVER, "version",
-                InferenceProtocol.VERSION, "extensions", List.of()))));
+                InferenceProtocol.VERSION, "extensions", InferenceProtocol.EXTENSIONS))));
         routes.put("GET /v2/health/live", Endpoint.open(() -> reply(true, Map.of("live", true))));
         routes.put("GET /v2/health/ready",
                 Endpoint.open(() -> reply(ready.getAsBoolean(), Map.of("ready", ready.getAsBoolean()))));
@@ -52,7 +55,8 @@ public final class InferenceRoutes {
             routes.put("GET " + path, Endpoint.json(request -> served(request).map(this::metadata)));
             routes.put("GET " + path + "/ready",
                     Endpoint.json(request -> served(request).map(Map.of("name", request.model(), "ready", true))));
-            routes.put("POST " + path + "/infer", Endpoint.json(this::infer));
+            routes.put("POST " + path + "/infer", new Endpoint(Endpoint.Access.AGENT_OR_PERSON,
+                    InferenceProtocol.LONGEST_INFERENCE, Set.of(), this::infer));
         }
         return routes;
     }
@@ -71,33 +75,41 @@ public final class InferenceRoutes {
                 InferenceProtocol.PLATFORM, signature.inputs(), signature.outputs());
     }
 
-    private Future<Response> infer(Endpoint.Request request) {
-        var body = withoutParameters(JsonFields.of(request.body()));
+    private Future<HttpReply> infer(Endpoint.Request request) {
+        var bytes = new BinaryBody(request);
+        var body = JsonFields.of(bytes.json());
         var id = body.text("id", 0, Bodies.NAME);
+        // KServe's client repeats in the body what the path says.
+        var _ = body.value("model_name");
+        var _ = body.value("model_version");
         var inputs = new ArrayList<Tensor>();
         body.objects("inputs", MOST_TENSORS)
-                .forEach(input -> inputs
-                        .add(JsonTensors.read("inputs[" + inputs.size() + "]", withoutParameters(input))));
-        var outputs = body.objects("outputs", MOST_TENSORS)
-                .stream()
-                .map(output -> Bodies.required(withoutParameters(output), "name", "the name of an output"))
-                .toList();
+                .forEach(input -> inputs.add(JsonTensors.read("inputs[" + inputs.size() + "]", input, bytes)));
+        boolean allBinary = JsonTensors.parameter(body, "binary_data_output").asBoolean();
+        var outputs = new ArrayList<String>();
+        var binary = new HashMap<String, Boolean>();
+        for (var output : body.objects("outputs", MOST_TENSORS)) {
+            outputs.add(Bodies.required(output, "name", "the name of an output"));
+            binary.put(outputs.getLast(), JsonTensors.parameter(output, "binary_data").asBoolean(allBinary));
+        }
         body.finish();
+        bytes.finish();
         return commands
                 .handle(new NeuralCommand.Infer(request.model(), request.version(), inputs, outputs), request.agent(),
                         request.deadline())
-                .map(NeuralReply.Inference.class::cast)
-                .map(reply -> new Response(reply.model(), String.valueOf(reply.version()), id,
-                        reply.outputs().stream().map(InferenceRoutes::output).toList()));
+                .map(reply -> response((NeuralReply.Inference) reply, id,
+                        tensor -> binary.getOrDefault(tensor.name(), allBinary)));
     }
 
-    /** The protocol leaves {@code parameters} to extensions, of which this server has none. */
-    private static JsonFields withoutParameters(JsonFields fields) {
-        var _ = fields.value("parameters");
-        return fields;
-    }
-
-    private static Output output(Tensor tensor) {
-        return new Output(tensor.name(), tensor.datatype(), tensor.shape(), JsonTensors.data(tensor));
+    private static HttpReply response(NeuralReply.Inference reply, @Nullable String id, Predicate<Tensor> binary) {
+        var outputs = reply.outputs()
+                .stream()
+                .map(tensor -> binary.test(tensor)
+                        ? new Output(tensor.name(), tensor.datatype(), tensor.shape(), null,
+                                Map.of(BinaryBody.SIZE, tensor.data().length))
+                        : new Output(tensor.name(), tensor.datatype(), tensor.shape(), JsonTensors.data(tensor), null))
+                .toList();
+        return BinaryBody.reply(new Response(reply.model(), String.valueOf(reply.version()), id, outputs),
+                reply.outputs().stream().filter(binary).toList());
     }
 }

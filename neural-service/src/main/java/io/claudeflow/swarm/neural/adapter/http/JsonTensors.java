@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.neural.adapter.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.JsonFields;
 import io.claudeflow.swarm.mesh.neural.DataType;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -21,7 +23,7 @@ final class JsonTensors {
     private JsonTensors() {}
 
     /** Throws Invalid. */
-    static Tensor read(String field, JsonFields input) {
+    static Tensor read(String field, JsonFields input, BinaryBody bytes) {
         var sizes = input.value("shape");
         if (sizes == null || !sizes.isArray() || sizes.size() > HIGHEST_RANK
                 || !sizes.valueStream().allMatch(JsonNode::isInt)) {
@@ -29,10 +31,14 @@ final class JsonTensors {
         }
         var shape = sizes.valueStream().mapToLong(JsonNode::longValue).toArray();
         var type = InferenceProtocol.datatype(field, Bodies.required(input, "datatype", "the type of the elements"));
+        var name = Bodies.required(input, "name", "the name of an input");
+        var size = parameter(input, BinaryBody.SIZE);
+        if (!size.isMissingNode()) {
+            return new Tensor(name, type, shape, bytes.next(field, size));
+        }
         input.require("data", "the list of elements");
         var data = input.value("data");
         var elements = data == null ? List.<JsonNode>of() : elements(field, data, shape);
-        var name = Bodies.required(input, "name", "the name of an input");
         if (type == DataType.BYTES) {
             var texts = new ArrayList<String>(elements.size());
             elements.forEach(element -> texts.add(text(field, texts.size(), element)));
@@ -41,6 +47,11 @@ final class JsonTensors {
         var numbers = new ArrayList<Number>(elements.size());
         elements.forEach(element -> numbers.add(number(field, numbers.size(), element, type)));
         return InferenceProtocol.tensor(field, name, type, shape, numbers);
+    }
+
+    /** One of the {@code parameters}, which belong to extensions; a missing node if it is absent. Unknown parameters are ignored. */
+    static JsonNode parameter(JsonFields fields, String name) {
+        return Objects.requireNonNullElse(fields.value("parameters"), MissingNode.getInstance()).path(name);
     }
 
     private static List<JsonNode> elements(String field, JsonNode data, long[] shape) {

@@ -40,11 +40,7 @@ public final class ModelRoutes {
     public Map<String, Endpoint> routes() {
         return Map.of(
                 "GET /v1/models",
-                Endpoint.json(request -> Future.succeededFuture(Map.of("models",
-                        models.list(request.agent())
-                                .stream()
-                                .map(model -> ModelResponse.of(model, models, trainings))
-                                .toList()))),
+                Endpoint.json(request -> Future.succeededFuture(list(request))),
                 "GET /v1/models/{name}", Endpoint.json(request -> Future.succeededFuture(described(request))),
                 "DELETE /v1/models/{name}",
                 new Endpoint(Endpoint.Access.PERSON, 0, Set.of(),
@@ -67,6 +63,19 @@ public final class ModelRoutes {
             change.accept(request);
             return HttpReply.json(200, described(request));
         }));
+    }
+
+    /** {@code object} and {@code data} are the list that OpenAI's clients read. */
+    private Map<String, Object> list(Endpoint.Request request) {
+        var all = models.list(request.agent())
+                .stream()
+                .map(model -> ModelResponse.of(model, models, trainings))
+                .toList();
+        var data = all.stream()
+                .map(model -> Map.of("id", model.name(), "object", "model", "owned_by", "swarm", "created",
+                        model.versions().isEmpty() ? 0 : model.versions().getFirst().created().getEpochSecond()))
+                .toList();
+        return Map.of("models", all, "object", "list", "data", data);
     }
 
     private ModelResponse described(Endpoint.Request request) {

@@ -47,14 +47,15 @@ public record PrimaryRoutes(Map<String, Endpoint> endpoints, Replicas replicas) 
         }
         var query = new QueryParameters(MultiMap.caseInsensitiveMultiMap().addAll(command.query()),
                 endpoint.parameters());
-        var request = new Endpoint.Request(command.path(), query, Buffer.buffer(command.body()), command.agent(),
+        var request = new Endpoint.Request(command.path(), query, MultiMap.caseInsensitiveMultiMap(),
+                Buffer.buffer(command.body()), command.agent(),
                 new Deadline(command.timeout()));
         return Future.succeededFuture(request)
                 .compose(endpoint.answer())
                 .compose(reply -> command.route().startsWith("GET ")
                         ? Future.succeededFuture(reply)
                         : replicas.askAll(new ReplicaCommand.CatchUp(), ReplicaReply.Status.class, CATCH_UP).map(reply))
-                .otherwise(HttpApiServer::problem)
+                .otherwise(ErrorReplies::problem)
                 .map(reply -> new ReplicaReply.Response(reply.status(), reply.headers(), reply.body().getBytes()));
     }
 }

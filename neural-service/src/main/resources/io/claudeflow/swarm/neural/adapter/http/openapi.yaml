@@ -7,6 +7,7 @@ info:
     /v2/models/{name}[/versions/{version}] with /ready and /infer. With acceleration wasm-simd, /browser is a page that runs models.
     Tensors are of BOOL, UINT8, INT8, INT16, INT32, INT64, FP16, FP32, FP64 or BYTES, whose elements are strings. Their `data` is a flat
     list, or nested lists that agree with `shape`. `null` is a missing floating-point value, for models with trees or an imputer.
+    The extension binary_tensor_data is supported.
     Each request may have a query parameter `timeout` of up to 5m; the default is 30s.
 security: [{token: []}]
 paths:
@@ -144,6 +145,7 @@ components:
         metric: {enum: [queued, running, agents], description: Instead of `series`.}
         horizon: {type: integer, minimum: 1, maximum: 1024}
         quantiles: {type: array, maxItems: 21, default: [0.1, 0.5, 0.9], items: {type: number, minimum: 0.01, maximum: 0.99}}
+        season: {type: integer, minimum: 1, description: Its length in steps; 1 for none. By default it is detected.}
     Patterns:
       type: object
       properties:
@@ -166,6 +168,9 @@ components:
         model: {type: string}
         version: {type: integer}
         quantiles: {type: object, additionalProperties: {type: array, items: {type: number}}}
+        method: {type: string, description: The method with the largest weight.}
+        weights: {type: object, description: The share of each method in the median., additionalProperties: {type: number}}
+        season: {type: integer}
     Task:
       type: object
       properties:
@@ -205,6 +210,7 @@ components:
         model: {type: string}
         input: {oneOf: [{type: string}, {type: array, maxItems: 256, items: {type: string}}]}
         encoding_format: {enum: [float, base64]}
+        dimensions: {type: integer, minimum: 1, description: At most the length of the model's vectors.}
     TrainingRequest:
       type: object
       properties:
@@ -225,6 +231,8 @@ components:
       type: object
       properties:
         models: {type: array, items: {$ref: '#/components/schemas/Model'}}
+        object: {const: list}
+        data: {type: array, description: The same models for OpenAI's clients., items: {type: object}}
     Model:
       type: object
       properties:

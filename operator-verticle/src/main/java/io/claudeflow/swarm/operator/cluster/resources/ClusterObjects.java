@@ -2,6 +2,8 @@ package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
+import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingStatus;
 import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.operator.cluster.rollout.OutdatedPods;
 import io.claudeflow.swarm.operator.shared.identity.AgentKind;
@@ -33,6 +35,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -84,8 +87,12 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
                 .filter(agent -> !former(cluster, agent))
                 .map(agent -> agent.getMetadata().getName())
                 .collect(Collectors.toCollection(HashSet::new));
+        var made = made(AgentKind.COUNTED, cluster, observed);
         var counted = AgentPlan.of(names, AgentTypeAllocation.of(cluster.getSpec(), wanted),
-                made(AgentKind.COUNTED, cluster, observed), taken);
+                made, taken);
+        if (scale(cluster).isPresent() && made.size() > wanted) {
+            counted = counted.keepingUndrained(made);
+        }
         counted.keep().forEach(agent -> taken.add(agent.name()));
         var pool = WarmAgents.of(cluster);
         var warm = AgentPlan.of(names, Map.of(WarmLabels.TYPE, pool.count()), made(AgentKind.WARM, cluster, observed),
@@ -114,14 +121,24 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
                         && !owner.getUid().equals(cluster.getMetadata().getUid()));
     }
 
-    /** Number of agents wanted. */
+    /** Number of agents wanted. A manifest without {@code replicas} that replaces the object does not undo the autoscaler's size. */
     static int wanted(SwarmCluster cluster) {
-        var replicas = cluster.getSpec().replicas();
-        return replicas == null ? AgentTypeAllocation.defaultSize(cluster.getSpec()) : replicas;
+        return Optional.ofNullable(cluster.getSpec().replicas())
+                .or(() -> scale(cluster).map(AutoscalingStatus.ScaleStatus::replicas))
+                .orElseGet(() -> AgentTypeAllocation.defaultSize(cluster.getSpec()));
+    }
+
+    /** The last change of the size that the autoscaler knows of; empty if it does not scale this swarm. */
+    private static Optional<AutoscalingStatus.ScaleStatus> scale(SwarmCluster cluster) {
+        return cluster.autoscaling()
+                .filter(_ -> AutoscalingSpec.served(cluster.getSpec().autoscaling()))
+                .map(AutoscalingStatus::scale);
     }
 
     private static List<AgentPlan.Agent> made(AgentKind kind, SwarmCluster cluster, ObservedResources observed) {
-        var retiring = cluster.autoscaling().map(status -> Set.copyOf(status.scale().retiring())).orElse(Set.of());
+        var retiring = scale(cluster).filter(scale -> scale.replicas() == wanted(cluster))
+                .map(scale -> Set.copyOf(scale.retiring()))
+                .orElse(Set.of());
         return kind.among(observed.agents(), cluster)
                 .stream()
                 .map(agent -> new AgentPlan.Agent(agent.getMetadata().getName(), agent.getSpec().type(),

@@ -5,8 +5,6 @@ import io.claudeflow.swarm.kit.download.S3Storage;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.Objects;
 
 /** Gives a pod the address of an S3 service, and its credentials. */
@@ -24,19 +22,8 @@ final class S3Access {
         }
         var secret = storage.secretRef();
         if (secret != null) {
-            // Optional, so that the pod starts without the Secret and can say that it is missing.
-            pod.addToVolumes(new VolumeBuilder().withName("s3")
-                    .withNewSecret()
-                    .withSecretName(secret.name())
-                    .withOptional(true)
-                    .endSecret()
-                    .build());
-            container.addToEnv(PodParts.env(prefix + S3Storage.CREDENTIALS, CREDENTIALS))
-                    .addToVolumeMounts(
-                            new VolumeMountBuilder().withName("s3")
-                                    .withMountPath(CREDENTIALS)
-                                    .withReadOnly(true)
-                                    .build());
+            PodParts.mountOptional(secret.name(), "s3", CREDENTIALS, pod, container);
+            container.addToEnv(PodParts.env(prefix + S3Storage.CREDENTIALS, CREDENTIALS));
         }
     }
 }

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -21,18 +22,40 @@ public record AgentDrain(HivemindClient hivemind, ScalingState state, ScalePlan 
     /** Renewed until the cluster operator has deleted them; enough for their pods to follow. */
     private static final Duration RETIRING = Duration.ofMinutes(1);
 
-    /** Keeps the agents that the last change has retired from getting steps. */
-    public void renew() {
-        if (unfinished()) {
-            var retiring = state.scale().retiring();
-            cordon(plan.agents().stream().filter(agent -> retiring.contains(agent.getMetadata().getName())).toList(),
-                    RETIRING);
+    /**
+     * Keeps the agents beyond the size from getting steps. If somebody else has lowered the size, this drains them.
+     *
+     * @return the last change with the agents that may be deleted now; empty if it names them already, or none is idle
+     */
+    public Optional<AutoscalingStatus.ScaleStatus> renew() {
+        if (plan.agents().size() <= state.size()) {
+            return Optional.empty();
         }
+        if (unfinished()) {
+            cordon(retiring(), RETIRING);
+            return Optional.empty();
+        }
+        var surplus = plan.surplus(state.size(), Comparator.comparing(cordon(List.of(), DRAINING)::test));
+        var drained = surplus.stream().filter(cordon(surplus, DRAINING)).toList();
+        var names = drained.stream()
+                .filter(cordon(drained, RETIRING))
+                .map(agent -> agent.getMetadata().getName())
+                .toList();
+        var last = state.scale();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new AutoscalingStatus.ScaleStatus(last.replicas(), last.generation(), names, last.manualAt()));
+    }
+
+    private List<SwarmAgent> retiring() {
+        var names = state.scale().retiring();
+        return plan.agents().stream().filter(agent -> names.contains(agent.getMetadata().getName())).toList();
     }
 
     /** The agents that the last change retires have to be gone before the next one names others. */
     private boolean unfinished() {
-        return plan.agents().size() > state.size();
+        return plan.agents().size() > state.size() && !retiring().isEmpty();
     }
 
     /** The next change that costs no running step; the last one if there is none. */

@@ -62,8 +62,14 @@ public final class ScalingPolicies {
         var kind = measured == LedgerMetric.Unit.AMOUNT
                 ? ScalingPolicy.Target.AVERAGE_VALUE
                 : ScalingPolicy.Target.VALUE;
-        return new ScalingPolicy.Metric(name, custom ? kind : ScalingPolicy.Target.USAGE,
-                new Quantity(target.group()).getNumericalAmount().doubleValue(), query);
+        var amount = new Quantity(target.group()).getNumericalAmount();
+        var warning = custom && unit.equals("m")
+                ? "the target " + target.group() + " means " + amount.stripTrailingZeros().toPlainString()
+                        + "; for minutes, write "
+                        + Math.round(number * 60) + "s"
+                : null;
+        return new ScalingPolicy.Metric(name, custom ? kind : ScalingPolicy.Target.USAGE, amount.doubleValue(), query,
+                warning);
     }
 
     private static ScalingPolicy.@Nullable Prediction prediction(@Nullable PredictionSpec spec) {

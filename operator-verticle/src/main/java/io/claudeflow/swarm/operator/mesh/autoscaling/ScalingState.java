@@ -125,6 +125,12 @@ public record ScalingState(SwarmCluster cluster, AutoscalingSpec spec, int size,
                 problems, scale);
     }
 
+    /** The status while the agents beyond a size that somebody else has set are drained. */
+    public AutoscalingStatus draining(AutoscalingStatus.ScaleStatus scale) {
+        return status(size, "the size was set by hand; surplus agents finish their steps",
+                cluster.autoscaling().map(AutoscalingStatus::problems).orElse(List.of()), scale);
+    }
+
     /** Without a decision the size stays. */
     public AutoscalingStatus undecided(String problem) {
         return status(size, "the size stays as it is", List.of(problem), scale());

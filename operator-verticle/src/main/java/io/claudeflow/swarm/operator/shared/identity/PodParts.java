@@ -129,6 +129,19 @@ public final class PodParts {
                 .withVolumes(scratch());
     }
 
+    /** Mounts a user's Secret. It is optional, so that the pod starts without it and can say that it is missing. */
+    public static void mountOptional(String secret, String volume, String path, PodSpecBuilder pod,
+            ContainerBuilder container) {
+        pod.addToVolumes(new VolumeBuilder().withName(volume)
+                .withNewSecret()
+                .withSecretName(secret)
+                .withOptional(true)
+                .endSecret()
+                .build());
+        container.addToVolumeMounts(
+                new VolumeMountBuilder().withName(volume).withMountPath(path).withReadOnly(true).build());
+    }
+
     /** Prefers different nodes for these pods. */
     public static Affinity apart(Map<String, String> selector) {
         return new AffinityBuilder().withNewPodAntiAffinity()

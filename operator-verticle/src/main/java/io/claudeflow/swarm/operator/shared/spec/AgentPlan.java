@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,6 +64,18 @@ public record AgentPlan(List<Agent> keep, List<String> remove) {
         });
         keep.sort(Comparator.comparing(Agent::name));
         return new AgentPlan(keep, remove);
+    }
+
+    /** The same plan, except that a surplus agent stays until the mesh operator has drained it. */
+    public AgentPlan keepingUndrained(Collection<Agent> made) {
+        var going = new LinkedHashSet<>(remove);
+        var staying = new ArrayList<>(keep);
+        for (var agent : made) {
+            if (!agent.drained() && going.remove(agent.name())) {
+                staying.add(agent);
+            }
+        }
+        return new AgentPlan(staying, List.copyOf(going));
     }
 
     /** The number at the end of an agent's name; -1: it has none. */

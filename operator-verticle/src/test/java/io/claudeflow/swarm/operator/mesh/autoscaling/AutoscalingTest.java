@@ -192,4 +192,20 @@ class AutoscalingTest {
                     });
         }
     }
+
+    @Test
+    void aTargetInThousandthsThatLooksLikeMinutesGetsAWarning() {
+        assertEquals("the target 5m means 0.005; for minutes, write 300s",
+                state("metrics: [{type: custom, name: x, target: 5m}]", "").policy().metrics().getFirst().warning());
+    }
+
+    @Test
+    void aManifestWithoutReplicasKeepsTheAutoscalersSize() {
+        var cluster = KubernetesClients.JSON.unmarshal("""
+                metadata: {name: c, namespace: n, uid: u, generation: 7}
+                spec: {topology: mesh, autoscaling: {minAgents: 2}}
+                status: {autoscaling: {scale: {replicas: 8}}}
+                """, SwarmCluster.class);
+        assertEquals(8, agents(cluster).size());
+    }
 }

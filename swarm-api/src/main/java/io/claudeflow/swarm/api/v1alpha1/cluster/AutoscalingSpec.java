@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.claudeflow.swarm.api.v1alpha1.pod.ResourcesSpec;
+import io.claudeflow.swarm.api.v1alpha1.pod.SecretRef;
 import io.claudeflow.swarm.api.v1alpha1.schema.Absent;
 import io.claudeflow.swarm.api.v1alpha1.schema.Patterns;
 import io.claudeflow.swarm.api.v1alpha1.schema.PropertyValues;
@@ -61,7 +62,9 @@ public record AutoscalingSpec(
         @JsonPropertyDescription("How long a size holds that was set by hand, for example 1h. Default 10m.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String manualHold,
         @JsonPropertyDescription("The Prometheus that answers the queries of metrics.") //
-        @Size(max = 1024) @Pattern("^https?://[^?#@ ]+$") @Nullable String prometheusUrl) {
+        @Size(max = 1024) @Pattern("^https?://[^?#@ ]+$") @Nullable String prometheusUrl,
+        @JsonPropertyDescription("A Secret with the credentials for prometheusUrl: a bearer token under the key token, or username and password.") //
+        @Nullable SecretRef secretRef) {
     /** The minimum number of agents if the spec has none. */
     public static final int DEFAULT_MIN_AGENTS = 3;
     /** The maximum number of agents if the spec has none. */
@@ -83,7 +86,24 @@ public record AutoscalingSpec(
             @Nullable PredictionSpec prediction, @Nullable HorizontalPodAutoscalerBehavior behavior,
             @Nullable CostSpec cost) {
         this(enabled, minAgents, maxAgents, targetUtilization, topologyRatios, metrics, prediction, behavior, cost,
-                null, null, null, null);
+                null, null, null, null, null);
+    }
+
+    /**
+     * Leaves {@code secretRef} unset.
+     *
+     * @deprecated use the constructor with all components
+     */
+    @Deprecated
+    public AutoscalingSpec(@Nullable Boolean enabled, @Nullable Integer minAgents, @Nullable Integer maxAgents,
+            @Nullable Integer targetUtilization, Map<String, Integer> topologyRatios, List<MetricSpec> metrics,
+            @Nullable PredictionSpec prediction, @Nullable HorizontalPodAutoscalerBehavior behavior,
+            @Nullable CostSpec cost,
+            @Nullable IntOrString warm, @Nullable ResourcesSpec warmResources, @Nullable String manualHold,
+            @Nullable String prometheusUrl) {
+        this(enabled, minAgents, maxAgents, targetUtilization, topologyRatios, metrics, prediction, behavior, cost,
+                warm, warmResources,
+                manualHold, prometheusUrl, null);
     }
 
     /** Whether the number of agents follows the load; the default is true. */

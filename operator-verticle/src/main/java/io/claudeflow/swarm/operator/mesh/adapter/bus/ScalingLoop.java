@@ -117,7 +117,11 @@ public final class ScalingLoop implements AutoCloseable {
         var made = AgentKind.COUNTED.among(agents.list(swarm.namespace()), state.cluster());
         var plan = new ScalePlan(state.cluster().getSpec(), made);
         var drain = new AgentDrain(hivemind, state, plan);
-        drain.renew();
+        var drained = drain.renew();
+        if (drained.isPresent()) {
+            writer.retire(state, drained.get());
+            return BUSY;
+        }
         var connected = ledger.connected();
         Predicate<SwarmAgent> ready = agent -> connected.contains(agent.getMetadata().getUid());
         var policy = state.policy();
@@ -129,7 +133,7 @@ public final class ScalingLoop implements AutoCloseable {
                         new AutoscalerChannels.Evaluate(swarm.clusterUid(), policy, fleet), TraceContext.unsampled())
                 .await();
         writer.write(state, policy, decision, drain.towards(decision.desired(), ready));
-        return decision.desired() == state.size() && fleet.starting() == 0 ? IDLE : BUSY;
+        return decision.desired() == state.size() && fleet.starting() == 0 && made.size() <= state.size() ? IDLE : BUSY;
     }
 
     @Override

@@ -3,13 +3,12 @@ package io.claudeflow.swarm.operator.mesh.adapter.kube;
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.mesh.autoscaler.Fleet;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
+import io.claudeflow.swarm.operator.mesh.adapter.kube.MetricsApi.Measurement;
 import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
 import io.claudeflow.swarm.operator.shared.identity.AgentPodParts;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.metrics.v1beta1.PodMetrics;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -29,15 +28,13 @@ public final class AgentUsage {
     private static final Logger LOG = LoggerFactory.getLogger(AgentUsage.class);
     private static final long EVERY = Duration.ofSeconds(15).toNanos();
 
-    private final KubernetesClient client;
-    private final SwarmId swarm;
-    private volatile Map<String, PodMetrics> pods = Map.of();
+    private final MetricsApi api;
+    private volatile Map<String, Measurement> pods = Map.of();
     private @Nullable Thread reader;
     private long read;
 
     public AgentUsage(KubernetesClient client, SwarmId swarm) {
-        this.client = client;
-        this.swarm = swarm;
+        api = new MetricsApi(client, swarm);
     }
 
     /** From the last answer. Asks in the background, because a metrics server that hangs must not hold up the other metrics. */
@@ -62,14 +59,7 @@ public final class AgentUsage {
 
     private void read() {
         try {
-            pods = client.top()
-                    .pods()
-                    .inNamespace(swarm.namespace())
-                    .withLabels(Labels.selector(swarm.cluster(), Labels.AGENT))
-                    .metrics()
-                    .getItems()
-                    .stream()
-                    .collect(Collectors.toMap(pod -> pod.getMetadata().getName(), pod -> pod));
+            pods = api.agents();
         } catch (KubernetesClientException e) {
             pods = Map.of();
             LOG.atDebug().setCause(e).log("no usage of agents");
@@ -77,26 +67,23 @@ public final class AgentUsage {
     }
 
     private static Fleet.Usage usage(String resource, List<SwarmAgent> agents, Predicate<SwarmAgent> ready,
-            Map<String, PodMetrics> pods) {
+            Map<String, Measurement> pods) {
         var measured = ready.and(agent -> settled(agent, pods.get(agent.getMetadata().getName())));
         double used = agents.stream()
                 .filter(measured)
-                .flatMap(agent -> Objects.requireNonNull(pods.get(agent.getMetadata().getName()))
-                        .getContainers()
-                        .stream())
-                .mapToDouble(container -> amount(container.getUsage(), resource))
+                .mapToDouble(agent -> amount(Objects.requireNonNull(pods.get(agent.getMetadata().getName())).usage(),
+                        resource))
                 .sum();
         return new Fleet.Usage(used, group(agents, measured, resource), group(agents, ready.negate(), resource),
                 group(agents, ready.and(measured.negate()), resource));
     }
 
     /** A measurement from before the agent was connected is of its start, and would order more agents that start. */
-    private static boolean settled(SwarmAgent agent, @Nullable PodMetrics pod) {
+    private static boolean settled(SwarmAgent agent, @Nullable Measurement pod) {
         return pod != null && agent.getStatus() != null && Conditions
                 .find(agent.getStatus().conditions(), ConditionCatalog.READY)
                 .filter(ready -> ready.getStatus().equals("True") && Instant.parse(ready.getLastTransitionTime())
-                        .plus(pod.getWindow().getDuration())
-                        .isBefore(Instant.parse(pod.getTimestamp())))
+                        .isBefore(pod.since()))
                 .isPresent();
     }
 

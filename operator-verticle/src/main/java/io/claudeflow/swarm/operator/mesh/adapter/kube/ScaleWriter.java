@@ -26,23 +26,42 @@ public final class ScaleWriter {
     private final KubernetesClient client;
     private final SwarmId swarm;
     private final EventRecorder events;
+    private final MetricsApi metrics;
     private @Nullable ScalingPolicy shown;
+    /** True at first, so that a view from before this process is removed. */
+    private boolean wasMeasured = true;
 
     public ScaleWriter(KubernetesClient client, SwarmId swarm, EventRecorder events) {
         this.client = client;
         this.swarm = swarm;
         this.events = events;
+        metrics = new MetricsApi(client, swarm);
     }
 
     /** The view first, whose bounds have to allow the size; then the status, which announces it. */
     public void write(ScalingState state, ScalingPolicy policy, ScalingDecision decision,
             AutoscalingStatus.ScaleStatus scale) {
         var status = state.status(decision, scale);
-        if (!state.worthWriting(status) && policy.equals(shown)) {
+        boolean measured = metrics.served();
+        if (!state.worthWriting(status) && policy.equals(shown) && measured == wasMeasured) {
             return;
         }
-        var view = show(state.cluster(),
-                HpaView.of(state.cluster(), swarm.names().autoscaler(), policy, decision, status));
+        if (!policy.equals(shown)) {
+            policy.metrics()
+                    .stream()
+                    .filter(metric -> metric.warning() != null)
+                    .forEach(metric -> events.warning(state.cluster(), "AmbiguousTarget",
+                            "Metric " + metric.name() + ": " + metric.warning() + "."));
+        }
+        // Without a metrics server, Kubernetes' controller would warn of the view, and alerts would take it for stuck.
+        var view = measured
+                ? show(state.cluster(),
+                        HpaView.of(state.cluster(), swarm.names().autoscaler(), policy, decision, status))
+                : Optional.<HasMetadata>empty();
+        if (!measured && wasMeasured) {
+            hide();
+        }
+        wasMeasured = measured;
         shown = policy;
         var cluster = write(state.cluster(), status);
         if (scale.replicas() != state.size() && Scale.write(client, cluster, scale.replicas(), FIELD_MANAGER)) {
@@ -50,6 +69,11 @@ public final class ScaleWriter {
             events.normal(cluster, "Autoscaled", message);
             view.ifPresent(hpa -> events.normal(hpa, "Autoscaled", message));
         }
+    }
+
+    /** Names the drained agents, which the cluster operator then deletes. */
+    public void retire(ScalingState state, AutoscalingStatus.ScaleStatus scale) {
+        write(state.cluster(), state.draining(scale));
     }
 
     public void undecided(ScalingState state, String problem) {

@@ -1,0 +1,36 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.model.SeriesChart;
+import io.claudeflow.swarm.cli.model.SeriesPrinter;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code swarm model anomalies}. */
+@Command(name = "anomalies", description = "List the unusual values of the series in a file, and its season and change points.")
+public final class ModelAnomaliesCommand implements Callable<Integer> {
+    private final CommandContext context;
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+    @Mixin
+    private SeriesOptions input = new SeriesOptions();
+
+    public ModelAnomaliesCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var series = input.read(context);
+        try (var neural = where.neural(context)) {
+            var patterns = neural.patterns(input.request(series));
+            new SeriesPrinter(context.terminal(), series).patterns(patterns);
+            input.draw(context, () -> SeriesChart.patterns(series, patterns));
+            return ExitCode.OK;
+        }
+    }
+}

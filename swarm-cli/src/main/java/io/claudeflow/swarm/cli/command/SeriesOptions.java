@@ -1,0 +1,43 @@
+package io.claudeflow.swarm.cli.command;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.cli.csv.SeriesFile;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The file, the model and the picture of a command that analyses a series. */
+final class SeriesOptions {
+    @Parameters(index = "0", paramLabel = "FILE", description = "CSV with dates and values, one number a line, or a JSON list; - for standard input.")
+    private String file = "";
+    @Mixin
+    private FileOptions files = new FileOptions();
+    @Option(names = "--column", paramLabel = "NAME", description = "The column with the values, by name or number. Default: the only one.")
+    private @Nullable String column;
+    @Option(names = "--model", paramLabel = "NAME", description = "Default: the swarm's first model of that type.")
+    private @Nullable String model;
+    @Option(names = "--svg", paramLabel = "FILE", description = "Draw the series and the result.")
+    private @Nullable Path svg;
+
+    SeriesFile.Series read(CommandContext context) {
+        return files.series(context, file, column);
+    }
+
+    /** The fields that forecasts and patterns have in common. */
+    ObjectNode request(SeriesFile.Series series) {
+        var request = JsonNodeFactory.instance.objectNode().put("model", model);
+        var values = request.putArray("series");
+        Arrays.stream(series.values()).forEach(values::add);
+        return request;
+    }
+
+    void draw(CommandContext context, Supplier<String> picture) {
+        FileOptions.draw(context, svg, picture);
+    }
+}

@@ -1,0 +1,118 @@
+package io.claudeflow.swarm.cli.csv;
+
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.dataformat.csv.CsvFactory;
+import com.fasterxml.jackson.dataformat.csv.CsvParser;
+import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.TextDecoder;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The rows of a text with separated values.
+ *
+ * @param separator between cells; a space stands for any run of blanks
+ */
+record CsvRows(char separator, List<Row> rows) {
+    private static final CsvFactory CSV = CsvFactory.builder().enable(CsvParser.Feature.SKIP_EMPTY_LINES).build();
+    /** Excel's way to state the separator. */
+    private static final Pattern STATED = Pattern.compile("\"?sep=(.)\"?(?=\n)");
+    private static final Pattern BLANK_SEPARATED = Pattern.compile("\\s*[-+.,:0-9eETZ]+( +[-+.,0-9eE]+)+\\s*");
+    private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
+    /** The separator is chosen by this many lines. */
+    private static final int SAMPLE = 200;
+
+    /** @param line its number in the file, from 1 */
+    record Row(int line, List<String> cells) {
+        /** Empty beyond the row's end. */
+        String cell(int column) {
+            return column < cells.size() ? cells.get(column) : "";
+        }
+
+        /** The number of cells, without the empty ones at the end. */
+        int width() {
+            int width = cells.size();
+            while (width > 0 && cells.get(width - 1).isEmpty()) {
+                width--;
+            }
+            return width;
+        }
+    }
+
+    /** Decodes UTF-8 and UTF-16, and anything else as Windows-1252. Throws IllegalArgumentException for a binary file. */
+    static String decode(byte[] saved) {
+        String text;
+        try {
+            text = TextDecoder.read(saved);
+        } catch (SwarmException notUnicode) {
+            text = new String(saved, Charset.forName("windows-1252"));
+        }
+        if (text.indexOf(0) >= 0) {
+            throw new IllegalArgumentException("it is not a text file; save a spreadsheet as CSV first");
+        }
+        return text.replace("\uFEFF", "").replace("\u001A", "").replaceAll("\r+\n?", "\n");
+    }
+
+    /** Leaves out comments and empty rows. Throws IllegalArgumentException. */
+    static CsvRows of(String text) {
+        var stated = STATED.matcher(text);
+        char separator = stated.lookingAt() ? stated.group(1).charAt(0) : separator(text);
+        var content = (stated.lookingAt() ? text.substring(stated.end()) : text).replaceAll("(?m)^#(?!N/A).*", "");
+        content = separator == ' ' ? content.replaceAll("(?m)^ +| +$", "").replaceAll(" +", " ") : content;
+        var rows = new ArrayList<Row>();
+        try (var parser = CSV.createParser(content)) {
+            parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));
+            var cells = new ArrayList<String>();
+            int line = 0;
+            for (var token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token == JsonToken.VALUE_STRING) {
+                    line = cells.isEmpty() ? parser.currentTokenLocation().getLineNr() : line;
+                    cells.add(unquoted(parser.getText()));
+                } else if (token == JsonToken.END_ARRAY) {
+                    // A single empty cell was written as "", which is how a table of one column marks a missing value.
+                    if (cells.size() == 1 || cells.stream().anyMatch(cell -> !cell.isEmpty())) {
+                        rows.add(new Row(line, List.copyOf(cells)));
+                    }
+                    cells.clear();
+                }
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "a quotation mark after line " + (rows.isEmpty() ? 0 : rows.getLast().line())
+                            + " is not closed where its cell ends",
+                    e);
+        }
+        return new CsvRows(separator, rows);
+    }
+
+    /** The parser keeps quotation marks that follow a blank. Spreadsheets put an apostrophe before a number that is kept as text. */
+    private static String unquoted(String text) {
+        var cell = text.replace('\u00A0', ' ').replace('\u202F', ' ').strip();
+        if (cell.length() > 1 && cell.startsWith("\"") && cell.endsWith("\"")) {
+            return cell.substring(1, cell.length() - 1).strip();
+        }
+        return cell.startsWith("'") ? cell.substring(1) : cell;
+    }
+
+    /** A comma may also be part of a number, so any other separator that most lines have is preferred. */
+    private static char separator(String text) {
+        var lines = text.lines()
+                .filter(line -> line.chars().anyMatch(Character::isDigit))
+                .limit(SAMPLE)
+                .map(line -> QUOTED.matcher(line).replaceAll("x").strip())
+                .toList();
+        for (char candidate : "\t;|".toCharArray()) {
+            if (2 * lines.stream().filter(line -> line.indexOf(candidate) >= 0).count() >= Math.max(1, lines.size())) {
+                return candidate;
+            }
+        }
+        boolean blanks = 2 * lines.stream()
+                .filter(line -> BLANK_SEPARATED.matcher(line).matches() && !line.contains(", "))
+                .count() > lines.size();
+        return blanks ? ' ' : ',';
+    }
+}

@@ -1,0 +1,207 @@
+package io.claudeflow.swarm.cli.csv;
+
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A table from a user's file. Whatever cannot be read, or could be read in two ways, throws Invalid with the line and what to do. */
+public final class CsvTable {
+    /** The type of a column is decided by this many of its values. */
+    private static final int SAMPLE = 100;
+    private static final Pattern DECIMAL_COMMA = Pattern.compile("-?[0-9]+(,[0-9]+)?");
+
+    private final String source;
+    private final CsvOptions options;
+    private final Consumer<String> notices;
+    private final char separator;
+    private final List<String> header;
+    private final List<CsvRows.Row> rows;
+    private final int width;
+
+    /**
+     * @param source the file's name, for messages
+     * @param notices is told what was left out or filled in
+     */
+    public CsvTable(String source, byte[] saved, CsvOptions options, Consumer<String> notices) {
+        this.source = source;
+        this.options = options;
+        this.notices = notices;
+        try {
+            var all = CsvRows.of(CsvRows.decode(saved));
+            var table = TableBounds.of(all.rows());
+            separator = all.separator();
+            rows = separator == ',' && splitsDecimals(table)
+                    ? table.data().stream().map(CsvTable::joined).toList()
+                    : table.data();
+            int widest = rows.stream().mapToInt(CsvRows.Row::width).max().orElse(0);
+            // A single cell above several columns is a title.
+            header = table.header().size() == 1 && widest > 1 ? List.of() : table.header();
+            width = header.isEmpty() ? widest : header.size();
+            table.footer().forEach(row -> notice("line " + row.line() + " is no row of the table, and is left out"));
+        } catch (IllegalArgumentException e) {
+            throw new SwarmException(ErrorCode.INVALID, source + ": " + e.getMessage(), e);
+        }
+        int expected = header.isEmpty() ? rows.getFirst().cells().size() : width;
+        IntStream.range(0, size()).filter(row -> rows.get(row).width() > expected).findFirst().ifPresent(row -> {
+            throw invalid(row, "has " + rows.get(row).width() + " cells, but the table has " + expected
+                    + " columns; put quotation marks around a cell with the separator in it");
+        });
+    }
+
+    /** Whether this is one column of numbers whose decimal commas were taken for separators. */
+    private boolean splitsDecimals(TableBounds table) {
+        return table.data().stream().allMatch(row -> DECIMAL_COMMA.matcher(String.join(",", row.cells())).matches())
+                && (table.header().size() == 1
+                        || table.header().isEmpty() && (options.decimal() == CsvOptions.Decimal.COMMA
+                                || table.data().stream().anyMatch(row -> row.cells().size() == 1)));
+    }
+
+    private static CsvRows.Row joined(CsvRows.Row row) {
+        return new CsvRows.Row(row.line(), List.of(String.join(",", row.cells())));
+    }
+
+    int size() {
+        return rows.size();
+    }
+
+    IntStream columns() {
+        return IntStream.range(0, width).filter(column -> values(column).findAny().isPresent());
+    }
+
+    /** The column's name, or else its number from 1. */
+    String name(int column) {
+        return column < header.size() && !header.get(column).isEmpty()
+                ? header.get(column)
+                : String.valueOf(column + 1);
+    }
+
+    /** Whether the column has no name although others have one, like the index that pandas writes. */
+    boolean unnamed(int column) {
+        return column < header.size() && header.get(column).isEmpty();
+    }
+
+    String names(IntStream columns) {
+        return columns.mapToObj(this::name).collect(Collectors.joining(", "));
+    }
+
+    /** Finds the column that the user has given to an option, by name or number. */
+    int column(String option, String given) {
+        return IntStream
+                .concat(columns().filter(column -> name(column).equalsIgnoreCase(given)),
+                        columns().filter(column -> given.equals(String.valueOf(column + 1))))
+                .findFirst()
+                .orElseThrow(() -> invalid(option + " is '" + given + "', but the columns are " + names(columns())));
+    }
+
+    boolean hasNumbers(int column) {
+        return mostly(column, Numbers::isNumber);
+    }
+
+    boolean hasDates(int column) {
+        return mostly(column, Dates::isDate);
+    }
+
+    private boolean mostly(int column, Predicate<String> test) {
+        var sample = values(column).limit(SAMPLE).toList();
+        return !sample.isEmpty() && 2 * sample.stream().filter(test).count() >= sample.size();
+    }
+
+    private Stream<String> values(int column) {
+        return rows.stream().map(row -> row.cell(column)).filter(cell -> !Numbers.missing(cell));
+    }
+
+    /** The column's values, with NaN for missing ones. */
+    double[] numbers(int column) {
+        var decimal = decimal(column);
+        return IntStream.range(0, size()).mapToDouble(row -> {
+            var cell = rows.get(row).cell(column);
+            if (Numbers.missing(cell)) {
+                return Double.NaN;
+            }
+            double value = Numbers.fits(cell, decimal) ? Numbers.parse(cell, decimal) : Double.NaN;
+            if (!Double.isFinite(value)) {
+                throw invalid(row, column, "is no number with a decimal " + decimal.name().toLowerCase(Locale.ROOT));
+            }
+            return value;
+        }).toArray();
+    }
+
+    /** The column itself decides, and then the others. Only a number such as 1,234 leaves a doubt. */
+    private CsvOptions.Decimal decimal(int column) {
+        var known = Optional.ofNullable(options.decimal())
+                .or(() -> IntStream.concat(IntStream.of(column), columns().filter(this::hasNumbers))
+                        .boxed()
+                        .flatMap(this::values)
+                        .filter(cell -> cell.contains(",") || cell.contains("."))
+                        .flatMap(cell -> Numbers.evidence(cell).stream())
+                        .findFirst());
+        for (int row = 0; row < size() && known.isEmpty(); row++) {
+            var cell = rows.get(row).cell(column);
+            if (Numbers.isNumber(cell) && (cell.contains(",") || cell.contains(".") && separator == ';')) {
+                throw invalid(row, column, "may have decimals or thousands; give --decimal point or --decimal comma");
+            }
+        }
+        return known.orElse(CsvOptions.Decimal.POINT);
+    }
+
+    /** The column's dates, in seconds since 1970. */
+    double[] dates(int column) {
+        var order = dateOrder(column);
+        return IntStream.range(0, size())
+                .mapToDouble(row -> Dates.seconds(rows.get(row).cell(column), order)
+                        .orElseThrow(() -> invalid(row, column, "is no date such as 2030-01-31 14:05")))
+                .toArray();
+    }
+
+    private CsvOptions.DateOrder dateOrder(int column) {
+        if (options.dates() != null) {
+            return options.dates();
+        }
+        int doubtful = -1;
+        for (int row = 0; row < size(); row++) {
+            var cell = rows.get(row).cell(column);
+            if (Dates.ambiguous(cell)) {
+                var valid = Stream.of(CsvOptions.DateOrder.values())
+                        .filter(order -> Dates.seconds(cell, order).isPresent())
+                        .toList();
+                if (valid.size() == 1) {
+                    return valid.getFirst();
+                }
+                doubtful = doubtful < 0 ? row : doubtful;
+            }
+        }
+        if (doubtful >= 0) {
+            throw invalid(doubtful, column, "may begin with the day or the month; give --dates dmy or --dates mdy");
+        }
+        return CsvOptions.DateOrder.DMY;
+    }
+
+    int line(int row) {
+        return rows.get(row).line();
+    }
+
+    void notice(String text) {
+        notices.accept(source + ": " + text);
+    }
+
+    SwarmException invalid(String problem) {
+        return new SwarmException(ErrorCode.INVALID, source + ": " + problem);
+    }
+
+    SwarmException invalid(int row, String problem) {
+        return invalid("line " + line(row) + " " + problem);
+    }
+
+    SwarmException invalid(int row, int column, String problem) {
+        var cell = rows.get(row).cell(column).replaceAll("\\p{Cntrl}", " ").replaceFirst("(?<=.{40}).+", "...");
+        return invalid(row, "has '" + cell + "' in column " + name(column) + ", which " + problem);
+    }
+}
