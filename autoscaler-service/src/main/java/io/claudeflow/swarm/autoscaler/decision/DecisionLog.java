@@ -45,7 +45,7 @@ public final class DecisionLog {
                 .orElseThrow(() -> entries.isEmpty()
                         ? new SwarmException(ErrorCode.UNAVAILABLE, "nothing has been decided yet; try again")
                         : new SwarmException(ErrorCode.NOT_FOUND,
-                                "at: the oldest decision that this autoscaler knows was made at  "
+                                "at: the oldest decision that this autoscaler knows was made at "
                                         + entries.element().time()));
     }
 }

@@ -13,6 +13,8 @@ final class DemandHistory {
     /** Peaks are those of means over this many seconds, because a shorter peak makes no step late. */
     private static final int SMOOTHING = 10;
     private static final int MINUTE = 60;
+    /** The seconds over which the current level is averaged. */
+    private static final int RECENT = 15;
     /** The periods, in seconds, over which demand and arrivals are averaged. Each is about twice the previous one. */
     private static final int[] DEMAND_PERIODS = {1, 5, 15, 30, MINUTE, 2 * MINUTE, LOOKBACK};
     private static final int[] ARRIVAL_PERIODS = {5, 15, 30, MINUTE};
@@ -85,7 +87,7 @@ final class DemandHistory {
         features.add(minute.getMax())
                 .add(minute.getMin())
                 .add(range(at, LOOKBACK).getMax())
-                .add(Math.sqrt(mean(at, SLACK / 2) + TINY));
+                .add(Math.sqrt(mean(at, RECENT) + TINY));
         if (season >= horizon + SLACK) {
             int then = at - season;
             double known = then - 2 * MINUTE >= oldest() ? 1 : 0;

@@ -20,7 +20,7 @@ public final class ErrorBudget {
     private static final double PER_SLOWNESS = 0.4;
     /** The rise of the level when twice the allowed share is late. */
     private static final double PER_EXCESS = 0.6;
-    /** Below this level most steps would wait, and above the highest one the forecast is only extrapolated. */
+    /** The level stays between 80 % and 99.99 %. */
     private static final double LOWEST = 0.7;
     private static final double HIGHEST = 4;
 

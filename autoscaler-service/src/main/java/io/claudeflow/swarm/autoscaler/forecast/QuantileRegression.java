@@ -20,6 +20,8 @@ final class QuantileRegression {
     /** Residuals count as at least this share of the targets' deviation, plus {@link #LEAST_RESIDUAL}, which bounds a row's weight. */
     private static final double SMOOTHING = 0.005;
     private static final double LEAST_RESIDUAL = 1e-3;
+    /** Smoothing decreases for levels that fewer than one row in this many exceeds. */
+    private static final int TAIL = 10;
 
     private final double[] means;
     private final double[] scales;
@@ -68,11 +70,13 @@ final class QuantileRegression {
     }
 
     private static double[] improved(double[] fitted, double[][] rows, double[] targets, double level, double spread) {
+        // Few rows lie above a high level. With as much smoothing as the median has, its line would lie above them all.
+        double least = (SMOOTHING * spread + LEAST_RESIDUAL) * Math.min(1, TAIL * (1 - level));
         var left = new double[fitted.length][fitted.length];
         var right = new double[fitted.length];
         for (int n = 0; n < rows.length; n++) {
             var row = rows[n];
-            double weight = 1 / (SMOOTHING * spread + LEAST_RESIDUAL + Math.abs(targets[n] - dot(fitted, row)));
+            double weight = 1 / (least + Math.abs(targets[n] - dot(fitted, row)));
             for (int i = 0; i < row.length; i++) {
                 right[i] += row[i] * (weight * targets[n] + 2 * level - 1);
                 var sums = left[i];

@@ -12,7 +12,7 @@ import java.util.Objects;
  */
 final class Ensemble {
     static final String NAIVE = "naive";
-    /** A weight is the inverse of the error to this power, times the square root of the number of independent tests. */
+    /** A weight is the inverse of the error, raised to a power: this factor times the square root of the number of independent tests. */
     private static final double SHARPNESS = 2.5;
     /** The last value is hard to beat, so it begins with this many times the weight of the others. */
     private static final double NAIVE_PRIOR = 2;

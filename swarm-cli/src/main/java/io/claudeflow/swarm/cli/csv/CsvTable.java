@@ -45,7 +45,7 @@ public final class CsvTable {
             // A single cell above several columns is a title.
             header = table.header().size() == 1 && widest > 1 ? List.of() : table.header();
             width = header.isEmpty() ? widest : header.size();
-            table.footer().forEach(row -> notice("line " + row.line() + " is no row of the table, and is left out"));
+            table.footer().forEach(row -> notice("line " + row.line() + " is not a row of the table, and is left out"));
         } catch (IllegalArgumentException e) {
             throw new SwarmException(ErrorCode.INVALID, source + ": " + e.getMessage(), e);
         }
@@ -128,7 +128,7 @@ public final class CsvTable {
             }
             double value = Numbers.fits(cell, decimal) ? Numbers.parse(cell, decimal) : Double.NaN;
             if (!Double.isFinite(value)) {
-                throw invalid(row, column, "is no number with a decimal " + decimal.name().toLowerCase(Locale.ROOT));
+                throw invalid(row, column, "is not a number with a decimal " + decimal.name().toLowerCase(Locale.ROOT));
             }
             return value;
         }).toArray();
@@ -157,7 +157,7 @@ public final class CsvTable {
         var order = dateOrder(column);
         return IntStream.range(0, size())
                 .mapToDouble(row -> Dates.seconds(rows.get(row).cell(column), order)
-                        .orElseThrow(() -> invalid(row, column, "is no date such as 2030-01-31 14:05")))
+                        .orElseThrow(() -> invalid(row, column, "is not a date such as 2030-01-31 14:05")))
                 .toArray();
     }
 

@@ -80,7 +80,7 @@ public final class TraceFile {
         return Trace.of(IntStream.range(0, table.size()).mapToObj(row -> {
             double duration = durations[row] - (ends ? arrivals[row] : 0);
             if (Double.isNaN(arrivals[row])) {
-                throw table.invalid(row, arrives, "is no time");
+                throw table.invalid(row, arrives, "is not a time");
             }
             if (!(duration >= 0 && duration <= Trace.LONGEST)) {
                 throw table.invalid(row, lasts, "gives no duration from 0 s to 7 days");

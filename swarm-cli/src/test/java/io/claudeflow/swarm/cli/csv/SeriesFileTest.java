@@ -85,7 +85,7 @@ class SeriesFileTest {
         "a,b\\n5,2\\n3,4|several columns of numbers: a, b",
         "2030-01-01,1\\n2030-01-02,1\\n2031-01-03,1|more than half", "date,x\\n2030-01-01,1,5|line 2 has 3 cells",
         "words|no row with a number",
-        "2030-02-28,1\\n2030-02-30,2|is no date", "1\\n\"2\\n3|quotation mark"})
+        "2030-02-28,1\\n2030-02-30,2|is not a date", "1\\n\"2\\n3|quotation mark"})
     void whatIsAmbiguousOrWrongIsRefusedWithItsCause(String text, String cause) {
         var message = String.valueOf(assertThrows(SwarmException.class, () -> series(text)).getMessage());
         assertTrue(message.contains(cause), message);

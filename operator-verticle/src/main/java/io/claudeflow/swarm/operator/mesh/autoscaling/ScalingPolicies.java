@@ -41,7 +41,7 @@ public final class ScalingPolicies {
     private static ScalingPolicy.Metric metric(MetricSpec spec) {
         var target = TARGET.matcher(String.valueOf(spec.target().getValue()));
         if (!target.matches()) {
-            throw new IllegalArgumentException("target: " + spec.target().getValue() + " is no number");
+            throw new IllegalArgumentException("target: " + spec.target().getValue() + " is not a number");
         }
         boolean custom = spec.type() == MetricSpec.Type.CUSTOM;
         var name = custom ? String.valueOf(spec.name()) : spec.type().word();

@@ -6,13 +6,14 @@ import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -24,10 +25,12 @@ final class MetricsApi {
     private static final Map<String, Integer> MILLIS = Map.of("h", 3_600_000, "m", 60_000, "s", 1_000, "ms", 1);
     private static final long PROBE_EVERY = Duration.ofMinutes(1).toNanos();
 
+    private static final int FIRST_ANSWER_SECONDS = 3;
+
     private final KubernetesClient client;
     private final SwarmId swarm;
     private volatile boolean served;
-    private @Nullable Thread probe;
+    private @Nullable CompletableFuture<Void> probe;
     private long probed;
 
     /**
@@ -42,17 +45,21 @@ final class MetricsApi {
         this.swarm = swarm;
     }
 
-    /** Whether the cluster had a metrics server when it was last asked. Asks in the background, because the server may hang. One thread. */
+    /**
+     * Whether the cluster had a metrics server when it last answered. Asks in the background, because the server may hang, and waits only
+     * for the first answer. One thread.
+     */
     boolean served() {
-        if (probe == null || !probe.isAlive() && System.nanoTime() - probed > PROBE_EVERY) {
+        boolean first = probe == null;
+        if (probe == null || probe.isDone() && System.nanoTime() - probed > PROBE_EVERY) {
             probed = System.nanoTime();
-            probe = Thread.startVirtualThread(() -> {
-                try {
-                    served = client.raw(PATH) != null;
-                } catch (KubernetesClientException e) {
-                    served = false;
-                }
-            });
+            probe = CompletableFuture.runAsync(() -> served = client.raw(PATH) != null, Thread::startVirtualThread);
+        }
+        if (first) {
+            probe.copy()
+                    .completeOnTimeout(null, FIRST_ANSWER_SECONDS, TimeUnit.SECONDS)
+                    .exceptionally(_ -> null)
+                    .join();
         }
         return served;
     }
