@@ -61,6 +61,7 @@
     <zstd.version>1.5.7-6</zstd.version>
     <onnxruntime.version>1.28.0</onnxruntime.version>
     <djl.version>0.38.0</djl.version>
+    <mcp.version>2.2.0</mcp.version>
     <ejml.version>0.44.0</ejml.version>
     <awssdk.version>2.59.7</awssdk.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -114,6 +115,8 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>${logback.version}</version></dependency>
+      <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId><version>${mcp.version}</version></dependency>
+      <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson2</artifactId><version>${mcp.version}</version></dependency>
       <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>${hazelcast.version}</version></dependency>
       <dependency>
         <groupId>io.javaoperatorsdk</groupId><artifactId>operator-framework-core</artifactId><version>${josdk.version}</version>

@@ -164,16 +164,53 @@ spec:
               llm:
                 description: Language model for tasks with executor llm.
                 properties:
+                  api:
+                    description: 'The API that executor llm uses: chat, responses
+                      or messages. Default chat.'
+                    enum:
+                    - chat
+                    - messages
+                    - responses
+                    type: string
+                  ca:
+                    description: 'Certificates in PEM that the provider''s certificate
+                      is checked against. Default: the public authorities.'
+                    maxLength: 16384
+                    type: string
+                  context:
+                    description: 'Size of the model''s context in tokens. Default:
+                      8192 for a local model, otherwise unknown.'
+                    maximum: 1.0E7
+                    minimum: 1024.0
+                    type: integer
                   endpoint:
-                    description: Address of an HTTP endpoint that speaks the chat
-                      completions API.
+                    description: 'Base URL of the provider, for example https://api.openai.com/v1.
+                      Default: the swarm runs a local model.'
+                    type: string
+                  headers:
+                    additionalProperties:
+                      type: string
+                    description: HTTP headers that are added to all requests. Keys
+                      belong in secretRef.
+                    maxProperties: 16
+                    type: object
+                  instructions:
+                    description: Text that is added to the system prompt of executor
+                      llm.
+                    maxLength: 16384
                     type: string
                   model:
-                    description: Name of the model, as the endpoint knows it.
+                    description: 'Name of the model at the provider. For a local model,
+                      its GGUF file: hf://owner/name/file or https://...'
                     type: string
+                  options:
+                    description: Fields that are added to requests of that API unless
+                      they have them, for example temperature.
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
                   secretRef:
-                    description: Secret with the key to the endpoint; key in it by
-                      default apiKey.
+                    description: Secret with the provider's key, by default under
+                      apiKey.
                     properties:
                       key:
                         description: 'Key in the Secret; default: the one that its

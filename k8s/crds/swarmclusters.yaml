@@ -143,16 +143,53 @@ spec:
                   llm:
                     description: Language model for tasks with executor llm.
                     properties:
+                      api:
+                        description: 'The API that executor llm uses: chat, responses
+                          or messages. Default chat.'
+                        enum:
+                        - chat
+                        - messages
+                        - responses
+                        type: string
+                      ca:
+                        description: 'Certificates in PEM that the provider''s certificate
+                          is checked against. Default: the public authorities.'
+                        maxLength: 16384
+                        type: string
+                      context:
+                        description: 'Size of the model''s context in tokens. Default:
+                          8192 for a local model, otherwise unknown.'
+                        maximum: 1.0E7
+                        minimum: 1024.0
+                        type: integer
                       endpoint:
-                        description: Address of an HTTP endpoint that speaks the chat
-                          completions API.
+                        description: 'Base URL of the provider, for example https://api.openai.com/v1.
+                          Default: the swarm runs a local model.'
+                        type: string
+                      headers:
+                        additionalProperties:
+                          type: string
+                        description: HTTP headers that are added to all requests.
+                          Keys belong in secretRef.
+                        maxProperties: 16
+                        type: object
+                      instructions:
+                        description: Text that is added to the system prompt of executor
+                          llm.
+                        maxLength: 16384
                         type: string
                       model:
-                        description: Name of the model, as the endpoint knows it.
+                        description: 'Name of the model at the provider. For a local
+                          model, its GGUF file: hf://owner/name/file or https://...'
                         type: string
+                      options:
+                        description: Fields that are added to requests of that API
+                          unless they have them, for example temperature.
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
                       secretRef:
-                        description: Secret with the key to the endpoint; key in it
-                          by default apiKey.
+                        description: Secret with the provider's key, by default under
+                          apiKey.
                         properties:
                           key:
                             description: 'Key in the Secret; default: the one that
@@ -372,17 +409,56 @@ spec:
                         llm:
                           description: Language model for tasks with executor llm.
                           properties:
+                            api:
+                              description: 'The API that executor llm uses: chat,
+                                responses or messages. Default chat.'
+                              enum:
+                              - chat
+                              - messages
+                              - responses
+                              type: string
+                            ca:
+                              description: 'Certificates in PEM that the provider''s
+                                certificate is checked against. Default: the public
+                                authorities.'
+                              maxLength: 16384
+                              type: string
+                            context:
+                              description: 'Size of the model''s context in tokens.
+                                Default: 8192 for a local model, otherwise unknown.'
+                              maximum: 1.0E7
+                              minimum: 1024.0
+                              type: integer
                             endpoint:
-                              description: Address of an HTTP endpoint that speaks
-                                the chat completions API.
+                              description: 'Base URL of the provider, for example
+                                https://api.openai.com/v1. Default: the swarm runs
+                                a local model.'
+                              type: string
+                            headers:
+                              additionalProperties:
+                                type: string
+                              description: HTTP headers that are added to all requests.
+                                Keys belong in secretRef.
+                              maxProperties: 16
+                              type: object
+                            instructions:
+                              description: Text that is added to the system prompt
+                                of executor llm.
+                              maxLength: 16384
                               type: string
                             model:
-                              description: Name of the model, as the endpoint knows
-                                it.
+                              description: 'Name of the model at the provider. For
+                                a local model, its GGUF file: hf://owner/name/file
+                                or https://...'
                               type: string
+                            options:
+                              description: Fields that are added to requests of that
+                                API unless they have them, for example temperature.
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                             secretRef:
-                              description: Secret with the key to the endpoint; key
-                                in it by default apiKey.
+                              description: Secret with the provider's key, by default
+                                under apiKey.
                               properties:
                                 key:
                                   description: 'Key in the Secret; default: the one
@@ -799,6 +875,26 @@ spec:
                 - message: minAgents must not be larger than maxAgents
                   rule: '!has(self.minAgents) || !has(self.maxAgents) || self.minAgents
                     <= self.maxAgents'
+              budget:
+                description: Limits of all calls of language models.
+                properties:
+                  every:
+                    description: 'The period after which the count begins again, for
+                      example 24h. Default: never.'
+                    maxLength: 32
+                    pattern: ^([0-9]{1,9}(ms|s|m|h|d)){1,5}$
+                    type: string
+                  requestsPerMinute:
+                    description: 'Requests per minute to each provider. Further ones
+                      wait, by priority. Default: no limit.'
+                    maximum: 1000000.0
+                    minimum: 1.0
+                    type: integer
+                  tokens:
+                    description: 'Input and output tokens together. Default: no limit.'
+                    minimum: 0.0
+                    type: integer
+                type: object
               consensus:
                 description: What a vote is; a task may override each field.
                 properties:
@@ -1802,6 +1898,74 @@ spec:
                 - parallel
                 - sequential
                 type: string
+              tools:
+                description: MCP servers whose tools tasks may use.
+                items:
+                  properties:
+                    allow:
+                      description: 'The tools that tasks may use. Default: all.'
+                      items:
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      maxItems: 128
+                      type: array
+                    approve:
+                      description: The tools that run only after a person has approved
+                        the call.
+                      items:
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      maxItems: 128
+                      type: array
+                    name:
+                      description: The name by which tasks list it in their tools.
+                      maxLength: 24
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: shell, memory, findings, agents and tasks are the
+                          names of built-in tools; choose another name
+                        rule: '!(self in [''shell'', ''memory'', ''findings'', ''agents'',
+                          ''tasks''])'
+                    repeatable:
+                      description: The tools that may run again after a crash, because
+                        a second call does no harm.
+                      items:
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      maxItems: 128
+                      type: array
+                    secretRef:
+                      description: Secret with a bearer token, by default under token.
+                      properties:
+                        key:
+                          description: 'Key in the Secret; default: the one that its
+                            reader expects.'
+                          type: string
+                        name:
+                          description: Name of the Secret.
+                          maxLength: 253
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    url:
+                      description: Its Streamable HTTP endpoint, for example http://docs:8080/mcp.
+                      maxLength: 1024
+                      pattern: ^https?://[^ ]+$
+                      type: string
+                  required:
+                  - name
+                  - url
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
               topology:
                 description: 'Who may talk to whom: mesh (all to all), hierarchical
                   (a tree under coordinators), ring (an ordered pipeline) or star

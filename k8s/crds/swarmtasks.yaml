@@ -87,6 +87,35 @@ spec:
                 maxLength: 63
                 minLength: 1
                 type: string
+              answer:
+                description: 'JSON Schema that the model''s answer has to fit. Default:
+                  any text.'
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              approve:
+                description: 'Tools that run only after a person has approved the
+                  call: a name from tools, or SERVER.TOOL.'
+                items:
+                  maxLength: 160
+                  minLength: 1
+                  type: string
+                maxItems: 32
+                type: array
+              budget:
+                description: Limits of its calls of language models.
+                properties:
+                  tokens:
+                    description: 'Input and output tokens of the task and of the tasks
+                      that it submits. Default: no limit.'
+                    minimum: 0.0
+                    type: integer
+                  turns:
+                    description: Answers of the model in each conversation of executor
+                      llm. Default 40.
+                    maximum: 1000.0
+                    minimum: 1.0
+                    type: integer
+                type: object
               cancel:
                 description: Whether it is cancelled; this cannot be undone. Default
                   false.
@@ -464,8 +493,9 @@ spec:
                 type: string
               executor:
                 default: shell
-                description: What does it. Default shell. This release does not have
-                  llm. http and plugin are not planned, and such a task fails at once.
+                description: 'What does it: shell runs a script, and llm gives a prompt
+                  to a language model. Default shell. http and plugin are not planned,
+                  and such a task fails at once.'
                 enum:
                 - http
                 - llm
@@ -618,7 +648,7 @@ spec:
                 type: object
               resume:
                 description: Whether a new attempt starts from the last checkpoint.
-                  Default false.
+                  Default false, with executor llm true.
                 type: boolean
               retries:
                 description: What follows a failed or lost attempt.
@@ -693,6 +723,11 @@ spec:
                       maxLength: 63
                       minLength: 1
                       type: string
+                    answer:
+                      description: 'JSON Schema that the model''s answer has to fit.
+                        Default: any text.'
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
                     dependsOn:
                       description: Steps that must be complete first; at most 16.
                       items:
@@ -700,6 +735,15 @@ spec:
                         type: string
                       maxItems: 16
                       type: array
+                    executor:
+                      description: 'What does it, shell or llm. Default: the task''s
+                        executor.'
+                      enum:
+                      - http
+                      - llm
+                      - plugin
+                      - shell
+                      type: string
                     items:
                       description: The step is done once for each of these, in the
                         variable ITEM; not at all when there are none. All steps of
@@ -793,6 +837,15 @@ spec:
                     value:
                       type: string
                   type: object
+                maxItems: 32
+                type: array
+              tools:
+                description: 'Tools that the model may use: shell, memory, findings,
+                  agents, tasks, or names from the SwarmCluster''s tools.'
+                items:
+                  maxLength: 24
+                  minLength: 1
+                  type: string
                 maxItems: 32
                 type: array
               ttlSecondsAfterFinished:
@@ -973,6 +1026,22 @@ spec:
               traceId:
                 description: Trace in which all of its way is.
                 type: string
+              usage:
+                description: What it has used of language models.
+                properties:
+                  cachedTokens:
+                    description: Input tokens that the provider read from its cache.
+                    type: integer
+                  calls:
+                    description: Calls that a provider has answered.
+                    type: integer
+                  inputTokens:
+                    description: Tokens that were sent, including the cached ones.
+                    type: integer
+                  outputTokens:
+                    description: Tokens that the model wrote, including its reasoning.
+                    type: integer
+                type: object
             type: object
         required:
         - spec
@@ -985,7 +1054,12 @@ spec:
             || (has(self.spec.agentSelector) ? has(oldSelf.spec.agentSelector) &&
             self.spec.agentSelector == oldSelf.spec.agentSelector : !has(oldSelf.spec.agentSelector))
             && (has(self.spec.agentType) ? has(oldSelf.spec.agentType) && self.spec.agentType
-            == oldSelf.spec.agentType : !has(oldSelf.spec.agentType)) && (has(self.spec.checkpoint)
+            == oldSelf.spec.agentType : !has(oldSelf.spec.agentType)) && (has(self.spec.answer)
+            ? has(oldSelf.spec.answer) && self.spec.answer == oldSelf.spec.answer
+            : !has(oldSelf.spec.answer)) && (has(self.spec.approve) ? has(oldSelf.spec.approve)
+            && self.spec.approve == oldSelf.spec.approve : !has(oldSelf.spec.approve))
+            && (has(self.spec.budget) ? has(oldSelf.spec.budget) && self.spec.budget
+            == oldSelf.spec.budget : !has(oldSelf.spec.budget)) && (has(self.spec.checkpoint)
             ? has(oldSelf.spec.checkpoint) && self.spec.checkpoint == oldSelf.spec.checkpoint
             : !has(oldSelf.spec.checkpoint)) && (has(self.spec.clusterRef) ? has(oldSelf.spec.clusterRef)
             && self.spec.clusterRef == oldSelf.spec.clusterRef : !has(oldSelf.spec.clusterRef))
@@ -1032,7 +1106,9 @@ spec:
             && self.spec.task == oldSelf.spec.task : !has(oldSelf.spec.task)) && (has(self.spec.timeout)
             ? has(oldSelf.spec.timeout) && self.spec.timeout == oldSelf.spec.timeout
             : !has(oldSelf.spec.timeout)) && (has(self.spec.tolerations) ? has(oldSelf.spec.tolerations)
-            && self.spec.tolerations == oldSelf.spec.tolerations : !has(oldSelf.spec.tolerations))'
+            && self.spec.tolerations == oldSelf.spec.tolerations : !has(oldSelf.spec.tolerations))
+            && (has(self.spec.tools) ? has(oldSelf.spec.tools) && self.spec.tools
+            == oldSelf.spec.tools : !has(oldSelf.spec.tools))'
     served: true
     storage: true
     subresources:

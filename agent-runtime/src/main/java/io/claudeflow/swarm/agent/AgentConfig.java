@@ -4,6 +4,7 @@ import io.claudeflow.swarm.agent.executor.shell.CaBundle;
 import io.claudeflow.swarm.agent.executor.shell.ShellConfig;
 import io.claudeflow.swarm.agent.session.SessionConfig;
 import io.claudeflow.swarm.agent.volume.Volumes;
+import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.tls.Certificates;
@@ -12,11 +13,14 @@ import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
+import io.claudeflow.swarm.mesh.llm.AgentModel;
+import io.claudeflow.swarm.mesh.llm.LlmVariables;
 import io.vertx.core.net.HostAndPort;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An agent's configuration.
@@ -25,10 +29,11 @@ import java.util.Optional;
  * @param certificates   the trusted CA certificates; the agent authenticates with a token, not with a certificate
  * @param monitoringHost the address for health and metrics
  * @param tracer         records the spans of steps
+ * @param model null: the swarm has no language model
  */
 public record AgentConfig(HostAndPort gateway, SessionConfig session, ShellConfig shell,
         Certificates certificates, String monitoringHost,
-        int monitoringPort, Tracer tracer) {
+        int monitoringPort, Tracer tracer, @Nullable AgentModel model) {
     /** The default PATH, when the pod's environment has none. */
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/homebrew/bin";
 
@@ -67,10 +72,12 @@ public record AgentConfig(HostAndPort gateway, SessionConfig session, ShellConfi
             passedOn.put(Environment.MOUNT_ROOT, environment.mountRoot().toString());
         }
         var tracer = OtlpTracer.from(settings, "swarm-agent");
+        var model = settings.optional(LlmVariables.AGENT, Optional.<AgentModel>empty(),
+                json -> Optional.of(Json.read(json, AgentModel.class)));
         settings.check();
         return new AgentConfig(gateway, new SessionConfig(tokenFile, version(), once),
-                new ShellConfig(workspace, path, language, type, shared, passedOn, volumes), certificates, host,
-                monitoring, tracer);
+                new ShellConfig(workspace, path, language, type, shared, passedOn, volumes, model.isPresent()),
+                certificates, host, monitoring, tracer, model.orElse(null));
     }
 
     private static HostAndPort hostAndPort(String value) {

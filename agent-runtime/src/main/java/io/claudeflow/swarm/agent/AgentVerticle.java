@@ -2,9 +2,14 @@ package io.claudeflow.swarm.agent;
 
 import io.claudeflow.swarm.agent.adapter.grpc.GrpcGateway;
 import io.claudeflow.swarm.agent.adapter.http.ScriptApiServer;
+import io.claudeflow.swarm.agent.adapter.llm.GatewayClient;
+import io.claudeflow.swarm.agent.adapter.llm.GatewayProxy;
 import io.claudeflow.swarm.agent.adapter.memory.MemoryClient;
+import io.claudeflow.swarm.agent.adapter.memory.MemoryEntries;
 import io.claudeflow.swarm.agent.adapter.memory.MemoryFindings;
 import io.claudeflow.swarm.agent.adapter.memory.MemoryResults;
+import io.claudeflow.swarm.agent.adapter.schema.JsonSchemas;
+import io.claudeflow.swarm.agent.executor.llm.LlmExecutor;
 import io.claudeflow.swarm.agent.executor.shell.CaBundle;
 import io.claudeflow.swarm.agent.executor.shell.ShellExecutor;
 import io.claudeflow.swarm.agent.knowledge.FindingStore;
@@ -39,13 +44,25 @@ public final class AgentVerticle extends ServiceVerticle {
         var config = AgentConfig.from(environment);
         var gateway = new GrpcGateway(vertx, config.gateway(), config.certificates());
         var runTokens = new RunTokenRegistry();
-        var scriptApi = new ScriptApiServer(vertx, runTokens);
+
         var shell = new ShellExecutor(vertx, config.shell());
         var memory = memory(config);
-        var tools = new StepDependencies(Map.of(ExecutorType.SHELL, shell), runTokens, scriptApi::url,
+        var results = memory == null ? null : new MemoryResults(memory);
+        var model = config.model();
+        var neural = config.shell().passedOn().get(AgentVariables.NEURAL_URL);
+        var models = model == null || neural == null
+                ? null
+                : new GatewayClient(vertx, neural, model.choice(), config.certificates(),
+                        new TokenFile(vertx, config.session().tokenFile()));
+        var llm = new LlmExecutor(model == null || models == null
+                ? null
+                : new LlmExecutor.Parts(vertx, model, models, new JsonSchemas(), shell, config.shell(), results,
+                        memory == null ? null : new MemoryEntries(memory)));
+        var scriptApi = new ScriptApiServer(vertx, runTokens, new GatewayProxy(vertx, runTokens, models));
+        var tools = new StepDependencies(Map.of(ExecutorType.SHELL, shell, ExecutorType.LLM, llm), runTokens,
+                scriptApi::url,
                 config.shell().volumes(),
-                new LongResults(() -> vertx.timer(1, TimeUnit.SECONDS),
-                        memory == null ? null : new MemoryResults(memory)),
+                new LongResults(() -> vertx.timer(1, TimeUnit.SECONDS), results),
                 memory == null ? FindingStore.NONE : new MemoryFindings(memory), config.tracer());
         var session = new AgentSession(vertx, config.session(), gateway, tools);
         var monitoring = new MonitoringServer(vertx, config.monitoringHost(), config.monitoringPort(),

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.mesh.backup.PartServer;
 import io.claudeflow.swarm.mesh.backup.SpooledPages;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.hivemind.HivemindLeader;
+import io.claudeflow.swarm.mesh.llm.LlmVariables;
 import io.claudeflow.swarm.mesh.neural.NeuralChannels;
 import io.claudeflow.swarm.mesh.neural.NeuralEvent;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
@@ -32,6 +33,9 @@ import io.claudeflow.swarm.neural.adapter.http.InferenceRoutes;
 import io.claudeflow.swarm.neural.adapter.http.ModelRoutes;
 import io.claudeflow.swarm.neural.adapter.http.PrimaryRoutes;
 import io.claudeflow.swarm.neural.adapter.http.SyncRoutes;
+import io.claudeflow.swarm.neural.adapter.llm.Keys;
+import io.claudeflow.swarm.neural.adapter.llm.ModelGateway;
+import io.claudeflow.swarm.neural.adapter.mcp.McpToolServer;
 import io.claudeflow.swarm.neural.adapter.onnx.OnnxEngine;
 import io.claudeflow.swarm.neural.adapter.onnx.ResidualNetwork;
 import io.claudeflow.swarm.neural.adapter.volume.ModelBackup;
@@ -55,14 +59,26 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The composition root of the neural service. */
 public final class NeuralVerticle extends ServiceVerticle {
-    /** Delay of the warm-up, because the pods of a swarm need the processors for their start. */
+    private static final Logger LOG = LoggerFactory.getLogger(NeuralVerticle.class);
+ /** Delay of the warm-up, because the pods of a swarm need the processors for their start. */
     private static final long WARMUP_MILLIS = 1_000;
 
     public NeuralVerticle(Environment environment) {
         super("neural", environment);
+    }
+
+    /** The verticle of the neural service's image: the service, or the init container of the local language model. */
+    public static ServiceVerticle orDownload(Environment environment) {
+        return environment.variables().containsKey(LlmVariables.SOURCE)
+                ? new DownloadVerticle(environment)
+                : new NeuralVerticle(environment);
     }
 
     @Override
@@ -119,7 +135,10 @@ public final class NeuralVerticle extends ServiceVerticle {
         routes.putAll(new SyncRoutes(config.syncInterval().isPositive(), models, samples, replicas, rounds, workers)
                 .routes());
         routes.putAll(config.browser() ? new BrowserRoutes(models, store, workers).routes() : Map.of());
-        var http = new HttpApiServer(vertx, routes, new GrpcApiServer(vertx, commands, models, callers, calls), callers,
+        var gateway = gateway(config, environment,
+                new ModelGateway.Service(vertx, hivemind, callers, metrics, config.tracer(), clock), bus, steps);
+        var http = new HttpApiServer(vertx, routes, new GrpcApiServer(vertx, commands, models, callers, calls), gateway,
+                callers,
                 workers, calls, config.tracer());
 
         var monitoring = new MonitoringServer(vertx, config.host(), config.monitoringPort(),
@@ -158,5 +177,25 @@ public final class NeuralVerticle extends ServiceVerticle {
                             .compose(_ -> loaders.run(engine::warmUp));
                     return Future.succeededFuture();
                 }, _ -> Future.succeededFuture());
+    }
+
+    /** Null if the swarm has no language model. */
+    private static @Nullable ModelGateway gateway(NeuralConfig config, Environment environment,
+            ModelGateway.Service service, Bus bus,
+            StartupSteps steps) {
+        if (config.gateway() == null) {
+            return null;
+        }
+        var keys = new Keys(environment, config.gateway());
+        var gateway = new ModelGateway(service, config.gateway(), keys,
+                server -> new McpToolServer(server, () -> keys.of(server.key()), keys::masked));
+        Supplier<Future<?>> refresh = () -> gateway.refresh().onSuccess(status -> {
+            if (config.primary()) {
+                bus.publish(NeuralChannels.EVENTS, new NeuralEvent.ProviderStatus(config.clusterUid(), status));
+            }
+        });
+        steps.step("gateway", () -> refresh.get().mapEmpty(), _ -> gateway.close())
+                .every("providers", ModelGateway.REFRESH, () -> refresh.get().onFailure(cause -> LOG.atWarn().setCause(cause).log("the providers were not checked")));
+        return gateway;
     }
 }

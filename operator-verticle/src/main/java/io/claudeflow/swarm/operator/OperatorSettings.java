@@ -64,6 +64,7 @@ record OperatorSettings(String podName, String podNamespace, String address, int
                 settings.text(OperatorVariables.NEURAL_IMAGE, Images.tagged(Images.NEURAL)),
                 settings.text(OperatorVariables.NEURAL_GPU_IMAGE, Images.tagged(Images.NEURAL_GPU)),
                 settings.text(OperatorVariables.AUTOSCALER_IMAGE, Images.tagged(Images.AUTOSCALER)),
+                settings.text(OperatorVariables.LLM_IMAGE, Images.LLAMA_SERVER),
                 Images.memoryServers(settings::text),
                 settings.text(OperatorVariables.PULL_POLICY, Images.PULL_POLICY));
         var namespace = settings.text(OperatorVariables.NAMESPACE, "");

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.DynamicTest;
 public final class Golden {
     /** The images in the expected outputs. */
     public static final Images IMAGES = new Images("operator:1", "hivemind:1", "agent:1", "gateway:1", "neural:1",
-            "neural-gpu:1", "autoscaler:1",
+            "neural-gpu:1", "autoscaler:1", "llama:1",
             Map.of(MemoryBackend.HAZELCAST, "member:1", MemoryBackend.REDIS, "redis:1", MemoryBackend.ETCD, "etcd:1"),
             "IfNotPresent");
     /** The swarm in the inputs. */

@@ -54,7 +54,9 @@ import io.claudeflow.swarm.cli.command.MonitoringDashboardsCommand;
 import io.claudeflow.swarm.cli.command.MonitoringRulesCommand;
 import io.claudeflow.swarm.cli.command.ScaleCommand;
 import io.claudeflow.swarm.cli.command.StatusCommand;
+import io.claudeflow.swarm.cli.command.TaskApprovalCommand;
 import io.claudeflow.swarm.cli.command.TaskCancelCommand;
+import io.claudeflow.swarm.cli.command.TaskChatCommand;
 import io.claudeflow.swarm.cli.command.TaskCommand;
 import io.claudeflow.swarm.cli.command.TaskGraphCommand;
 import io.claudeflow.swarm.cli.command.TaskListCommand;
@@ -120,6 +122,9 @@ final class SwarmCommand implements Callable<Integer> {
                 .addSubcommand(new TaskListCommand(context))
                 .addSubcommand(new TaskLogsCommand(context))
                 .addSubcommand(new TaskGraphCommand(context))
+                .addSubcommand(new TaskChatCommand(context))
+                .addSubcommand(new TaskApprovalCommand.Approve(context))
+                .addSubcommand(new TaskApprovalCommand.Reject(context))
                 .addSubcommand(new TaskCancelCommand(context)));
         commands.put("decision", () -> new CommandLine(new DecisionCommand())
                 .addSubcommand(new DecisionProposeCommand(context))

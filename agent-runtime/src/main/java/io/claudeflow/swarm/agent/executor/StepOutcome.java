@@ -1,6 +1,8 @@
 package io.claudeflow.swarm.agent.executor;
 
+import io.claudeflow.swarm.mesh.agent.v1.Pause;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a step ended.
@@ -9,12 +11,25 @@ import java.time.Duration;
  * @param value     the result, at most 1 MiB of UTF-8
  * @param truncated only head and tail of the result are in {@code value}
  * @param message   a sentence for a person; empty after success
+ * @param pause what it waits for; null unless it has paused
  */
-public record StepOutcome(End end, int exitCode, String value, boolean truncated, Duration duration, String message) {
+public record StepOutcome(End end, int exitCode, String value, boolean truncated, Duration duration, String message,
+        @Nullable Pause pause) {
+    /** For a step that has not paused. */
+    public StepOutcome(End end, int exitCode, String value, boolean truncated, Duration duration, String message) {
+        this(end, exitCode, value, truncated, duration, message, null);
+    }
+
     public enum End {
         SUCCEEDED, FAILED, TIMED_OUT, CANCELLED,
         /** The script was never started. */
-        NOT_STARTED
+        NOT_STARTED,
+        /** It failed because a budget of tokens or turns is spent. */
+        BUDGET_SPENT,
+        /** The conversation cannot lead to an answer. */
+        NO_ANSWER,
+        /** It waits for a person or for other tasks, without its agent. */
+        PAUSED
     }
 
     public static StepOutcome notStarted(String message) {

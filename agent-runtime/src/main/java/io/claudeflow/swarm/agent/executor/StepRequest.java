@@ -1,8 +1,10 @@
 package io.claudeflow.swarm.agent.executor;
 
 import io.claudeflow.swarm.agent.script.ScriptApiAccess;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything needed to run one attempt of a step.
@@ -20,13 +22,23 @@ import java.util.Map;
  * @param traceparent the W3C trace context of the run
  * @param scriptApi        address and token of the agent's script API
  * @param inputs runs before the script starts
+ * @param llm null unless the executor is llm
  */
 public record StepRequest(String task, String namespace, String taskUid, int attempt, String agent, String script,
         Map<String, String> parameters, Map<String, String> environment, Limits limits, int lastPercent,
-        String traceparent, ScriptApiAccess scriptApi, StepInputs inputs) {
+        String traceparent, ScriptApiAccess scriptApi, StepInputs inputs,
+        @Nullable LlmStep llm) {
     public StepRequest {
         parameters = Map.copyOf(parameters);
         environment = Map.copyOf(environment);
+    }
+
+    /** For a script. */
+    public StepRequest(String task, String namespace, String taskUid, int attempt, String agent, String script,
+            Map<String, String> parameters, Map<String, String> environment, Limits limits, int lastPercent,
+            String traceparent, ScriptApiAccess scriptApi, StepInputs inputs) {
+        this(task, namespace, taskUid, attempt, agent, script, parameters, environment, limits, lastPercent,
+                traceparent, scriptApi, inputs, null);
     }
 
     /** A copy with additional variables, which override existing ones. */
@@ -34,6 +46,13 @@ public record StepRequest(String task, String namespace, String taskUid, int att
         var all = new HashMap<>(environment);
         all.putAll(variables);
         return new StepRequest(task, namespace, taskUid, attempt, agent, script, parameters, all, limits, lastPercent,
-                traceparent, scriptApi, inputs);
+                traceparent, scriptApi, inputs, llm);
+    }
+
+    /** A copy for one shell command of a conversation. */
+    public StepRequest command(String command, Duration timeout, StepInputs given) {
+        return new StepRequest(task, namespace, taskUid, attempt, agent, command, parameters, environment,
+                new Limits(timeout, limits.activity(), limits.grace()), lastPercent, traceparent, scriptApi, given,
+                llm);
     }
 }

@@ -61,4 +61,6 @@ public interface ScriptCalls {
     <T> Future<T> knowing(Function<RunKnowledge, Future<T>> question);
 
     StepInfo facts();
+
+    GatewayRun gateway();
 }

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.agent.script;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +15,11 @@ import java.util.OptionalInt;
  * @param priority     0 to 100; absent: the submitting task's priority
  * @param agentType    empty: any
  * @param capabilities the agent must have all of them
+ * @param agentName the agent that has to do it; empty: any
  */
 public record Submission(String name, String script, Map<String, String> parameters, OptionalInt priority,
-        String agentType, List<String> capabilities) {
+        String agentType, List<String> capabilities,
+        ExecutorType executor, String agentName) {
     /** Below the ledger's limit of 256 KiB for a task without items. */
     public static final int MAX_BYTES = 240 * 1024;
 
@@ -43,6 +46,12 @@ public record Submission(String name, String script, Map<String, String> paramet
             throw new SwarmException(ErrorCode.TOO_LARGE, "script: with its parameters it has " + bytes
                     + " bytes, allowed are " + MAX_BYTES + "; hand large data over in the memory or on a volume");
         }
+    }
+
+    /** A script, for no agent in particular. */
+    public Submission(String name, String script, Map<String, String> parameters, OptionalInt priority,
+            String agentType, List<String> capabilities) {
+        this(name, script, parameters, priority, agentType, capabilities, ExecutorType.SHELL, "");
     }
 
     private static long size(String text) {

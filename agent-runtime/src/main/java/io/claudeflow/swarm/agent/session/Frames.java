@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointSeries;
 import io.claudeflow.swarm.agent.executor.LastActivity;
 import io.claudeflow.swarm.agent.executor.Limits;
+import io.claudeflow.swarm.agent.executor.LlmStep;
 import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
@@ -23,6 +24,7 @@ import io.claudeflow.swarm.mesh.agent.v1.Reject;
 import io.claudeflow.swarm.mesh.agent.v1.Step;
 import io.claudeflow.swarm.mesh.agent.v1.StepResult;
 import io.claudeflow.swarm.mesh.agent.v1.SubmitTask;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +35,12 @@ final class Frames {
 
     static StepRequest request(Assign assign, String agent, TraceContext trace, LastActivity activity,
             ScriptApiAccess scriptApi,
-            StepInputs inputs) {
+            StepInputs inputs, @Nullable LlmStep llm) {
         var limits = new Limits(duration(assign.getTimeoutMillis()), activity,
                 Duration.ofMillis(assign.getGraceMillis()));
         return new StepRequest(assign.getName(), assign.getNamespace(), assign.getStep().getTaskUid(),
                 assign.getStep().getAttempt(), agent, assign.getScript(), assign.getParametersMap(),
-                assign.getEnvironmentMap(), limits, assign.getLastPercent(), trace.header(), scriptApi, inputs);
+                assign.getEnvironmentMap(), limits, assign.getLastPercent(), trace.header(), scriptApi, inputs, llm);
     }
 
     /** 0 means no limit. */
@@ -47,21 +49,22 @@ final class Frames {
     }
 
     static StepResult result(Step step, StepOutcome outcome) {
-        return StepResult.newBuilder()
-                .setStep(step)
-                .setOutcome(switch (outcome.end()) {
-                    case SUCCEEDED -> Outcome.SUCCEEDED;
-                    case FAILED -> Outcome.FAILED;
-                    case TIMED_OUT -> Outcome.TIMED_OUT;
-                    case CANCELLED -> Outcome.CANCELLED;
-                    case NOT_STARTED -> Outcome.NOT_STARTED;
-                })
+        var result = StepResult.newBuilder().setStep(step).setOutcome(switch (outcome.end()) {
+            case SUCCEEDED -> Outcome.SUCCEEDED;
+            case FAILED -> Outcome.FAILED;
+            case TIMED_OUT -> Outcome.TIMED_OUT;
+            case CANCELLED -> Outcome.CANCELLED;
+            case NOT_STARTED -> Outcome.NOT_STARTED;
+            case BUDGET_SPENT -> Outcome.BUDGET_SPENT;
+            case NO_ANSWER -> Outcome.NO_ANSWER;
+            case PAUSED -> Outcome.PAUSED;
+        })
                 .setExitCode(outcome.exitCode())
                 .setValue(outcome.value())
                 .setTruncated(outcome.truncated())
                 .setDurationMillis(outcome.duration().toMillis())
-                .setMessage(outcome.message())
-                .build();
+                .setMessage(outcome.message());
+        return (outcome.pause() == null ? result : result.setPause(outcome.pause())).build();
     }
 
     static StepResult withoutRun(Step step, Outcome outcome, String message) {
@@ -111,6 +114,8 @@ final class Frames {
                 .setScript(submission.script())
                 .putAllParameters(submission.parameters())
                 .setAgentType(submission.agentType())
+                .setExecutor(submission.executor() == ExecutorType.SHELL ? "" : submission.executor().word())
+                .setAgentName(submission.agentName())
                 .addAllRequiredCapabilities(submission.capabilities());
         submission.priority().ifPresent(frame::setPriority);
         return AgentFrame.newBuilder().setSubmitTask(frame).build();

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.agent.checkpoint.CheckpointFolders;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointSeries;
 import io.claudeflow.swarm.agent.executor.EarlierResult;
 import io.claudeflow.swarm.agent.executor.LastActivity;
+import io.claudeflow.swarm.agent.executor.LlmStep;
 import io.claudeflow.swarm.agent.executor.StepExecutor;
 import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepLog;
@@ -13,6 +14,7 @@ import io.claudeflow.swarm.agent.executor.StepRun;
 import io.claudeflow.swarm.agent.knowledge.RunKnowledge;
 import io.claudeflow.swarm.agent.message.Inbox;
 import io.claudeflow.swarm.agent.message.IncomingMessage;
+import io.claudeflow.swarm.agent.script.GatewayRun;
 import io.claudeflow.swarm.agent.script.OutgoingMessage;
 import io.claudeflow.swarm.agent.script.Percent;
 import io.claudeflow.swarm.agent.script.ScriptApiAccess;
@@ -29,6 +31,7 @@ import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.BallotAnswer;
 import io.claudeflow.swarm.mesh.agent.v1.ResultPage;
 import io.claudeflow.swarm.mesh.agent.v1.TaskSubmitted;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -59,6 +62,7 @@ final class RunningStep implements ScriptCalls {
     private final ResultPages pages;
     private final Messages messages;
     private final RunKnowledge knowledge;
+    private final GatewayRun gateway;
     private final Set<Inbox.Reader> readers = new HashSet<>();
     private @Nullable IncomingMessage question;
     private final String token;
@@ -86,6 +90,8 @@ final class RunningStep implements ScriptCalls {
         this.messages = messages;
         this.knowledge = new RunKnowledge(tools.findings(), assign.getName(), step.getAttempt(), assign.getScript(),
                 assign.getEnvironmentMap().get(AgentVariables.LAST_FAILURE));
+        this.gateway = new GatewayRun(new StepKey(step.getTaskUid(), step.getPath(), step.getAttempt()), trace.header(),
+                activity::asked, activity::answered);
         this.token = tools.runTokens().admit(this);
         var scriptApi = new ScriptApiAccess(tools.url().get(), token);
         this.pages = new ResultPages(context, step, out);
@@ -102,8 +108,8 @@ final class RunningStep implements ScriptCalls {
                     public List<EarlierResult> results() {
                         return earlier.await();
                     }
-                }), reports);
-        this.outcome = run.outcome().compose(this::learned).compose(this::shown);
+                }, assign.hasLlm() ? new LlmStep(assign.getLlm(), this, checkpoints::take) : null), reports);
+        this.outcome = run.outcome().map(this::explained).compose(this::learned).compose(this::shown);
     }
 
     private static CheckpointFolders folders(StepDependencies tools, Assign assign) {
@@ -120,6 +126,15 @@ final class RunningStep implements ScriptCalls {
         reports.lines(List.of(StepLog.said(sentence)));
     }
 
+    /** A script that fails after the gateway has refused its last call would fail again. */
+    private StepOutcome explained(StepOutcome ended) {
+        var spent = gateway.budgetSpent();
+        return ended.end() == StepOutcome.End.FAILED && spent != null
+                ? new StepOutcome(StepOutcome.End.BUDGET_SPENT, ended.exitCode(), ended.value(), ended.truncated(),
+                        ended.duration(), spent)
+                : ended;
+    }
+
     /** Before the result is reported, so that whoever sees the success can recall its lessons. */
     private Future<StepOutcome> learned(StepOutcome ended) {
         return ended.end() == StepOutcome.End.SUCCEEDED && !hurried
@@ -131,7 +146,7 @@ final class RunningStep implements ScriptCalls {
         return tools.results()
                 .show(ended.value(), () -> !hurried, this::say)
                 .map(shown -> new StepOutcome(ended.end(), ended.exitCode(), shown.value(),
-                        ended.truncated() || shown.truncated(), ended.duration(), ended.message()));
+                        ended.truncated() || shown.truncated(), ended.duration(), ended.message(), ended.pause()));
     }
 
     boolean fenceKills() {
@@ -224,7 +239,10 @@ final class RunningStep implements ScriptCalls {
 
     @Override
     public Future<Long> checkpoint(CheckpointData data) {
-        return asked(() -> checkpoints.take(data));
+        return assign.hasLlm()
+                ? Future.failedFuture(new SwarmException(ErrorCode.FORBIDDEN,
+                        "the checkpoints of executor llm hold its conversation"))
+                : asked(() -> checkpoints.take(data));
     }
 
     @Override
@@ -296,6 +314,11 @@ final class RunningStep implements ScriptCalls {
         return new StepInfo(assign.getName(), assign.getNamespace(), step.getTaskUid(), step.getAttempt(),
                 reports.percent(), checkpoints.resumes(),
                 checkpoints.durable().map(CheckpointSeries.Saved::number).orElse(assign.getCheckpointNumber()));
+    }
+
+    @Override
+    public GatewayRun gateway() {
+        return gateway;
     }
 
     /** While a script waits for an answer from the agent, its heartbeat timeout does not run. */

@@ -149,7 +149,7 @@ final class Steps {
     }
 
     private static void finish(Span span, StepOutcome outcome) {
-        if (outcome.end() == StepOutcome.End.SUCCEEDED) {
+        if (outcome.end() == StepOutcome.End.SUCCEEDED || outcome.end() == StepOutcome.End.PAUSED) {
             span.end();
         } else {
             span.fail(outcome.end() + ", exit code " + outcome.exitCode() + ": " + outcome.message());

@@ -125,6 +125,10 @@ final class CommandRecords {
             case LedgerCommand.CastBallot cast -> record.setCastBallot(DecisionRecords.write(cast));
             case LedgerCommand.ActOnDecision act -> record.setActOnDecision(DecisionRecords.write(act));
             case LedgerCommand.WriteRegister write -> record.setWriteRegister(RegisterRecords.write(write));
+            case LedgerCommand.CountUsage count -> record.setCountUsage(LlmCodec.write(count));
+            case LedgerCommand.PauseStep pause -> record.setPauseStep(LlmCodec.write(pause));
+            case LedgerCommand.DecideApproval decide -> record.setDecideApproval(LlmCodec.write(decide));
+            case LedgerCommand.UseApproval use -> record.setUseApproval(LlmCodec.write(use));
             case LedgerCommand.Tick() -> record.setTick(TickRecord.getDefaultInstance());
         }
         return record.build();
@@ -186,6 +190,10 @@ final class CommandRecords {
             case CAST_BALLOT -> DecisionRecords.read(record.getCastBallot());
             case ACT_ON_DECISION -> DecisionRecords.read(record.getActOnDecision());
             case WRITE_REGISTER -> RegisterRecords.read(record.getWriteRegister());
+            case COUNT_USAGE -> LlmCodec.read(record.getCountUsage());
+            case PAUSE_STEP -> LlmCodec.read(record.getPauseStep());
+            case DECIDE_APPROVAL -> LlmCodec.read(record.getDecideApproval());
+            case USE_APPROVAL -> LlmCodec.read(record.getUseApproval());
             case TICK -> new LedgerCommand.Tick();
             case BODY_NOT_SET -> throw new UnreadableException(
                     "the log holds a command that this release does not know: start the release that wrote it", null);
@@ -206,6 +214,8 @@ final class CommandRecords {
                     case TIMED_OUT -> EndingRecord.TIMED_OUT;
                     case CANCELLED -> EndingRecord.ENDED;
                     case NOT_STARTED -> EndingRecord.NOT_STARTED;
+                    case BUDGET_SPENT -> EndingRecord.BUDGET_SPENT;
+                    case NO_ANSWER -> EndingRecord.NO_ANSWER;
                 })
                 .setExitCode(finished.exitCode())
                 .setValue(finished.value())
@@ -223,6 +233,8 @@ final class CommandRecords {
             case TIMED_OUT -> Ending.TIMED_OUT;
             case ENDED -> Ending.CANCELLED;
             case NOT_STARTED -> Ending.NOT_STARTED;
+            case BUDGET_SPENT -> Ending.BUDGET_SPENT;
+            case NO_ANSWER -> Ending.NO_ANSWER;
             case ENDING_UNSPECIFIED, UNRECOGNIZED -> throw SpecRecords.unknown("ending", record.getEndingValue());
         };
         return new LedgerCommand.StepFinished(AgentRecords.read(record.getStep()), record.getAgentUid(), ending,

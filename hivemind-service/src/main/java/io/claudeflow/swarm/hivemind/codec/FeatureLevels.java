@@ -3,7 +3,9 @@ package io.claudeflow.swarm.hivemind.codec;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
+import io.claudeflow.swarm.hivemind.ledger.LlmImage;
 import io.claudeflow.swarm.hivemind.ledger.TaskLimits;
+import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 
 /** The feature levels that this release reads and writes. */
 final class FeatureLevels {
@@ -11,21 +13,36 @@ final class FeatureLevels {
 
     /** The feature level that a reader needs for that command. */
     static int level(LedgerCommand command) {
-        if (command instanceof LedgerCommand.Submit submit && TaskLimits.wide(submit.task().spec())) {
-            return LedgerEntry.WIDE_LEVEL;
+        return switch (command) {
+            case LedgerCommand.Submit submit -> level(submit.task().spec());
+            case LedgerCommand.Update update when update.spec() != null ->
+                Math.max(LedgerEntry.REGISTER_LEVEL, level(update.spec()));
+            case LedgerCommand.WriteRegister _ -> LedgerEntry.REGISTER_LEVEL;
+            case LedgerCommand.CountUsage _,LedgerCommand.PauseStep _,LedgerCommand.DecideApproval _,LedgerCommand.UseApproval _ ->
+                LedgerEntry.LLM_LEVEL;
+            case LedgerCommand.StepFinished finished when finished.ending() == LedgerCommand.Ending.BUDGET_SPENT
+                    || finished.ending() == LedgerCommand.Ending.NO_ANSWER ->
+                LedgerEntry.LLM_LEVEL;
+            default -> LedgerEntry.COMMON_LEVEL;
+        };
+    }
+
+    private static int level(TaskSpec spec) {
+        if (TaskLimits.needsLlmLevel(spec)) {
+            return LedgerEntry.LLM_LEVEL;
         }
-        if (command instanceof LedgerCommand.Update update && update.spec() != null) {
-            return TaskLimits.wide(update.spec()) ? LedgerEntry.WIDE_LEVEL : LedgerEntry.REGISTER_LEVEL;
-        }
-        return command instanceof LedgerCommand.WriteRegister ? LedgerEntry.REGISTER_LEVEL : LedgerEntry.COMMON_LEVEL;
+        return TaskLimits.wide(spec) ? LedgerEntry.WIDE_LEVEL : LedgerEntry.COMMON_LEVEL;
     }
 
     /** The feature level that a reader needs for that image. */
     static int level(LedgerImage image) {
-        if (image.tasks().stream().anyMatch(task -> TaskLimits.wide(task.spec()))) {
-            return LedgerEntry.WIDE_LEVEL;
+        if (!image.llm().equals(LlmImage.NONE)) {
+            return LedgerEntry.LLM_LEVEL;
         }
-        return image.registers().isEmpty() ? LedgerEntry.COMMON_LEVEL : LedgerEntry.REGISTER_LEVEL;
+        return image.tasks()
+                .stream()
+                .mapToInt(task -> level(task.spec()))
+                .reduce(image.registers().isEmpty() ? LedgerEntry.COMMON_LEVEL : LedgerEntry.REGISTER_LEVEL, Math::max);
     }
 
     static void check(String what, int level) {

@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.claudeflow.swarm.hivemind.codec.v1.BallotRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.CouncilRecord;
+import io.claudeflow.swarm.hivemind.codec.v1.CountedCallsRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.DrainRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.FooterRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.HeaderRecord;
@@ -16,10 +17,13 @@ import io.claudeflow.swarm.hivemind.codec.v1.TaskRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.TotalsRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.VoteRecord;
 import io.claudeflow.swarm.hivemind.decision.Decision;
+import io.claudeflow.swarm.hivemind.ledger.Account;
 import io.claudeflow.swarm.hivemind.ledger.Agent;
 import io.claudeflow.swarm.hivemind.ledger.ClientSession;
 import io.claudeflow.swarm.hivemind.ledger.Drain;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
+import io.claudeflow.swarm.hivemind.ledger.LlmImage;
+import io.claudeflow.swarm.hivemind.ledger.Pause;
 import io.claudeflow.swarm.hivemind.ledger.Register;
 import io.claudeflow.swarm.hivemind.ledger.RetryBudget;
 import io.claudeflow.swarm.hivemind.ledger.RunHistory;
@@ -78,6 +82,16 @@ public final class SnapshotCodec {
         }
         for (var register : image.registers()) {
             out.write(SnapshotRecord.newBuilder().setRegister(RegisterRecords.write(register)));
+        }
+        for (var account : image.llm().accounts()) {
+            out.write(SnapshotRecord.newBuilder().setAccount(LlmCodec.write(account)));
+        }
+        for (var pause : image.llm().pauses()) {
+            out.write(SnapshotRecord.newBuilder().setPause(LlmCodec.write(pause)));
+        }
+        if (!image.llm().calls().isEmpty()) {
+            out.write(SnapshotRecord.newBuilder()
+                    .setCountedCalls(CountedCallsRecord.newBuilder().addAllIds(image.llm().calls())));
         }
         out.finish();
         target.flush();
@@ -163,6 +177,9 @@ public final class SnapshotCodec {
         var decisions = new ArrayList<Decision>();
         var histories = new ArrayList<RunHistory>();
         var registers = new ArrayList<Register>();
+        var accounts = new ArrayList<Account>();
+        var pauses = new ArrayList<Pause>();
+        var calls = new ArrayList<Long>();
         var steps = new ArrayList<StepRecord>();
         var ballots = new ArrayList<BallotRecord>();
         try {
@@ -191,13 +208,17 @@ public final class SnapshotCodec {
                     }
                     case HISTORY -> histories.add(TaskRecords.read(record.getHistory()));
                     case REGISTER -> registers.add(RegisterRecords.read(record.getRegister()));
+                    case ACCOUNT -> accounts.add(LlmCodec.read(record.getAccount()));
+                    case PAUSE -> pauses.add(LlmCodec.read(record.getPause()));
+                    case COUNTED_CALLS -> calls.addAll(record.getCountedCalls().getIdsList());
                     case FOOTER -> {
                         var footer = record.getFooter();
                         if (header == null || footer.getRecords() != records || footer.getCrc32C() != before) {
                             throw new UnreadableException("the snapshot's checksum or count does not match", null);
                         }
                         return new LedgerImage(header, agents, tasks, tombstones, clients,
-                                DecisionRecords.read(queen, decisions), histories, registers);
+                                DecisionRecords.read(queen, decisions), histories, registers,
+                                new LlmImage(accounts, pauses, calls));
                     }
                     case BODY_NOT_SET -> throw new UnreadableException(
                             "the snapshot holds a record that this release does not know", null);

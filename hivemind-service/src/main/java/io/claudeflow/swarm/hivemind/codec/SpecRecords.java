@@ -12,6 +12,7 @@ import io.claudeflow.swarm.mesh.hivemind.Retries;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
+import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import java.time.Duration;
 
 /** Converts tasks as submitted to records of the file format and back. Durations are stored as whole milliseconds. */
@@ -74,6 +75,9 @@ final class SpecRecords {
         if (spec.resume().interval() != null) {
             record.setCheckpointIntervalMillis(spec.resume().interval().toMillis());
         }
+        if (!spec.llm().equals(LlmSettings.NONE)) {
+            record.setLlm(LlmCodec.write(spec.llm()));
+        }
         write(spec.timeouts(), record);
         WorkflowRecords.write(spec.workflow(), record);
         return record.build();
@@ -123,6 +127,7 @@ final class SpecRecords {
                 .workflow(WorkflowRecords.read(spec))
                 .strategy(WorkflowRecords.read(spec.getStrategy(), spec.getStrategyValue()))
                 .consensus(new DecisionSettings(spec.getConsensusMap()))
+                .llm(spec.hasLlm() ? LlmCodec.read(spec.getLlm()) : LlmSettings.NONE)
                 .build();
     }
 

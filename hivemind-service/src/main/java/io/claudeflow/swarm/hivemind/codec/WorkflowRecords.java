@@ -12,6 +12,7 @@ import io.claudeflow.swarm.hivemind.ledger.Step;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
+import java.util.Optional;
 
 /** Converts graphs of subtasks to records of the file format and back. */
 final class WorkflowRecords {
@@ -59,13 +60,16 @@ final class WorkflowRecords {
         if (subtask.when() != null) {
             record.setWhen(subtask.when());
         }
+        Optional.ofNullable(subtask.executor()).ifPresent(record::setExecutor);
+        Optional.ofNullable(subtask.answer()).ifPresent(record::setAnswer);
         return record.build();
     }
 
     private static Subtask read(SubtaskRecord record) {
         return new Subtask(record.getName(), record.getScript(), record.getDependsOnList(),
                 record.hasAgentType() ? record.getAgentType() : null, record.hasWhen() ? record.getWhen() : null,
-                record.getItemsList(), record.getParallelism(), record.getOptional());
+                record.getItemsList(), record.getParallelism(), record.getOptional(),
+                record.hasExecutor() ? record.getExecutor() : null, record.hasAnswer() ? record.getAnswer() : null);
     }
 
     static DecideRecord write(DecideSubtask decide) {

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The vote on the answers to a task that several agents do. */
 public final class AnswerVote {
@@ -13,6 +14,8 @@ public final class AnswerVote {
     private static final String UNLIMITED = "365d";
     private static final String MOST = "voters.max";
     private static final String CANDIDATES = "candidates";
+    /** Each answer of a language model costs tokens, and three give most of what voting gains. */
+    private static final String MODEL_CANDIDATES = "3";
 
     private AnswerVote() {}
 
@@ -27,7 +30,8 @@ public final class AnswerVote {
         var said = VotingRules.judged(all)
                 ? all
                 : all.or(DEADLINE, run == null ? UNLIMITED : Durations.format(run));
-        var many = said.fields().get(CANDIDATES);
+        boolean sized = Stream.of(MOST, "voters.min").anyMatch(said.fields()::containsKey);
+        var many = said.fields().getOrDefault(CANDIDATES, spec.usesLlm() && !sized ? MODEL_CANDIDATES : null);
         return VotingRules.of(many == null ? said : new DecisionSettings(Map.of(MOST, many)).over(said));
     }
 }

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.hivemind.leader.decisions.AwaitedVoters;
 import io.claudeflow.swarm.hivemind.leader.decisions.DecisionService;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
 import io.claudeflow.swarm.hivemind.leader.dispatch.PlacementReport;
+import io.claudeflow.swarm.hivemind.leader.llm.GatewayRequests;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskChangeFeed;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskSubmissions;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
@@ -40,14 +41,14 @@ final class BusCommandHandler {
     private final LearnedCosts costs;
     private final AwaitedVoters voters;
     private final Dispatcher dispatch;
+    private final GatewayRequests gateway;
     private final Supplier<HivemindReply> presence;
     private final BooleanSupplier certain;
 
     BusCommandHandler(LedgerView view, TermProposer log, TaskSubmissions submissions, TaskChangeFeed taskChanges,
             DecisionService decisions,
             RegisterService registers, PlacementReport placements, LearnedCosts costs,
-            Dispatcher dispatch, AwaitedVoters voters,
-            Supplier<HivemindReply> presence,
+            Dispatcher dispatch, AwaitedVoters voters, GatewayRequests gateway, Supplier<HivemindReply> presence,
             BooleanSupplier certain) {
         this.view = view;
         this.log = log;
@@ -58,6 +59,7 @@ final class BusCommandHandler {
         this.placements = placements;
         this.costs = costs;
         this.voters = voters;
+        this.gateway = gateway;
         this.dispatch = dispatch;
         this.presence = presence;
         this.certain = certain;
@@ -102,6 +104,10 @@ final class BusCommandHandler {
             }
             case HivemindCommand.CordonAgents(var agents, var lifetime) -> present(() -> Future
                     .succeededFuture(new HivemindReply.BusyAgents(dispatch.cordon(agents, now + lifetime.toMillis()))));
+            case HivemindCommand.AdmitModelCall call -> present(() -> gateway.admit(call, now));
+            case HivemindCommand.AdmitToolCall call -> present(() -> gateway.admit(call));
+            case HivemindCommand.RecordUsage(var id, var uid, var usage, var period) ->
+                commit(new LedgerCommand.CountUsage(id, uid, usage, period));
             case HivemindCommand.ReadPresence() -> Future.succeededFuture(presence.get());
             case HivemindCommand.ReadCredentials() -> present(() -> Future.succeededFuture(credentials()));
         };

@@ -18,6 +18,7 @@ import io.claudeflow.swarm.hivemind.leader.dispatch.PlacementReport;
 import io.claudeflow.swarm.hivemind.leader.dispatch.StepsByAgent;
 import io.claudeflow.swarm.hivemind.leader.dispatch.SubtaskConditions;
 import io.claudeflow.swarm.hivemind.leader.dispatch.TopologyReport;
+import io.claudeflow.swarm.hivemind.leader.llm.GatewayRequests;
 import io.claudeflow.swarm.hivemind.leader.tasks.ClientSessionHandler;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskChangeFeed;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskService;
@@ -79,6 +80,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
     private final BusCommandHandler commands;
     private final ClientSessionHandler clients;
     private final TaskService requests;
+    private final GatewayRequests gateway;
     private final DecisionService decisions;
     private final CandidateAnswers candidates;
     private final BallotTasks polls;
@@ -127,8 +129,9 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         states = new StatePublisher(needs, view, term, sessions, stepsByAgent, dispatch, decisions);
         var registers = new RegisterService(view, log, releases);
         experience = new ExperienceStore(scheduler.experience(), view, registers);
+        gateway = new GatewayRequests(view, log, releases, needs.wall());
         commands = new BusCommandHandler(view, log, submissions, taskChanges, decisions,
-                registers, placements, costs, dispatch, voters, states::presence,
+                registers, placements, costs, dispatch, voters, gateway, states::presence,
                 ledger::certain);
         clients = new ClientSessionHandler(config, view, log, needs.clientTransport(), callers, submissions);
         requests = new TaskService(view, log, callers, submissions, placements, now);
@@ -280,7 +283,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
                     decisions.changed(before, decision);
                     polls.changed(decision);
                 }
-                case LedgerChange.DecisionGone _,LedgerChange.QueenChanged _,LedgerChange.TrustChanged _,LedgerChange.MembershipChanged _,LedgerChange.RegisterChanged _ ->
+                case LedgerChange.DecisionGone _,LedgerChange.QueenChanged _,LedgerChange.TrustChanged _,LedgerChange.MembershipChanged _,LedgerChange.RegisterChanged _,LedgerChange.LlmChange _ ->
                     view.take(change);
             }
         }
@@ -317,6 +320,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         messages.tick();
         decisions.tick(now, wall);
         polls.tick(now);
+        gateway.tick(now);
         members.tick(now);
         log.tick(now);
         progress.due(now).forEach(log::note);
@@ -374,6 +378,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         members.end();
         taskChanges.close();
         requests.end();
+        gateway.end();
         messages.end();
         decisions.end();
         tickInterval(0);

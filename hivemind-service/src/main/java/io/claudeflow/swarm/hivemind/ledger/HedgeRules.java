@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Hedging of stragglers, for tasks whose strategy the ledger chooses: a subtask's step that runs longer than nearly all earlier runs of its
  * script is also given to a second agent, once, and the first result counts. A checkpoint is a sign of progress and restarts the time. A
- * step that fails for good ends its hedge too. Steps with {@code onLost: never}, which must not run twice, and Jobs are not hedged.
+ * step that fails for good ends its hedge too. Steps with {@code onLost: never}, which must not run twice, Jobs, and tasks that call
+ * language models, where a hedge would double the cost, are not hedged.
  */
 public final class HedgeRules {
     private final LedgerState state;
@@ -22,7 +23,7 @@ public final class HedgeRules {
     /** After a step has begun or ended: sets for each running step when its hedge may start, if enough runs are known to tell. */
     Task watch(Task task) {
         if (task.birth().choice() == null || task.spec().place().job()
-                || task.spec().retries().onLost() == OnLost.NEVER) {
+                || task.spec().retries().onLost() == OnLost.NEVER || callsModels(task)) {
             return task;
         }
         var next = task;
@@ -38,6 +39,10 @@ public final class HedgeRules {
             }
         }
         return next;
+    }
+
+    private boolean callsModels(Task task) {
+        return task.spec().usesLlm() || state.llm.records().account(task.uid()) != null;
     }
 
     private static Task watch(Task task, Step step, long after) {
@@ -58,7 +63,7 @@ public final class HedgeRules {
     /** The start time of a hedge has come. If its step is not running at the moment, the hedge waits for the step's next attempt. */
     Task due(Task task, Step hedge) {
         var straggler = Objects.requireNonNull(twin(task, hedge));
-        return straggler.phase().running()
+        return straggler.phase().running() && !callsModels(task)
                 ? state.note(task.with(hedge.to(StepPhase.WAITING, Step.NEVER)), "Hedged", straggler.assignment(),
                         straggler.begun(),
                         new SubtaskGraph(task).shown(hedge)

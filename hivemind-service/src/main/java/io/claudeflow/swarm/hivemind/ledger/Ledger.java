@@ -19,13 +19,15 @@ public final class Ledger {
     private final JobRules jobs;
     private final ClientRules clients;
     private final DecisionRules decisions;
+    private final LlmRules llm;
 
     /** Creates a ledger in the state of that image. */
     public Ledger(LedgerImage image) {
         state = new LedgerState(image);
         attempts = new StepLifecycle(state);
         tasks = new TaskRules(state, attempts);
-        reports = new ReportRules(state, attempts);
+        llm = new LlmRules(state, attempts);
+        reports = new ReportRules(state, attempts, llm);
         decisions = new DecisionRules(state, attempts.answers());
         agents = new AgentRules(state, attempts, decisions);
         jobs = new JobRules(state, attempts);
@@ -47,6 +49,7 @@ public final class Ledger {
         state.wallMillis = entry.wallMillis();
         for (var command : entry.commands()) {
             results.add(apply(command));
+            llm.settle(tasks);
             decisions.crown();
         }
         closeDrain();
@@ -74,6 +77,7 @@ public final class Ledger {
             } else {
                 tasks.due(due);
             }
+            llm.settle(tasks);
         }
     }
 
@@ -140,6 +144,10 @@ public final class Ledger {
                 yield done();
             }
             case LedgerCommand.WriteRegister write -> write(write);
+            case LedgerCommand.CountUsage usage -> llm.count(usage);
+            case LedgerCommand.PauseStep pause -> reports.paused(pause);
+            case LedgerCommand.DecideApproval decide -> llm.decide(decide);
+            case LedgerCommand.UseApproval use -> llm.use(use);
             case LedgerCommand.Tick _ -> done();
         };
     }

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.ledger;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.mesh.token.Trust;
+import org.jspecify.annotations.Nullable;
 
 /** One change that an entry made. Applied in order to an image, these give the ledger's present state. */
 public sealed interface LedgerChange {
@@ -35,4 +36,11 @@ public sealed interface LedgerChange {
     record ArrangementChanged(SwarmSettings settings) implements LedgerChange {}
 
     record RegisterChanged(Register register) implements LedgerChange {}
+
+    /** A change of the {@link LlmRecords}. A value of null means that the record was removed. */
+    sealed interface LlmChange extends LedgerChange {}
+
+    record AccountChanged(String id, @Nullable Account account) implements LlmChange {}
+
+    record PauseChanged(String key, @Nullable Pause pause) implements LlmChange {}
 }

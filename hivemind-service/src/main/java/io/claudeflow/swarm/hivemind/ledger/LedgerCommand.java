@@ -8,6 +8,8 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.AckTasks;
 import io.claudeflow.swarm.mesh.hivemind.JobPhase;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.mesh.llm.LlmState;
+import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import io.claudeflow.swarm.mesh.token.Trust;
 import java.util.List;
 import java.util.Set;
@@ -203,11 +205,29 @@ public sealed interface LedgerCommand {
     /** Writes a register if its version is the expected one. Result: Registered, or Refused. */
     record WriteRegister(String name, long expected, String value) implements LedgerCommand {}
 
+    /** Adds a call of a language model to the accounts of its task and of the swarm, whose count begins again in a later period. */
+    record CountUsage(long id, String taskUid, TokenUsage usage, long period) implements LedgerCommand {}
+
+    /** The step waits for a person's approval of a call or, if there are any, for the awaited tasks. Result: Verdict. */
+    record PauseStep(StepKey step, String agentUid, LlmState.Approval call,
+            List<String> awaited) implements LedgerCommand {
+        public PauseStep {
+            awaited = List.copyOf(awaited);
+        }
+    }
+
+    /** A person decides about a call of that task, or of a task that it has submitted. Result: Done, or Refused. */
+    record DecideApproval(String taskUid, String id, boolean approved, String by,
+            String reason) implements LedgerCommand {}
+
+    /** The gateway is about to make an approved call. Result: Done, or Refused. */
+    record UseApproval(long id, StepKey step, String tool, String arguments) implements LedgerCommand {}
+
     /** Advances the logged time. */
     record Tick() implements LedgerCommand {}
 
     /** How an attempt ended, as reported by its agent. */
     enum Ending {
-        SUCCEEDED, FAILED, TIMED_OUT, CANCELLED, NOT_STARTED
+        SUCCEEDED, FAILED, TIMED_OUT, CANCELLED, NOT_STARTED, BUDGET_SPENT, NO_ANSWER
     }
 }

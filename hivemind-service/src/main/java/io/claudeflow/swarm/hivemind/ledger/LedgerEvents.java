@@ -81,7 +81,7 @@ public final class LedgerEvents {
                     topology(EventType.TOPOLOGY_CHANGED);
                 }
             }
-            case LedgerChange.TrustChanged _,LedgerChange.DrainChanged _,LedgerChange.MembershipChanged _,LedgerChange.RegisterChanged _ -> {
+            case LedgerChange.TrustChanged _,LedgerChange.DrainChanged _,LedgerChange.MembershipChanged _,LedgerChange.RegisterChanged _,LedgerChange.LlmChange _ -> {
                 // These concern only the services.
             }
         }

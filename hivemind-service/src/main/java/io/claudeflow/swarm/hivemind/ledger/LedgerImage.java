@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param histories of scripts, the most recently used last
  */
 public record LedgerImage(Header header, List<Agent> agents, List<Task> tasks, List<Tombstone> tombstones,
-        List<ClientSession> clients, DecisionsImage decisions, List<RunHistory> histories, List<Register> registers) {
+        List<ClientSession> clients, DecisionsImage decisions, List<RunHistory> histories, List<Register> registers,
+        LlmImage llm) {
     public LedgerImage {
         agents = List.copyOf(agents);
         tasks = List.copyOf(tasks);
@@ -21,6 +22,13 @@ public record LedgerImage(Header header, List<Agent> agents, List<Task> tasks, L
         clients = List.copyOf(clients);
         histories = List.copyOf(histories);
         registers = List.copyOf(registers);
+    }
+
+    /** For a ledger that knows nothing of language models. */
+    public LedgerImage(Header header, List<Agent> agents, List<Task> tasks, List<Tombstone> tombstones,
+            List<ClientSession> clients, DecisionsImage decisions, List<RunHistory> histories,
+            List<Register> registers) {
+        this(header, agents, tasks, tombstones, clients, decisions, histories, registers, LlmImage.NONE);
     }
 
     /**

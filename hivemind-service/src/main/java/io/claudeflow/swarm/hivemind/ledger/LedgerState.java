@@ -32,6 +32,7 @@ final class LedgerState {
     final Clients clients = new Clients();
     final RunHistories histories;
     final Registers registers;
+    final LlmLedger llm;
     private final List<LedgerChange> changes = new ArrayList<>();
 
     final long epoch;
@@ -68,6 +69,7 @@ final class LedgerState {
         decisions.all().forEach(decision -> Deadline.of(decision).ifPresent(deadlines::add));
         histories = new RunHistories(image.histories());
         registers = new Registers(image.registers());
+        llm = new LlmLedger(image, changes::add);
         image.tombstones().forEach(this::bury);
         image.agents().forEach(roster::put);
         for (var task : image.tasks()) {
@@ -87,7 +89,7 @@ final class LedgerState {
                 Stream.concat(tail.tombstones().stream(), clients.tombstones().stream())
                         .sorted(Comparator.comparingLong(Tombstone::seq))
                         .toList(),
-                clients.sessions(), decisions.image(queen), histories.all(), registers.all());
+                clients.sessions(), decisions.image(queen), histories.all(), registers.all(), llm.image());
     }
 
     // Tasks.
@@ -114,6 +116,7 @@ final class LedgerState {
             clients.entered(after);
         }
         index(before, after);
+        llm.changed(before, after);
         if (after.terminal() && (before == null || !before.terminal())) {
             totals = totals.ended(after);
         }
@@ -140,6 +143,7 @@ final class LedgerState {
         finished.remove(task);
         clients.left(task);
         tail.left(task);
+        llm.left(task.uid(), tasks::containsKey);
     }
 
     private void bury(Tombstone tombstone) {

@@ -28,6 +28,7 @@ public final class LedgerView {
     private SwarmSettings settings;
     private final Decisions decisions;
     private final Registers registers;
+    private final LlmRecords llm;
     private Queen queen;
     private long seq;
     private long credentials;
@@ -48,6 +49,7 @@ public final class LedgerView {
         queen = image.decisions().queen();
         decisions = new Decisions(image.decisions());
         registers = new Registers(image.registers());
+        llm = new LlmRecords(image.llm());
         this.nextDeadline = nextDeadline;
         tail = new TaskChangeLog(header.horizon());
         image.tombstones().forEach(this::bury);
@@ -95,6 +97,7 @@ public final class LedgerView {
             case LedgerChange.MembershipChanged(var next) -> membership = next;
             case LedgerChange.ArrangementChanged(var next) -> settings = next;
             case LedgerChange.RegisterChanged(var next) -> registers.put(next);
+            case LedgerChange.LlmChange next -> llm.take(next);
         }
     }
 
@@ -187,15 +190,16 @@ public final class LedgerView {
 
     /** A task's state in the form that is sent over the event bus, with its decision if several agents do it. */
     public TaskState state(Task task) {
+        var models = llm.isEmpty() ? null : llm.state(task.uid());
+        var state = models == null ? task.state() : task.state().with(models);
         if (task.spec().strategy() != Strategy.CONSENSUS) {
-            return task.state();
+            return state;
         }
         var decision = decisions.get(task.uid());
-        return task.state()
-                .with(decision == null
-                        ? new DecisionState(task.uid(), "Electing", null, null, null,
-                                "Too few agents that match are there.")
-                        : Decisions.state(decision));
+        return state.with(decision == null
+                ? new DecisionState(task.uid(), "Electing", null, null, null,
+                        "Too few agents that match are there.")
+                : Decisions.state(decision));
     }
 
     /** A decision in the form that is sent over the event bus. */
@@ -228,6 +232,10 @@ public final class LedgerView {
 
     public Queen queen() {
         return queen;
+    }
+
+    public LlmRecords llm() {
+        return llm;
     }
 
     public Registers registers() {

@@ -2,8 +2,10 @@ package io.claudeflow.swarm.hivemind.ledger;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Verdict;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Verdict.Kind;
+import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import org.jspecify.annotations.Nullable;
 
 /** Applies what agents report about the steps that they hold. A report about an attempt that the agent no longer holds changes nothing. */
@@ -12,8 +14,10 @@ final class ReportRules {
 
     private final LedgerState state;
     private final StepLifecycle attempts;
+    private final LlmRules llm;
 
-    ReportRules(LedgerState state, StepLifecycle attempts) {
+    ReportRules(LedgerState state, StepLifecycle attempts, LlmRules llm) {
+        this.llm = llm;
         this.state = state;
         this.attempts = attempts;
     }
@@ -98,6 +102,9 @@ final class ReportRules {
                     report.truncated()));
             case NOT_STARTED -> attempts.failed(task, step,
                     new StepLifecycle.Why("NotStarted", "could not be started" + said, value, report.truncated()));
+            case BUDGET_SPENT, NO_ANSWER -> attempts.end(task, step, TaskPhase.FAILED,
+                    new StepLifecycle.Why(EnumNames.pascal(report.ending()), report.message(), value,
+                            report.truncated()));
             // The ledger did not ask for this: the agent ended the step for another reason, for example because it shuts down.
             case CANCELLED -> attempts.lost(task, step, StepLifecycle.Why.of("AgentLost", "ended by its agent" + said),
                     true);
@@ -114,6 +121,15 @@ final class ReportRules {
             state.histories.change(task.spec().at(report.step().path()).script(),
                     history -> history.ran(failed ? RunHistory.FAILED : millis));
         }
+    }
+
+    LedgerResult paused(LedgerCommand.PauseStep report) {
+        var present = present(report.step(), report.agentUid());
+        if (present == null) {
+            return late(report.step());
+        }
+        llm.pause(present.task(), present.step(), report);
+        return STORED;
     }
 
     LedgerResult rejected(LedgerCommand.RejectStep report) {

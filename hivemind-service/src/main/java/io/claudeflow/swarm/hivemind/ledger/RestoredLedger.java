@@ -30,7 +30,7 @@ public final class RestoredLedger {
                 new LedgerImage.Header(epoch, was.seq(), was.time(), was.horizon(), was.nextIndex(), was.leaseMillis(),
                         was.retries(), null, null, null, SwarmSettings.NONE, was.totals()),
                 saved.agents(), saved.tasks(), saved.tombstones(), saved.clients(), saved.decisions(),
-                saved.histories(), saved.registers()));
+                saved.histories(), saved.registers(), saved.llm()));
         ledger.apply(new LedgerEntry(LedgerEntry.FEATURE_LEVEL, epoch, was.time(), now.toEpochMilli(), 0,
                 commands(saved, drained)));
         var stopped = ledger.image();
@@ -47,7 +47,8 @@ public final class RestoredLedger {
                         decisions.decisions().stream().filter(decision -> !anew.contains(decision.id())).toList(),
                         decisions.totals()),
                 stopped.histories(),
-                stopped.registers().stream().filter(register -> !OF_PODS.contains(register.name())).toList());
+                stopped.registers().stream().filter(register -> !OF_PODS.contains(register.name())).toList(),
+                stopped.llm());
     }
 
     private static List<LedgerCommand> commands(LedgerImage saved, boolean drained) {

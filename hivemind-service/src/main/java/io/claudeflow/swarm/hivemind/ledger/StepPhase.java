@@ -14,7 +14,7 @@ public enum StepPhase {
     WAITING,
     /** Waits for a retry's backoff. Deadline: when it may be assigned. */
     BACKOFF,
-    /** Suspended by its submitter. No deadline. */
+    /** Suspended by its submitter, or in a {@link Pause}. No deadline. */
     SUSPENDED,
     /** The attempt's Job has to be created, or its pod has not registered yet. Deadline: the start timeout. */
     JOB_WANTED,

@@ -7,6 +7,10 @@ public enum StepTrait {
     BLOCKED, DECIDING, QUEUED, FINISHED,
     /** A process runs for it. */
     RUNNING,
+    /** It is suspended or paused. */
+    SUSPENDED,
+    /** It may be assigned, or waits for its backoff or its Job. */
+    READY,
     /** An agent holds it. */
     HELD,
     /** Its present attempt has begun and not ended. */
@@ -49,6 +53,8 @@ public enum StepTrait {
             case QUEUED -> phase == StepPhase.QUEUED;
             case FINISHED -> phase == StepPhase.FINISHED;
             case RUNNING -> phase.running();
+            case SUSPENDED -> phase == StepPhase.SUSPENDED;
+            case READY -> phase == StepPhase.WAITING || phase == StepPhase.BACKOFF || phase == StepPhase.JOB_WANTED;
             case HELD -> phase.held();
             case UNDER_WAY -> phase.underWay();
             case WAITS -> !phase.held() && !phase.running() && phase != StepPhase.FINISHED;

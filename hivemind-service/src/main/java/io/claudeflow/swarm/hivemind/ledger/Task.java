@@ -232,7 +232,7 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         if (tree().any(StepTrait.RUNNING)) {
             return TaskPhase.RUNNING;
         }
-        if (suspended) {
+        if (suspended || paused()) {
             return TaskPhase.SUSPENDED;
         }
         return tree().any(StepTrait.FINISHED) ? TaskPhase.RUNNING : TaskPhase.PENDING;
@@ -240,7 +240,13 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
 
     /** Whether the task has not ended and is not suspended, but none of its steps runs. Between two steps its phase is still RUNNING. */
     public boolean waits() {
-        return outcome == null && !suspended && !tree().any(StepTrait.RUNNING);
+        return outcome == null && !suspended && !paused() && !tree().any(StepTrait.RUNNING);
+    }
+
+    /** Whether a step is in a {@link Pause}, and no other one can go on. */
+    private boolean paused() {
+        return termination == null && tree().any(StepTrait.SUSPENDED) && !tree().any(StepTrait.READY)
+                && !tree().any(StepTrait.HELD);
     }
 
     /** The state in the form that is sent over the event bus. */

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.ledger;
 
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -71,5 +72,14 @@ public final class TaskLimits {
     /** The length of a text in UTF-8. */
     static int bytes(String text) {
         return text.isEmpty() ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /** Whether a task needs {@link LedgerEntry#LLM_LEVEL}. */
+    public static boolean needsLlmLevel(TaskSpec spec) {
+        return spec.usesLlm() || !spec.llm().equals(LlmSettings.NONE)
+                || spec.workflow()
+                        .subtasks()
+                        .stream()
+                        .anyMatch(subtask -> subtask.executor() != null || subtask.answer() != null);
     }
 }

@@ -168,12 +168,17 @@ final class TaskRules {
         for (var step : task.steps()) {
             next = next.with(update.suspend()
                     ? attempts.suspend(next, step)
-                    : step.phase() == StepPhase.SUSPENDED ? attempts.ready(next, step) : step);
+                    : step.phase() == StepPhase.SUSPENDED && !paused(task, step) ? attempts.ready(next, step) : step);
         }
         attempts.suspended(task, update.suspend());
         state.put(state.note(next, update.suspend() ? "Suspended" : "Unsuspended", null, task.root().begun(),
                 update.suspend() ? "stopped for the time being" : "goes on"));
         return new Done(state.seq());
+    }
+
+    private boolean paused(Task task, Step step) {
+        var pause = state.llm.records().pause(task.uid(), step.path());
+        return pause != null && !pause.over();
     }
 
     LedgerResult cancel(String taskUid, String reason) {

@@ -52,6 +52,18 @@ public interface TaskRequests {
     /** Changes a task that has not ended. Idempotent. */
     Future<Seen> change(Caller caller, String uid, Change change);
 
+    /** A task of any submitter, with the checkpoints of its conversations with language models. Only for people. */
+    Future<Conversations> conversations(Caller caller, String uid);
+
+    /** Approves or rejects a call of a tool, in a task of any submitter. Only for people. Idempotent. */
+    Future<Seen> decide(Caller caller, String uid, String id, boolean approved, String reason);
+
+    /** @param steps those of the task and of the tasks that it has submitted */
+    record Conversations(Seen task, List<Conversation> steps) {}
+
+    /** @param checkpoint the end of the conversation, in the agent's format */
+    record Conversation(String taskUid, String task, String step, String checkpoint) {}
+
     /**
      * Who sends a request.
      *

@@ -128,7 +128,7 @@ final class GoldenSamples {
                 new LedgerCommand.Cancel("task-1", "no"), new LedgerCommand.Sweep(Set.of("b", "a"), Long.MAX_VALUE),
                 new LedgerCommand.Ack(List.of(new Ack("task-1", 8))), new LedgerCommand.BeginDrain(30_000, "deleted"),
                 new LedgerCommand.Tick()));
-        for (var ending : LedgerCommand.Ending.values()) {
+        for (var ending : EnumSet.range(LedgerCommand.Ending.SUCCEEDED, LedgerCommand.Ending.NOT_STARTED)) {
             commands.add(new LedgerCommand.StepFinished(STEP, "agent-1", ending, 2, "out", true, 12, "said"));
         }
         return commands;

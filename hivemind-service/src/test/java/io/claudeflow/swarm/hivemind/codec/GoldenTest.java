@@ -10,10 +10,14 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import io.claudeflow.swarm.hivemind.ledger.Samples;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
+import io.claudeflow.swarm.mesh.llm.LlmSettings;
+import io.claudeflow.swarm.mesh.llm.LlmState;
+import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,6 +29,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -34,9 +39,46 @@ import org.junit.jupiter.api.Test;
  * existing one is never changed.
  */
 class GoldenTest {
+    private static final StepKey FIRST = new StepKey("t", "", 1);
+    private static final LedgerEntry LLM_ENTRY = new LedgerEntry(5, 1, 1, 1, 1, List.of(
+            new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 1)), null),
+            Samples.submit("t", TaskOrigin.KUBERNETES, TaskSpec.builder()
+                    .executor("llm")
+                    .script("ask")
+                    .llm(new LlmSettings(List.of("docs"), List.of("docs.delete"), "{}", 1_000L, 7))
+                    .build()),
+            Samples.submit("u", TaskOrigin.KUBERNETES, TaskSpec.shell("")
+                    .with(new Workflow(
+                            List.of(new Subtask("p", "ask", List.of(), null, null, List.of(), 0, false, "llm", "{}")),
+                            true))),
+            new LedgerCommand.Assign(FIRST, Samples.assignment("a")),
+            new LedgerCommand.CountUsage(11, "t", new TokenUsage(1, 30, 20, 5), 86_400_000),
+            new LedgerCommand.PauseStep(FIRST, "a", new LlmState.Approval("id", "docs.delete", "{}"), List.of()),
+            new LedgerCommand.DecideApproval("t", "id", true, "ada", "fine"),
+            new LedgerCommand.UseApproval(12, new StepKey("t", "", 2), "docs.delete", "{}"),
+            Samples.finished("v", 1, "a", LedgerCommand.Ending.BUDGET_SPENT),
+            Samples.finished("v", 1, "a", LedgerCommand.Ending.NO_ANSWER)));
+
+    @Test
+    void languageModelsNeedLevel5() throws IOException {
+        var golden = golden("entry-5.bin", EntryCodec.write(LLM_ENTRY));
+        assertEquals(LLM_ENTRY, EntryCodec.read(ByteBuffer.wrap(golden)));
+        assertArrayEquals(golden, EntryCodec.write(LLM_ENTRY));
+        var ledger = new Ledger(LedgerImage.empty(1));
+        ledger.apply(LLM_ENTRY);
+        assertEquals(List.of(5, 2, 1), List.of(FeatureLevels.level(ledger.image()),
+                ledger.image().llm().accounts().size(), ledger.image().llm().pauses().size()));
+        assertEquals(ledger.image(),
+                SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-5.bin", bytes(ledger.image())))));
+    }
+
     @Test
     void theEntryHasEveryCommand() {
-        var kinds = GoldenSamples.entry3().commands().stream().map(Object::getClass).distinct().count();
+        var kinds = Stream.of(GoldenSamples.entry3(), LLM_ENTRY)
+                .flatMap(entry -> entry.commands().stream())
+                .map(Object::getClass)
+                .distinct()
+                .count();
         assertEquals(LedgerCommand.class.getPermittedSubclasses().length, kinds);
     }
 
@@ -132,10 +174,10 @@ class GoldenTest {
 
     @Test
     void aLaterLevelIsRefusedWithASentence() {
-        var later = EntryRecord.newBuilder().setFeatureLevel(5).build();
+        var later = EntryRecord.newBuilder().setFeatureLevel(6).build();
         var refused = assertThrows(UnreadableException.class,
                 () -> EntryCodec.read(ByteBuffer.wrap(later.toByteArray())));
-        assertEquals("the log entry has feature level 5, this release reads 1 to 4: start the release that wrote it",
+        assertEquals("the log entry has feature level 6, this release reads 1 to 5: start the release that wrote it",
                 refused.getMessage());
     }
 

@@ -76,7 +76,7 @@ final class LedgerChecker {
                 case LedgerChange.QueenChanged(var queen) -> decisions.crowned(queen);
                 case LedgerChange.TaskGone(var tombstone) -> left(tombstone.taskUid());
                 case LedgerChange.TaskSettled(var uid) -> left(uid);
-                case LedgerChange.AgentGone _,LedgerChange.TrustChanged _,LedgerChange.MembershipChanged _,LedgerChange.PresenceChanged _,LedgerChange.ArrangementChanged _,LedgerChange.DrainChanged _,LedgerChange.DecisionGone _,LedgerChange.RegisterChanged _ -> {
+                case LedgerChange.AgentGone _,LedgerChange.TrustChanged _,LedgerChange.MembershipChanged _,LedgerChange.PresenceChanged _,LedgerChange.ArrangementChanged _,LedgerChange.DrainChanged _,LedgerChange.DecisionGone _,LedgerChange.RegisterChanged _,LedgerChange.LlmChange _ -> {
                     // No invariant concerns only these changes.
                 }
             }

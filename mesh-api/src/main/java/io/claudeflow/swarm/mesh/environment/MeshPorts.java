@@ -57,5 +57,8 @@ public final class MeshPorts {
     @Deprecated
     public static final int HAZELCAST_MEMORY = 5_702;
 
+    /** The local language model. */
+    public static final int LLM = 7_450;
+
     private MeshPorts() {}
 }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * ({@code AgentVerticle}): operator, ledger and HTTP API accept these constants.
  */
 public enum ExecutorType {
-    SHELL;
+    SHELL, LLM;
 
     /** As tasks name it. */
     public String word() {

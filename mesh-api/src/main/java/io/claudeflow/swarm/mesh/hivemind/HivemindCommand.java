@@ -1,7 +1,10 @@
 package io.claudeflow.swarm.mesh.hivemind;
 
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.mesh.llm.SwarmBudget;
+import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -242,6 +245,32 @@ public sealed interface HivemindCommand {
      * @param value    at most 4 KiB in UTF-8
      */
     record WriteRegister(String name, long expected, String value) implements HivemindCommand {}
+
+    /**
+     * Asks whether a step may call a language model now. Key: id. Answer: CallAdmitted, or after half a second CallQueued; the call keeps
+     * its place if the command is then sent again. Fails as BudgetSpent, or as Forbidden if that agent does not hold the step.
+     *
+     * @param since when the call reached the gateway; among equal priorities the earliest goes first
+     * @param hold how long the provider wants no requests, after it has refused this one
+     */
+    record AdmitModelCall(long id, StepKey step, String agent, String provider, SwarmBudget budget, Instant since,
+            Duration hold) implements HivemindCommand {}
+
+    /**
+     * Adds a call to the usage of its task and of the swarm. Key: id. Answer: Committed.
+     *
+     * @param period see {@link SwarmBudget#period}
+     */
+    record RecordUsage(long id, String taskUid, TokenUsage usage, long period) implements HivemindCommand {}
+
+    /**
+     * Asks whether a step may call a tool of an MCP server, and uses up the approval if the call needs one. Key: id. Answer: CallAdmitted.
+     * Fails as Forbidden or ApprovalRequired.
+     *
+     * @param approve whether the SwarmCluster asks for an approval
+     */
+    record AdmitToolCall(long id, StepKey step, String agent, String server, String tool, String arguments,
+            boolean repeatable, boolean approve) implements HivemindCommand {}
 
     /** A command and the SwarmCluster that it is meant for. */
     record Request(String clusterUid, @Nullable Long epoch, HivemindCommand command) {}

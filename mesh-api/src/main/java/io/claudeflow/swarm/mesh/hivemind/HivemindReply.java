@@ -76,4 +76,16 @@ public sealed interface HivemindReply {
             connectedAgentUids = Set.copyOf(connectedAgentUids);
         }
     }
+
+    /**
+     * The call may go ahead.
+     *
+     * @param task the name of the task
+     * @param spent the tokens that were used of the tightest budget
+     * @param limit that budget; 0: there is none
+     */
+    record CallAdmitted(String task, long spent, long limit) implements HivemindReply {}
+
+    /** The call waits for the rate limit. */
+    record CallQueued() implements HivemindReply {}
 }

@@ -13,9 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param items       the subtask runs once for each, with {@code ITEM} in the script's environment; empty: once, unless it is {@link #idle}
  * @param parallelism the maximum number of items at once; 0: no limit
  * @param optional    whether its dependents and the task continue when it fails
+ * @param executor null: as for the task
+ * @param answer the JSON Schema of a model's answer; null: any text
  */
 public record Subtask(String name, String script, List<String> dependsOn, @Nullable String agentType,
-        @Nullable String when, List<String> items, int parallelism, boolean optional) {
+        @Nullable String when, List<String> items, int parallelism, boolean optional,
+        @Nullable String executor, @Nullable String answer) {
     /** The condition of a subtask with an empty list of items: false in every release. */
     private static final String NO_ITEMS = "size([]) > 0";
 
@@ -24,10 +27,16 @@ public record Subtask(String name, String script, List<String> dependsOn, @Nulla
         items = List.copyOf(items);
     }
 
+    /** With the task's executor. */
+    public Subtask(String name, String script, List<String> dependsOn, @Nullable String agentType,
+            @Nullable String when, List<String> items, int parallelism, boolean optional) {
+        this(name, script, dependsOn, agentType, when, items, parallelism, optional, null, null);
+    }
+
     /** A copy that runs once for each item of a list, and not at all when the list is empty. */
     public Subtask each(List<String> given) {
         return new Subtask(name, script, dependsOn, agentType, given.isEmpty() ? NO_ITEMS : when, given, parallelism,
-                optional);
+                optional, executor, answer);
     }
 
     /** Whether the subtask was given an empty list of items. */
@@ -42,7 +51,7 @@ public record Subtask(String name, String script, List<String> dependsOn, @Nulla
 
     /** A copy that depends on other subtasks. */
     Subtask after(List<String> others) {
-        return new Subtask(name, script, others, agentType, when, items, parallelism, optional);
+        return new Subtask(name, script, others, agentType, when, items, parallelism, optional, executor, answer);
     }
 
     /** The paths of its steps, in the order of its items. */

@@ -1,9 +1,11 @@
 package io.claudeflow.swarm.mesh.hivemind;
 
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -22,16 +24,32 @@ import java.util.TreeMap;
  */
 public record TaskSpec(String executor, String script, Map<String, String> parameters, Map<String, String> environment,
         int priority, Matching matching, Timeouts timeouts, Retries retries, Resume resume, StepPlace place,
-        Workflow workflow, Strategy strategy, DecisionSettings consensus) {
+        Workflow workflow, Strategy strategy, DecisionSettings consensus,
+        LlmSettings llm) {
     private static final String CHECK = "check.task";
 
     public TaskSpec {
+        // Earlier releases send none.
+        llm = Objects.requireNonNullElse(llm, LlmSettings.NONE);
         // Sorted, so that equal specs have the same serialised bytes in every JVM.
         parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
         environment = Collections.unmodifiableMap(new TreeMap<>(environment));
         if (priority < 0 || priority > 100) {
             throw new IllegalArgumentException("priority: " + priority + " is not in 0 to 100");
         }
+    }
+
+    /**
+     * Without settings for language models.
+     *
+     * @deprecated use {@link #builder()}
+     */
+    @Deprecated
+    public TaskSpec(String executor, String script, Map<String, String> parameters, Map<String, String> environment,
+            int priority, Matching matching, Timeouts timeouts, Retries retries, Resume resume, StepPlace place,
+            Workflow workflow, Strategy strategy, DecisionSettings consensus) {
+        this(executor, script, parameters, environment, priority, matching, timeouts, retries, resume, place, workflow,
+                strategy, consensus, LlmSettings.NONE);
     }
 
     /**
@@ -44,7 +62,7 @@ public record TaskSpec(String executor, String script, Map<String, String> param
             int priority, Matching matching, Timeouts timeouts, Retries retries, Resume resume, StepPlace place,
             Workflow workflow) {
         this(executor, script, parameters, environment, priority, matching, timeouts, retries, resume, place, workflow,
-                Strategy.PARALLEL, DecisionSettings.NONE);
+                Strategy.PARALLEL, DecisionSettings.NONE, LlmSettings.NONE);
     }
 
     /** Begins with the defaults of a script that any agent may run. */
@@ -64,9 +82,10 @@ public record TaskSpec(String executor, String script, Map<String, String> param
 
     /** The total number of characters in its scripts, items, capabilities and variables. */
     public long size() {
-        long size = script.length();
+        long size = script.length() + Objects.toString(llm.answer(), "").length();
         for (var subtask : workflow.subtasks()) {
-            size += subtask.script().length() + subtask.items().stream().mapToLong(String::length).sum();
+            size += subtask.script().length() + Objects.toString(subtask.answer(), "").length()
+                    + subtask.items().stream().mapToLong(String::length).sum();
         }
         for (var word : matching.capabilities()) {
             size += word.length();
@@ -94,10 +113,12 @@ public record TaskSpec(String executor, String script, Map<String, String> param
         return toBuilder().strategy(other).build();
     }
 
-    /** The spec of the step with that path: for a subtask, with its script and agent type instead of the task's. */
+    /** The spec of the step with that path: for a subtask, with its script, executor, schema and agent type instead of the task's. */
     public TaskSpec at(String path) {
         if (path.startsWith(StepKey.CHECK)) {
-            return toBuilder().script(consensus.fields().getOrDefault(CHECK, "")).build();
+            return toBuilder().executor(ExecutorType.SHELL.word())
+                    .script(consensus.fields().getOrDefault(CHECK, ""))
+                    .build();
         }
         var subtask = workflow.of(path);
         if (subtask == null) {
@@ -105,8 +126,17 @@ public record TaskSpec(String executor, String script, Map<String, String> param
         }
         var type = subtask.agentType() == null ? matching.agentType() : subtask.agentType();
         return toBuilder().script(subtask.script())
+                .executor(subtask.executor())
+                .llm(llm.withAnswer(subtask.answer()))
                 .matching(new Matching(type, matching.capabilities(), matching.specialization(), matching.selector()))
                 .build();
+    }
+
+    /** Whether one of its steps has the executor llm. */
+    public boolean usesLlm() {
+        var word = ExecutorType.LLM.word();
+        return executor.equals(word)
+                || workflow.subtasks().stream().anyMatch(subtask -> word.equals(subtask.executor()));
     }
 
     /** Whether a script checks the answers before the agents vote on them. */

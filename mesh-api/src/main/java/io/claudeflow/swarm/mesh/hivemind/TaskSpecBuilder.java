@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.mesh.hivemind;
 
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ public final class TaskSpecBuilder {
     private Workflow workflow = Workflow.NONE;
     private Strategy strategy = Strategy.PARALLEL;
     private DecisionSettings consensus = DecisionSettings.NONE;
+    private LlmSettings llm = LlmSettings.NONE;
 
     TaskSpecBuilder() {}
 
@@ -39,6 +41,7 @@ public final class TaskSpecBuilder {
         workflow = spec.workflow();
         strategy = spec.strategy();
         consensus = spec.consensus();
+        llm = spec.llm();
     }
 
     /** Null leaves the executor as it is. */
@@ -109,9 +112,14 @@ public final class TaskSpecBuilder {
         return this;
     }
 
+    public TaskSpecBuilder llm(LlmSettings value) {
+        llm = value;
+        return this;
+    }
+
     /** Throws IllegalArgumentException for a priority outside its range. */
     public TaskSpec build() {
         return new TaskSpec(executor, script, parameters, environment, priority, matching, timeouts, retries, resume,
-                place, workflow, strategy, consensus);
+                place, workflow, strategy, consensus, llm);
     }
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.mesh.hivemind;
 
+import io.claudeflow.swarm.mesh.llm.LlmState;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +28,26 @@ public record TaskState(String taskUid, TaskOrigin origin, String namespace, Str
         @Nullable Instant finishedAt, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
         @Nullable String reason, @Nullable String message, CheckpointInfo saved, List<JobAttempt> jobs,
         List<SubtaskState> subtasks, List<TaskTransition> transitions,
-        @Nullable DecisionState decision, @Nullable ChosenStrategy chosen, @Nullable String placedBy) {
+        @Nullable DecisionState decision, @Nullable ChosenStrategy chosen, @Nullable String placedBy,
+        @Nullable LlmState llm) {
     public TaskState {
         agents = List.copyOf(agents);
         jobs = List.copyOf(jobs);
         subtasks = List.copyOf(subtasks);
         transitions = List.copyOf(transitions);
+    }
+
+    /** For a task that has not used a language model. */
+    public TaskState(String taskUid, TaskOrigin origin, String namespace, String name, long generation, long seq,
+            TaskPhase phase, int attempts, List<String> agents, @Nullable Integer progressPercent,
+            @Nullable String progressMessage, Instant submittedAt, @Nullable Instant startedAt,
+            @Nullable Instant finishedAt, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
+            @Nullable String reason, @Nullable String message, CheckpointInfo saved, List<JobAttempt> jobs,
+            List<SubtaskState> subtasks, List<TaskTransition> transitions, @Nullable DecisionState decision,
+            @Nullable ChosenStrategy chosen, @Nullable String placedBy) {
+        this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent,
+                progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
+                saved, jobs, subtasks, transitions, decision, chosen, placedBy, null);
     }
 
     /** For a task that one agent runs, with the strategy that the submitter has chosen. */
@@ -45,7 +60,7 @@ public record TaskState(String taskUid, TaskOrigin origin, String namespace, Str
         this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent,
                 progressMessage,
                 submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message, saved, jobs,
-                subtasks, transitions, null, null, null);
+                subtasks, transitions, null, null, null, null);
     }
 
     /**
@@ -93,7 +108,7 @@ public record TaskState(String taskUid, TaskOrigin origin, String namespace, Str
         return new TaskState(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents,
                 progressPercent,
                 progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
-                saved, jobs, subtasks, transitions, decision, other, placedBy);
+                saved, jobs, subtasks, transitions, decision, other, placedBy, llm);
     }
 
     /** A copy with a decision. */
@@ -101,6 +116,13 @@ public record TaskState(String taskUid, TaskOrigin origin, String namespace, Str
         return new TaskState(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents,
                 progressPercent,
                 progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
-                saved, jobs, subtasks, transitions, other, chosen, placedBy);
+                saved, jobs, subtasks, transitions, other, chosen, placedBy, llm);
+    }
+
+    /** A copy with its use of language models. */
+    public TaskState with(LlmState other) {
+        return new TaskState(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents,
+                progressPercent, progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated,
+                reason, message, saved, jobs, subtasks, transitions, decision, chosen, placedBy, other);
     }
 }

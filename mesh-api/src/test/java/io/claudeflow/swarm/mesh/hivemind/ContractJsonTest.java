@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.mesh.llm.SwarmBudget;
+import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import io.claudeflow.swarm.mesh.token.Trust;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +54,10 @@ class ContractJsonTest {
                 new HivemindCommand.Vote("d", "token", "b", "a", "why"), new HivemindCommand.ReadPresence(),
                 new HivemindCommand.CordonAgents(Set.of("u"), Duration.ofSeconds(30)),
                 new HivemindCommand.ReadDurations(),
+                new HivemindCommand.AdmitModelCall(1, STEP, "a-0", "p", new SwarmBudget(9L, Duration.ofDays(1), 50),
+                        Instant.EPOCH, Duration.ZERO),
+                new HivemindCommand.RecordUsage(1, "t", new TokenUsage(1, 2, 3, 4), 5),
+                new HivemindCommand.AdmitToolCall(1, STEP, "a-0", "docs", "delete", "{}", false, true),
                 new HivemindCommand.SetCosts("m", Map.of("k", Map.of("a-0", 1.5f)), Duration.ofSeconds(90)),
                 new HivemindCommand.ReadCredentials(), new HivemindCommand.ReadRegister("r"),
                 new HivemindCommand.WriteRegister("r", Long.MAX_VALUE, "v"));
@@ -83,7 +89,8 @@ class ContractJsonTest {
                 new HivemindReply.Decision(new DecisionState("d", "Closed", "Selected", "a", "1", "Selected.")),
                 new HivemindReply.Counted(1, "h"), new HivemindReply.BusyAgents(Set.of("u")),
                 new HivemindReply.StepDurations(List.of(new StepDuration("k", "a-0", "coder", 0, 1.5))),
-                new HivemindReply.Register("v", 3),
+                new HivemindReply.Register("v", 3), new HivemindReply.CallAdmitted("n", 1, 2),
+                new HivemindReply.CallQueued(),
                 new HivemindReply.Presence(state, Set.of("u")));
         assertEquals(HivemindReply.class.getPermittedSubclasses().length, replies.size(), "one of each");
         for (var reply : replies) {

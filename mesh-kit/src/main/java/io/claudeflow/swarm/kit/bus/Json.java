@@ -2,6 +2,7 @@ package io.claudeflow.swarm.kit.bus;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
@@ -36,6 +37,20 @@ public final class Json {
             .build();
 
     private Json() {}
+
+    public static String write(Object value) {
+        return MAPPER.valueToTree(value).toString();
+    }
+
+    /** Throws IllegalArgumentException if the text is not JSON of that type. */
+    public static <T> T read(String text, Class<T> type) {
+        try {
+            return MAPPER.readValue(text, type);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(
+                    "not the JSON of " + type.getSimpleName() + ": " + e.getOriginalMessage(), e);
+        }
+    }
 
     private static final class SealedTypes extends JacksonAnnotationIntrospector {
         private static final long serialVersionUID = 1L;

@@ -29,6 +29,15 @@ public final class HttpTransfer {
         return send("GET", uri, Map.of(), null).getInputStream();
     }
 
+    /** The length of the file at that address, or -1 if the server does not tell it. */
+    public static long length(URI uri) {
+        try {
+            return send("HEAD", uri, Map.of(), null).getContentLengthLong();
+        } catch (IOException e) {
+            return -1;
+        }
+    }
+
     /** Returns the connection of a successful response. A signed request follows no redirect. */
     static HttpURLConnection send(String method, URI uri, Map<String, List<String>> signature, byte @Nullable [] body)
             throws IOException {

@@ -107,6 +107,11 @@ public final class OtlpTracer implements Tracer {
         }
 
         @Override
+        public void set(String name, long value) {
+            span.setAttribute(name, value);
+        }
+
+        @Override
         public void end() {
             span.end();
         }

@@ -5,6 +5,9 @@ public interface Span {
     /** The context for calls that are part of this work. */
     TraceContext context();
 
+    /** Adds an attribute that was not known at the start. */
+    default void set(String name, long value) {}
+
     void end();
 
     /** Ends the span with an error message. */

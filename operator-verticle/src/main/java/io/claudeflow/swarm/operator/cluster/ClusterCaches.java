@@ -91,7 +91,8 @@ final class ClusterCaches {
                 own(cluster, get(Deployment.class, namespace, names.memoryGateway())),
                 own(cluster, get(StatefulSet.class, namespace, names.neural())),
                 own(cluster, get(Deployment.class, namespace, names.autoscaler())),
-                own(cluster, get(StatefulSet.class, namespace, names.backup())), certificate, agents,
+                own(cluster, get(StatefulSet.class, namespace, names.backup())),
+                own(cluster, get(StatefulSet.class, namespace, names.llm())), certificate, agents,
                 ObservedVolumes.NONE);
     }
 

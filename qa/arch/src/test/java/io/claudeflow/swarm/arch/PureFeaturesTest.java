@@ -57,6 +57,8 @@ class PureFeaturesTest {
                     "the log tells operators of each change of the group's members, also of failed ones"),
             new Acting("agent\\.(session|executor)\\..*", Set.of(Means.VERTX, Means.LOG),
                     "an agent is one actor: its session and its steps live on one Vert.x context and its timers"),
+            new Acting("agent\\.(executor\\.)?llm\\..*", Set.of(Means.JSON),
+                    "schemas, arguments and the replies of models are JSON of any shape"),
             new Acting("operator\\..*Reconciler.*", Set.of(Means.KUBERNETES, Means.LOG),
                     "reconcilers carry out what was decided"),
             new Acting(

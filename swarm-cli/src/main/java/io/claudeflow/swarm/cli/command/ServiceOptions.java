@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.command;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.chat.LedgerTask;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.service.AutoscalerClient;
 import io.claudeflow.swarm.cli.service.Endpoints;
@@ -12,6 +13,7 @@ import io.claudeflow.swarm.cli.service.NeuralClient;
 import io.claudeflow.swarm.cli.service.ServiceClient;
 import io.claudeflow.swarm.cli.service.Tokens;
 import io.claudeflow.swarm.cli.task.Clusters;
+import io.claudeflow.swarm.cli.task.Tasks;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -66,6 +68,17 @@ final class ServiceOptions {
     /** The selected SwarmCluster, as it is now. */
     KubeObject cluster(KubeApi api) {
         return new Clusters(api, where.of(api)).choose(cluster);
+    }
+
+    /** The task with that name or UID. Without --cluster, a SwarmTask's own cluster is used. The caller closes the API. */
+    LedgerTask task(KubeApi api, String name) {
+        var resource = new Tasks(api, where.of(api)).find(name);
+        var named = resource.map(task -> task.text("spec.clusterRef"))
+                .filter(reference -> !reference.isEmpty())
+                .orElse(null);
+        var swarm = new Clusters(api, where.of(api)).choose(cluster == null ? named : cluster);
+        return new LedgerTask(api, name, resource.orElse(null), service -> open(api, swarm, service, null),
+                !swarm.text("status.endpoints.memory").isEmpty());
     }
 
     /** Client for a service of that SwarmCluster. */

@@ -35,6 +35,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code swarm task submit}. */
 @Command(name = "submit", customSynopsis = {"swarm task submit [OPTIONS] SCRIPT-FILE",
+    "       swarm task submit [OPTIONS] --prompt TEXT",
     "       swarm task submit [OPTIONS] -- COMMAND [ARGUMENT…]"}, description = {
         "Have a script or a command done by an agent of the swarm.",
         "With --wait it prints progress on standard error, the result on standard output, and exits with 0 when the "
@@ -58,6 +59,12 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     @Parameters(arity = "0..*", paramLabel = "SCRIPT-FILE or COMMAND", description = "A script (- for standard input), or after -- a command with its arguments, run where the swarm "
             + "was started.")
     private List<String> words = List.of();
+    @Option(names = "--prompt", paramLabel = "TEXT", description = "A task for the swarm's language model, instead of a script.")
+    private @Nullable String prompt;
+
+    @Option(names = "--tool", paramLabel = "NAME", description = "A tool that the model may use, such as shell or memory; may be repeated.")
+    private List<String> tools = List.of();
+
     @Option(names = "--name", paramLabel = "NAME", description = "Name of the task. Default: made from the file's or command's name.")
     private @Nullable String name;
     @Option(names = "--cluster", paramLabel = "NAME", description = "SwarmCluster that does it. Default: the namespace's only one.")
@@ -130,6 +137,15 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     }
 
     private TaskDraft draft() {
+        parametersOnce();
+        if (prompt == null ? !tools.isEmpty() : !words.isEmpty()) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "give either a script or a command, or --prompt with its --tool options");
+        }
+        if (prompt != null) {
+            return new TaskDraft(name, "prompt-", prompt, cluster, type, capabilities, parameters, timeout, priority,
+                    retries, tools);
+        }
         if (words.isEmpty()) {
             throw new SwarmException(ErrorCode.INVALID,
                     "name a script file (swarm task submit count.sh), or a command after -- (swarm task submit -- wc -w README.md)");
@@ -142,10 +158,9 @@ public final class TaskSubmitCommand implements Callable<Integer> {
                     "more than one script file was named (" + String.join(" ", words)
                             + "); for a command with arguments put -- before it");
         }
-        parametersOnce();
         var script = command ? TaskDraft.script(words) : script(first);
         return new TaskDraft(name, TaskDraft.prefixOf(first), script, cluster, type, capabilities, parameters, timeout,
-                priority, retries);
+                priority, retries, null);
     }
 
     /** Rejects a parameter that is given twice, because one of its values would be lost. */

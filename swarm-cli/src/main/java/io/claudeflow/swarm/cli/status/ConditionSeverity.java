@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /** Decides which conditions {@code swarm status} reports as problems. Pure. */
 public final class ConditionSeverity {
     /** Conditions that report a problem if they are True. */
-    private static final Set<String> BAD_WHEN_TRUE = Set.of("Degraded", "Failed");
+    private static final Set<String> BAD_WHEN_TRUE = Set.of("Degraded", "Failed", "InputRequired");
     /** Conditions that report progress, not problems. */
     private static final Set<String> COURSE = Set.of("Progressing", "Drained", "Complete");
     /** While a newer key is introduced, all entries stay readable. Every memory is in this state for its first minutes. */

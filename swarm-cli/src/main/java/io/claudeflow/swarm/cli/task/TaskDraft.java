@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  * A SwarmTask to create.
  *
  * @param name null: the server generates one from {@code prefix}
- * @param script run by bash
+ * @param script run by bash, or the prompt
+ * @param tools those of the model; null: it is a script
  */
 public record TaskDraft(@Nullable String name, String prefix, String script, @Nullable String cluster,
         @Nullable String agentType, List<String> capabilities, Map<String, String> parameters, @Nullable String timeout,
-        @Nullable String priority, int retries) {
+        @Nullable String priority, int retries, @Nullable List<String> tools) {
     private static final int PREFIX = 40;
 
     public TaskDraft {

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.cli.adapter.kube.Applier;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and cancels SwarmTasks of one namespace. */
@@ -37,6 +38,10 @@ public final class Tasks {
         }
         var spec = task.putObject("spec");
         spec.put("task", draft.script());
+        if (draft.tools() != null) {
+            spec.put("executor", "llm");
+            draft.tools().forEach(spec.putArray("tools")::add);
+        }
         text(spec, "clusterRef", draft.cluster());
         text(spec, "agentType", draft.agentType());
         text(spec, "timeout", draft.timeout());
@@ -62,6 +67,15 @@ public final class Tasks {
         if (value != null) {
             object.put(field, value);
         }
+    }
+
+    /** The SwarmTask of that name; empty if there is none. */
+    public Optional<KubeObject> find(String name) {
+        return api.get(TaskPaths.all(namespace) + KubeApi.query(Map.of("fieldSelector", "metadata.name=" + name)))
+                .path("items")
+                .valueStream()
+                .findFirst()
+                .map(KubeObject::new);
     }
 
     /** Cancels a task; false if it has already ended. */

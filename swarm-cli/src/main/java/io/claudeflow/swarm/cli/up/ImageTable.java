@@ -12,6 +12,7 @@ import io.claudeflow.swarm.memory.adapter.hazelcast.member.MemberVerticle;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.neural.NeuralVerticle;
 import io.claudeflow.swarm.operator.BackupVerticle;
+import io.claudeflow.swarm.operator.shared.identity.Images;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -27,10 +28,11 @@ import redis.embedded.core.ExecutableProvider;
 
 /**
  * Maps image names to local programs for the local kubelet: each service of this release as a verticle and a main class, and the
- * servers of the memory backends.
+ * servers of the memory backends and of the local language model.
  */
 final class ImageTable {
     private static final String JVM_ARGUMENTS = "/io/claudeflow/swarm/cli/jvm.args";
+    private static final String LLAMA_SERVER = "llama-server";
     private static final String AOT = "-XX:AOT";
     /** Redis runs its background tasks twice a second, not ten times, and waits for no second replica before it copies its few entries to the first. */
     private static final List<String> LOCAL_REDIS = List.of("--hz", "2", "--repl-diskless-sync-delay", "0");
@@ -60,12 +62,18 @@ final class ImageTable {
                 new Image.Service(MemberVerticle::new,
                         io.claudeflow.swarm.memory.adapter.hazelcast.member.Main.class.getName(), jvm),
                 "claudeflow/swarm-neural",
-                new Image.Service(NeuralVerticle::new, io.claudeflow.swarm.neural.Main.class.getName(), jvm),
+                new Image.Service(NeuralVerticle::orDownload, io.claudeflow.swarm.neural.Main.class.getName(), jvm),
                 "claudeflow/swarm-autoscaler",
                 new Image.Service(AutoscalerVerticle::new, io.claudeflow.swarm.autoscaler.Main.class.getName(),
                         jvm),
                 "claudeflow/swarm-agent",
                 new Image.Service(agent::verticle, io.claudeflow.swarm.cli.agent.Main.class.getName(), agents)));
+        images.put(Image.repository(Images.LLAMA_SERVER), new Image.Program(LLAMA_SERVER, () -> programs
+                .find(LLAMA_SERVER)
+                .orElseThrow(() -> new SwarmException(ErrorCode.UNAVAILABLE, "there is no " + LLAMA_SERVER
+                        + " on the PATH: install llama.cpp, for"
+                        + " example with 'brew install llama.cpp' or 'conda install -c conda-forge llama.cpp', and start the swarm again")),
+                List.of()));
         for (var backend : MemoryBackend.values()) {
             var program = backend.server().program();
             if (program != null) {

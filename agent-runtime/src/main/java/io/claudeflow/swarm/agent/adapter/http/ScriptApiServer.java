@@ -12,7 +12,9 @@ import io.claudeflow.swarm.kit.http.ProblemHandler;
 import io.claudeflow.swarm.kit.http.Routes;
 import io.claudeflow.swarm.kit.http.Servers;
 import io.claudeflow.swarm.kit.http.TokenHandler;
+import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -44,9 +46,12 @@ public final class ScriptApiServer {
     private final TokenHandler<ScriptCalls> runs;
     private final BodyReader bodies;
     private final Router router;
+    private final Handler<HttpServerRequest> gateway;
     private int port;
 
-    public ScriptApiServer(Vertx vertx, RunTokenRegistry runTokens) {
+    /** @param gateway serves the paths below {@link GatewayProtocol#PREFIX} */
+    public ScriptApiServer(Vertx vertx, RunTokenRegistry runTokens, Handler<HttpServerRequest> gateway) {
+        this.gateway = gateway;
         this.vertx = vertx;
         runs = TokenHandler.ofOwnTokens(token -> runTokens.find(token)
                 .orElseThrow(() -> new SwarmException(ErrorCode.UNAUTHENTICATED,
@@ -89,7 +94,10 @@ public final class ScriptApiServer {
 
     public Future<HttpServer> listen() {
         var server = vertx.createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false));
-        return Servers.listen(server.requestHandler(router), HOST, 0, "scripts")
+        return Servers.listen(server.requestHandler(
+                request -> (String.valueOf(request.path()).startsWith(GatewayProtocol.PREFIX + "/") ? gateway : router)
+                        .handle(request)),
+                HOST, 0, "scripts")
                 .onSuccess(_ -> port = server.actualPort());
     }
 

@@ -16,7 +16,7 @@ import java.util.Map;
  */
 public final class MemoryResults implements ResultStore {
     private static final String PATH = "/v1/memory/" + AgentVariables.RESULTS + "/";
-    private static final Duration KEPT = Duration.ofDays(7);
+    static final Duration KEPT = Duration.ofDays(7);
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int FULL = 507;

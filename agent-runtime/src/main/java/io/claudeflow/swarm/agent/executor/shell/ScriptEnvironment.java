@@ -1,12 +1,15 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
 import io.claudeflow.swarm.agent.executor.StepRequest;
+import io.claudeflow.swarm.agent.script.ScriptApiAccess;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
+import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Builds the environment variables of a script: a small clean set (nothing of the agent's own environment), then the task's variables, then
@@ -44,6 +47,9 @@ final class ScriptEnvironment {
         variables.put(AgentVariables.TRACEPARENT, request.traceparent());
         variables.put(AgentVariables.AGENT_URL, request.scriptApi().url());
         variables.put(AgentVariables.AGENT_TOKEN, request.scriptApi().token());
+        if (config.gateway()) {
+            addGateway(variables, request.scriptApi());
+        }
         if (resumes) {
             variables.put(AgentVariables.CHECKPOINT_FILE, folder.checkpoint().toString());
         } else {
@@ -58,5 +64,20 @@ final class ScriptEnvironment {
         });
         variables.put(MARKER, folder.marker());
         return variables;
+    }
+
+    /** A task that sets a vendor's address or key gets none of that vendor's variables, so that no key goes to the wrong address. */
+    private static void addGateway(Map<String, String> variables, ScriptApiAccess api) {
+        if (Stream.of("OPENAI_BASE_URL", "OPENAI_API_BASE", "OPENAI_API_KEY").noneMatch(variables::containsKey)) {
+            variables.put("OPENAI_BASE_URL", api.url() + GatewayProtocol.MODELS);
+            variables.put("OPENAI_API_KEY", api.token());
+            // The Agents SDK would send the prompts to OpenAI as traces, whatever the base URL is.
+            variables.putIfAbsent("OPENAI_AGENTS_DISABLE_TRACING", "1");
+        }
+        if (Stream.of("ANTHROPIC_BASE_URL", "ANTHROPIC_API_KEY", "ANTHROPIC_AUTH_TOKEN")
+                .noneMatch(variables::containsKey)) {
+            variables.put("ANTHROPIC_BASE_URL", api.url() + GatewayProtocol.PREFIX);
+            variables.put("ANTHROPIC_API_KEY", api.token());
+        }
     }
 }

@@ -15,10 +15,18 @@ import java.util.Optional;
  * @param sharedWorkspace the scripts' SWARM_WORKSPACE
  * @param passedOn        variables of the agent's pod that scripts get too; a kubelet finds the processes of a killed agent by them
  * @param volumes         the volumes that scripts see at their absolute paths, if the system allows that
+ * @param gateway whether scripts get the variables with which the clients of language models use the gateway
  */
 public record ShellConfig(Path workspace, String path, String language, String agentType,
-        Optional<Path> sharedWorkspace, Map<String, String> passedOn, Volumes volumes) {
+        Optional<Path> sharedWorkspace, Map<String, String> passedOn, Volumes volumes,
+        boolean gateway) {
     public ShellConfig {
         passedOn = Map.copyOf(passedOn);
+    }
+
+    /** For a swarm without a language model. */
+    public ShellConfig(Path workspace, String path, String language, String agentType, Optional<Path> sharedWorkspace,
+            Map<String, String> passedOn, Volumes volumes) {
+        this(workspace, path, language, agentType, sharedWorkspace, passedOn, volumes, false);
     }
 }

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.agent.adapter.llm.GatewayProxy;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.knowledge.FindingStore;
 import io.claudeflow.swarm.agent.knowledge.RunKnowledge;
 import io.claudeflow.swarm.agent.message.IncomingMessage;
+import io.claudeflow.swarm.agent.script.GatewayRun;
 import io.claudeflow.swarm.agent.script.OutgoingMessage;
 import io.claudeflow.swarm.agent.script.Percent;
 import io.claudeflow.swarm.agent.script.RunTokenRegistry;
@@ -18,6 +20,7 @@ import io.claudeflow.swarm.agent.script.StepInfo;
 import io.claudeflow.swarm.agent.script.Submission;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -54,7 +57,7 @@ class ScriptApiServerIT {
 
     @BeforeEach
     void start(Vertx vertx) throws Exception {
-        server = new ScriptApiServer(vertx, runTokens);
+        server = new ScriptApiServer(vertx, runTokens, new GatewayProxy(vertx, runTokens, null));
         server.listen().await();
         token = runTokens.admit(run);
     }
@@ -215,6 +218,11 @@ class ScriptApiServerIT {
 
     /** A run that the test controls. */
     private static final class Run implements ScriptCalls {
+        @Override
+        public GatewayRun gateway() {
+            return new GatewayRun(new StepKey("u", "", 1), "", () -> {}, () -> {});
+        }
+
         @Override
         public <T> Future<T> knowing(Function<RunKnowledge, Future<T>> question) {
             return question.apply(new RunKnowledge(FindingStore.NONE, "task", 1, "true", null));

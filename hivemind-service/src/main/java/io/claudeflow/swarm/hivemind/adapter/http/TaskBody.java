@@ -20,11 +20,13 @@ import io.claudeflow.swarm.mesh.hivemind.TaskPriority;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
+import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -44,6 +46,7 @@ final class TaskBody {
     private static final int SELECTORS = 32;
     private static final int SUBTASKS = 64;
     private static final int NEEDED = 16;
+    private static final int TURNS = 1_000;
     private static final Pattern WORD = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
     private static final String WORDS = "allowed are lower-case letters, digits and - between them";
     private static final Pattern ABSOLUTE = Pattern.compile("/.*");
@@ -122,6 +125,8 @@ final class TaskBody {
             fields.wrong("strategy", "consensus does not go with subtasks");
         }
         var consensus = new DecisionSettings(fields.flat("consensus"));
+        boolean llm = executor == ExecutorType.LLM
+                || subtasks.stream().anyMatch(subtask -> ExecutorType.LLM.word().equals(subtask.executor()));
         return TaskSpec.builder()
                 .executor(executor == null ? null : executor.word())
                 .script(script)
@@ -131,10 +136,11 @@ final class TaskBody {
                 .matching(matching(fields))
                 .timeouts(timeouts(fields))
                 .retries(retries(fields.object("retries")))
-                .resume(resume(fields))
+                .resume(resume(fields, llm))
                 .workflow(subtasks.isEmpty() ? Workflow.NONE : new Workflow(subtasks, !Boolean.FALSE.equals(failFast)))
                 .strategy(strategy == null ? Strategy.PARALLEL : strategy)
                 .consensus(consensus)
+                .llm(llm(fields))
                 .build();
     }
 
@@ -185,8 +191,27 @@ final class TaskBody {
         return Retries.of(limit, backoff, lost == null ? OnLost.RETRY : lost);
     }
 
-    private static Resume resume(JsonFields fields) {
-        boolean enabled = Boolean.TRUE.equals(fields.flag("resume"));
+    private static LlmSettings llm(JsonFields fields) {
+        var budget = fields.object("budget");
+        var tokens = budget == null ? null : budget.number("tokens", 0, Integer.MAX_VALUE);
+        return new LlmSettings(fields.list("tools", SELECTORS, NAME), fields.list("approve", SELECTORS, LONG_NAME),
+                answer(fields),
+                tokens == null ? null : (Long) tokens.longValue(),
+                budget == null ? null : budget.number("turns", 1, TURNS));
+    }
+
+    private static @Nullable String answer(JsonFields fields) {
+        var schema = fields.value("answer");
+        if (schema == null) {
+            return null;
+        }
+        return schema.isObject()
+                ? schema.toString()
+                : fields.wrong("answer", "has to be a JSON Schema, for example {\"type\": \"integer\"}");
+    }
+
+    private static Resume resume(JsonFields fields, boolean byDefault) {
+        boolean enabled = Objects.requireNonNullElse(fields.flag("resume"), byDefault);
         var checkpoint = fields.object("checkpoint");
         return checkpoint == null
                 ? Resume.of(enabled, null, null)
@@ -200,10 +225,12 @@ final class TaskBody {
         fields.require("name", "what others depend on");
         fields.require("task", "the script that runs");
         var parallelism = fields.number("parallelism", 1, TaskLimits.RUNS);
+        var executor = fields.word("executor", EXECUTORS);
         var subtask = new Subtask(name == null ? "" : name, script == null ? "" : script,
                 fields.list("dependsOn", NEEDED, NAME), fields.text("agentType", NAME, WORD, WORDS),
                 fields.text("when", CONDITION), List.of(), parallelism == null ? 0 : parallelism,
-                Boolean.TRUE.equals(fields.flag("optional")));
+                Boolean.TRUE.equals(fields.flag("optional")), executor == null ? null : executor.word(),
+                answer(fields));
         return fields.has("items") ? subtask.each(fields.list("items", TaskLimits.RUNS, LONG_NAME)) : subtask;
     }
 }

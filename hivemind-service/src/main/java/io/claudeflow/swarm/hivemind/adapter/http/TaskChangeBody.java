@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.adapter.http;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Change;
 import io.claudeflow.swarm.kit.http.JsonFields;
 import io.vertx.core.buffer.Buffer;
+import java.util.Objects;
 
 /** Reads bodies of requests that change a task; each method throws UnreadableRequestException. */
 final class TaskChangeBody {
@@ -28,5 +29,19 @@ final class TaskChangeBody {
         }
         fields.finish();
         return change;
+    }
+
+    record Approval(String id, boolean approved, String reason) {}
+
+    /** {@code {"id": "1f3a9c0d", "approved": false, "reason": "wrong folder"}}; the reason is optional. */
+    static Approval approval(Buffer body) {
+        var fields = JsonFields.of(body);
+        fields.require("id", "the id of one of the task's approvals");
+        fields.require("approved", "true to run the call, or false to drop it");
+        var approval = new Approval(Objects.toString(fields.text("id", REASON), ""),
+                Boolean.TRUE.equals(fields.flag("approved")),
+                Objects.toString(fields.text("reason", 0, REASON), ""));
+        fields.finish();
+        return approval;
     }
 }

@@ -9,6 +9,8 @@ import io.claudeflow.swarm.mesh.hivemind.CheckpointInfo;
 import io.claudeflow.swarm.mesh.hivemind.ChosenStrategy;
 import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
+import io.claudeflow.swarm.mesh.llm.LlmState;
+import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +24,15 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
         @Nullable Integer exitCode, @Nullable String result, @Nullable Boolean resultTruncated, Instant submittedAt,
         @Nullable Instant startedAt, @Nullable Instant finishedAt, @Nullable String duration, int resumeCount,
         @Nullable Checkpoint checkpoint, @Nullable String lostWork, @Nullable String traceId,
-        @Nullable Strategy strategy, @Nullable List<Subtask> subtasks) {
+        @Nullable Strategy strategy, @Nullable List<Subtask> subtasks, @Nullable Usage usage,
+        @Nullable List<LlmState.Approval> approvals) {
+    /** What it has used of language models. */
+    record Usage(long calls, long inputTokens, long cachedTokens, long outputTokens) {
+        static Usage of(TokenUsage usage) {
+            return new Usage(usage.calls(), usage.input(), usage.cached(), usage.output());
+        }
+    }
+
     /** The strategy that {@code adaptive} has chosen. */
     record Strategy(String chosen, String reason) {
         static @Nullable Strategy of(@Nullable ChosenStrategy choice) {
@@ -66,6 +76,7 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
     private static TaskResponse of(Seen task, boolean whole) {
         var state = task.state();
         var saved = state.saved();
+        var llm = state.llm();
         boolean ended = state.phase().terminal();
         return new TaskResponse(state.taskUid(), state.name(), EnumNames.pascal(state.phase()), task.priority(),
                 state.attempts(),
@@ -75,7 +86,9 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
                 state.startedAt(), state.finishedAt(), duration(state), saved.resumeCount(), checkpoint(saved),
                 saved.lostWork().isZero() ? null : Durations.format(saved.lostWork()),
                 trace(task.traceparent()), Strategy.of(state.chosen()),
-                whole && !state.subtasks().isEmpty() ? state.subtasks().stream().map(Subtask::of).toList() : null);
+                whole && !state.subtasks().isEmpty() ? state.subtasks().stream().map(Subtask::of).toList() : null,
+                llm == null ? null : Usage.of(llm.usage()),
+                whole && llm != null && !llm.approvals().isEmpty() ? llm.approvals() : null);
     }
 
     /** Null: the header is not valid. Parsing it would return a new random id each time. */

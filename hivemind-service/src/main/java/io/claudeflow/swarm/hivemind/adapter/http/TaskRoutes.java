@@ -7,6 +7,7 @@ import io.claudeflow.swarm.kit.http.QueryParameters;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
+import java.util.Map;
 
 /** Handles {@code /v1/tasks}: reads requests, calls the leader and writes responses. */
 final class TaskRoutes {
@@ -44,6 +45,18 @@ final class TaskRoutes {
                 yield leader.change(caller, request.id(), TaskChangeBody.change(body))
                         .map(TaskResponse::of)
                         .map(task -> HttpReply.json(200, task));
+            }
+            case CONVERSATIONS -> {
+                QueryParameters.none(said);
+                yield leader.conversations(caller, request.id())
+                        .map(found -> HttpReply.json(200,
+                                Map.of("task", TaskResponse.of(found.task()), "conversations", found.steps())));
+            }
+            case APPROVAL -> {
+                QueryParameters.none(said);
+                var decision = TaskChangeBody.approval(body);
+                yield leader.decide(caller, request.id(), decision.id(), decision.approved(), decision.reason())
+                        .map(task -> HttpReply.json(200, TaskResponse.of(task)));
             }
             default -> throw new IllegalStateException(request.route() + " is not about tasks");
         };

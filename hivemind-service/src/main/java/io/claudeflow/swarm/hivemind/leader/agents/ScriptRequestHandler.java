@@ -15,7 +15,9 @@ import io.claudeflow.swarm.mesh.agent.v1.ReadResults;
 import io.claudeflow.swarm.mesh.agent.v1.ResultPage;
 import io.claudeflow.swarm.mesh.agent.v1.SubmitTask;
 import io.claudeflow.swarm.mesh.agent.v1.TaskSubmitted;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
+import io.claudeflow.swarm.mesh.hivemind.Resume;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.Map;
@@ -68,7 +70,8 @@ public final class ScriptRequestHandler {
         }
         var uid = key.taskUid() + "/" + key.path() + "/" + key.attempt() + "/" + submit.getNumber();
         var about = new Task.About(uid, TaskOrigin.CLIENT, parent.about().namespace(), submit.getName(),
-                TopologyPlacement.account(holder.agentName()), 1, spec(submit, priority),
+                TopologyPlacement.account(holder.agentName()), 1,
+                submissions.withFullName(spec(submit, priority, parent.spec())),
                 parent.about().traceparent());
         submissions.submit(about).onComplete(written -> {
             if (written.failed()) {
@@ -81,12 +84,17 @@ public final class ScriptRequestHandler {
         });
     }
 
-    private static TaskSpec spec(SubmitTask submit, int priority) {
+    private static TaskSpec spec(SubmitTask submit, int priority, TaskSpec parent) {
+        boolean llm = submit.getExecutor().equals(ExecutorType.LLM.word());
         return TaskSpec.builder()
+                .executor(submit.getExecutor().isEmpty() ? null : submit.getExecutor())
+                .llm(parent.llm().inherited(llm))
+                .resume(Resume.of(llm, null, null))
                 .script(submit.getScript())
                 .parameters(submit.getParametersMap())
                 .priority(priority)
-                .matching(Matching.of(submit.getAgentType(), submit.getRequiredCapabilitiesList(), Map.of(), null))
+                .matching(Matching.of(submit.getAgentType(), submit.getRequiredCapabilitiesList(), Map.of(),
+                        submit.getAgentName().isEmpty() ? null : submit.getAgentName()))
                 .build();
     }
 

@@ -11,14 +11,17 @@ import io.claudeflow.swarm.hivemind.ledger.Blob;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Verdict;
+import io.claudeflow.swarm.hivemind.ledger.Pause;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Checkpoint;
 import io.claudeflow.swarm.mesh.agent.v1.HandBack;
+import io.claudeflow.swarm.mesh.agent.v1.Outcome;
 import io.claudeflow.swarm.mesh.agent.v1.Reject;
 import io.claudeflow.swarm.mesh.agent.v1.Step;
 import io.claudeflow.swarm.mesh.agent.v1.StepResult;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.llm.LlmState;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.function.BiFunction;
@@ -104,8 +107,17 @@ public final class StepReportHandler {
             sessions.tell(agent, AgentFrames.ack(step, Verdict.Kind.FENCED));
             return;
         }
+        var pause = result.getPause();
+        if (result.getOutcome() == Outcome.PAUSED && valid(step, pause)) {
+            log.report(new LedgerCommand.PauseStep(AgentFrames.key(step), agent,
+                    new LlmState.Approval(pause.getId(), pause.getTool(), pause.getArguments()),
+                    pause.getAwaitedList()),
+                    now, written -> verdict(agent, step, written));
+            return;
+        }
         var ending = AgentFrames.ending(result.getOutcome());
-        if (ending != LedgerCommand.Ending.SUCCEEDED && ending != LedgerCommand.Ending.CANCELLED) {
+        if (ending == LedgerCommand.Ending.FAILED || ending == LedgerCommand.Ending.TIMED_OUT
+                || ending == LedgerCommand.Ending.NOT_STARTED) {
             dispatch.outcomes().failed(AgentFrames.key(step), agent, bounded(result.getMessage()));
         }
         var value = result.getValue();
@@ -116,6 +128,16 @@ public final class StepReportHandler {
                         result.getExitCode(), said, cut || result.getTruncated(), result.getDurationMillis(),
                         bounded(result.getMessage()), digests.apply(AgentFrames.key(step), said)),
                 now, written -> verdict(agent, step, written));
+    }
+
+    /** A step may wait only for tasks that it has submitted itself. Any other pause counts as a failure. */
+    private static boolean valid(Step step, io.claudeflow.swarm.mesh.agent.v1.Pause pause) {
+        return pause.getId().length() + pause.getTool().length() <= MAX_MESSAGE_CHARS
+                && pause.getArguments().length() <= LlmState.Approval.MOST_ARGUMENTS
+                && pause.getAwaitedCount() <= Pause.MOST_AWAITED
+                && pause.getAwaitedList()
+                        .stream()
+                        .allMatch(uid -> uid.startsWith(step.getTaskUid() + "/" + step.getPath() + "/"));
     }
 
     /**

@@ -151,7 +151,9 @@ public final class AgentFrames {
             case TIMED_OUT -> Ending.TIMED_OUT;
             case CANCELLED -> Ending.CANCELLED;
             case NOT_STARTED -> Ending.NOT_STARTED;
-            case FAILED, OUTCOME_UNSPECIFIED, UNRECOGNIZED -> Ending.FAILED;
+            case BUDGET_SPENT -> Ending.BUDGET_SPENT;
+            case NO_ANSWER -> Ending.NO_ANSWER;
+            case FAILED, PAUSED, OUTCOME_UNSPECIFIED, UNRECOGNIZED -> Ending.FAILED;
         };
     }
 }

@@ -233,7 +233,8 @@ public final class Dispatcher {
             return;
         }
         if (who.process().equals(holder.session())) {
-            transport.send(session.id, frames.assign(task, step, scheduler.experience().lastError(task.key(step))));
+            var frame = frames.assign(task, step, scheduler.experience().lastError(task.key(step)));
+            transport.send(session.id, LlmAssignments.completed(frame, task, step, view, topology.shape()));
         } else {
             untold.add(task.key(step));
             log.insist(new LedgerCommand.RejectStep(task.key(step), holder.agentUid(),

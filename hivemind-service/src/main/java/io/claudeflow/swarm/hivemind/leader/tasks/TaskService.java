@@ -12,14 +12,17 @@ import io.claudeflow.swarm.hivemind.ledger.Task;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply.Submitted.Outcome;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
 import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class TaskService implements TaskRequests {
     /** How often a change is tried when concurrent changes get in its way. */
     private static final int CHANGES = 3;
+    /** The most conversations in one answer. Each has up to 64 KiB. */
+    private static final int CONVERSATIONS = 256;
     private static final Comparator<Task> BY_ORDER = Comparator.comparingLong(task -> task.birth().order());
 
     private final LedgerView view;
@@ -153,6 +158,45 @@ public final class TaskService implements TaskRequests {
     @Override
     public Future<Seen> change(Caller caller, String uid, Change change) {
         return change(caller, uid, change, CHANGES).map(this::seen);
+    }
+
+    @Override
+    public Future<Conversations> conversations(Caller caller, String uid) {
+        return ofAnybody(caller, uid).map(task -> new Conversations(seen(task), view.tasks()
+                .stream()
+                .filter(one -> one.uid().equals(uid) || one.uid().startsWith(uid + "/"))
+                .sorted(BY_ORDER)
+                .flatMap(TaskService::conversations)
+                .limit(CONVERSATIONS)
+                .toList()));
+    }
+
+    private static Stream<Conversation> conversations(Task task) {
+        return task.steps()
+                .stream()
+                .filter(step -> task.spec().at(step.path()).executor().equals(ExecutorType.LLM.word()))
+                .flatMap(step -> Stream.ofNullable(step.checkpoint())
+                        .map(checkpoint -> new Conversation(task.uid(), task.about().name(), step.path(),
+                                new String(checkpoint.data().bytes(), StandardCharsets.UTF_8))));
+    }
+
+    @Override
+    public Future<Seen> decide(Caller caller, String uid, String id, boolean approved, String reason) {
+        // Without records no call waits, and replicas of an older release may not be able to read the command.
+        return ofAnybody(caller, uid)
+                .compose(_ -> view.llm().isEmpty()
+                        ? failed(ErrorCode.NOT_FOUND, "no call waits for approval")
+                        : written(new LedgerCommand.DecideApproval(uid, id, approved, caller.submitter(), reason)))
+                .compose(_ -> ofAnybody(caller, uid))
+                .map(this::seen);
+    }
+
+    private Future<Task> ofAnybody(Caller caller, String uid) {
+        if (!caller.person()) {
+            return failed(ErrorCode.FORBIDDEN, "only people may read conversations and decide about approvals");
+        }
+        var task = view.task(uid);
+        return task == null ? failed(ErrorCode.NOT_FOUND, "there is no task " + uid) : Future.succeededFuture(task);
     }
 
     /** A change counts only if its generation is the newest: of two concurrent changes, the one that lost is tried again. */

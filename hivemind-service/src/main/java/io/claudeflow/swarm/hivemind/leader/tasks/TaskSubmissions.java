@@ -15,6 +15,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply.Submitted.Outcome;
+import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
@@ -45,7 +46,7 @@ public final class TaskSubmissions {
     }
 
     /** Completes the short name of an agent in a client's spec, as the mesh operator does for a SwarmTask. */
-    TaskSpec withFullName(TaskSpec spec) {
+    public TaskSpec withFullName(TaskSpec spec) {
         var matching = spec.matching()
                 .withFullName(cluster, name -> view.agents().stream().anyMatch(agent -> agent.name().equals(name)));
         return matching.equals(spec.matching()) ? spec : spec.with(matching);
@@ -128,7 +129,12 @@ public final class TaskSubmissions {
             return new SwarmException(ErrorCode.INVALID, "executor: '" + about.spec().executor()
                     + "' is not available in this release; allowed is " + ExecutorType.allowed());
         }
-        var words = ScriptInputValidator.problem(about.spec());
+        if (about.spec().usesLlm() && about.spec().place() == StepPlace.FOREIGN_JOB) {
+            return new SwarmException(ErrorCode.INVALID,
+                    "executor: llm needs an image with the agent in it; remove executorImage, or set executorRuntime: agent");
+        }
+        var settings = about.spec().llm().problem();
+        var words = settings == null ? ScriptInputValidator.problem(about.spec()) : settings;
         if (words != null) {
             return new SwarmException(ErrorCode.INVALID, words);
         }
@@ -156,7 +162,9 @@ public final class TaskSubmissions {
                     "subtasks: a task of more than 1,023 runs needs all replicas to be"
                             + " connected and of this release; try again when all replicas are ready");
         }
-        return null;
+        return TaskLimits.needsLlmLevel(about.spec()) && !releases.readLlm()
+                ? ReleaseCompatibility.llmUnreadable()
+                : null;
     }
 
     private static @Nullable String problem(Workflow workflow) {

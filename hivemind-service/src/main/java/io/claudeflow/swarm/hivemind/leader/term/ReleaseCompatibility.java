@@ -6,6 +6,8 @@ import io.claudeflow.swarm.hivemind.ledger.TaskLimits;
 import io.claudeflow.swarm.hivemind.port.AgentTransport;
 import io.claudeflow.swarm.hivemind.port.LedgerLog;
 import io.claudeflow.swarm.hivemind.port.RaftGroup;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -55,5 +57,17 @@ public final class ReleaseCompatibility {
     public boolean readWideTasks() {
         return List.of().equals(below(LedgerEntry.WIDE_LEVEL))
                 || view.tasks().stream().anyMatch(task -> TaskLimits.wide(task.spec()));
+    }
+
+    /** Whether all voters are known to read entries about language models: the ledger has some already, or they say so. */
+    public boolean readLlm() {
+        return !view.llm().isEmpty() || List.of().equals(below(LedgerEntry.LLM_LEVEL))
+                || view.tasks().stream().anyMatch(task -> TaskLimits.needsLlmLevel(task.spec()));
+    }
+
+    /** The error while {@link #readLlm} is false. */
+    public static SwarmException llmUnreadable() {
+        return new SwarmException(ErrorCode.UNAVAILABLE,
+                "the first use of a language model needs all replicas of the hive-mind to be connected and of this release");
     }
 }

@@ -300,6 +300,49 @@ paths:
         '404': {$ref: '#/components/responses/Refused'}
         '410': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Later'}
+  /v1/tasks/{uid}/conversations:
+    parameters:
+      - $ref: '#/components/parameters/uid'
+    get:
+      operationId: conversations
+      summary: The conversations of a task with language models, and those of the tasks that it has submitted.
+      description: Only for people, who may also name the UID of a SwarmTask.
+      responses:
+        '200':
+          description: The task and its first 256 conversations.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Conversations'}
+        '400': {$ref: '#/components/responses/Unreadable'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Later'}
+  /v1/tasks/{uid}/approvals:
+    parameters:
+      - $ref: '#/components/parameters/uid'
+    post:
+      operationId: decideApproval
+      summary: Approves or rejects a call of a tool that waits for a person.
+      description: Only for people, who may also name the UID of a SwarmTask. Repeating the same decision changes nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ApprovalDecision'}
+            examples:
+              rejection: {value: {id: 1f3a9c0d, approved: false, reason: wrong folder}}
+      responses:
+        '200':
+          description: The task.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Task'}
+        '400': {$ref: '#/components/responses/Unreadable'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Later'}
   /v1/decisions:
     post:
       operationId: propose
@@ -1017,7 +1060,19 @@ components:
           description: "A UUID of the client's choice, new for each task. The task's uid is this with .1 behind it. Default: the server makes one."
         name: {type: string, minLength: 1, maxLength: 253, description: "For people and metrics. Default: task."}
         task: {$ref: '#/components/schemas/Script', description: "A bash script. With subtasks it runs last."}
-        executor: {const: shell}
+        executor: {enum: [shell, llm], default: shell}
+        tools:
+          type: array
+          maxItems: 32
+          items: {type: string, maxLength: 63}
+          description: The tools that the model may use, such as shell, memory, findings, agents, tasks, or the name of an MCP server.
+        approve:
+          type: array
+          maxItems: 32
+          items: {type: string, maxLength: 253}
+          description: The tools whose calls a person has to approve, by a name from tools or as SERVER.TOOL.
+        answer: {type: object, description: "The JSON Schema that the model's answer has to fit."}
+        budget: {$ref: '#/components/schemas/Budget'}
         priority: {$ref: '#/components/schemas/Priority', default: 50}
         timeout: {$ref: '#/components/schemas/Duration', description: "How long an attempt may run. Default: no limit."}
         queueTimeout: {$ref: '#/components/schemas/Duration', description: "How long it may wait for an agent. Default: no limit."}
@@ -1042,7 +1097,7 @@ components:
           maxItems: 256
           items: {$ref: '#/components/schemas/Variable'}
           description: Environment variables.
-        resume: {type: boolean, default: false, description: "Whether a new attempt starts from the last checkpoint."}
+        resume: {type: boolean, default: false, description: "Whether a new attempt starts from the last checkpoint. With executor llm the default is true."}
         checkpoint: {$ref: '#/components/schemas/CheckpointOptions'}
         subtasks:
           type: array
@@ -1107,6 +1162,56 @@ components:
           description: It is done once for each, in the variable ITEM; not at all when there are none.
         parallelism: {type: integer, minimum: 1, maximum: 10000, description: "Most of its items at once. Default: no limit."}
         optional: {type: boolean, default: false, description: "Whether the task goes on when it fails."}
+        executor: {enum: [shell, llm], description: "Default: the task's."}
+        answer: {type: object, description: "The JSON Schema that the model's answer has to fit."}
+    Budget:
+      type: object
+      additionalProperties: false
+      properties:
+        tokens: {type: integer, minimum: 0, maximum: 2147483647, description: "For the task and the tasks that it submits together."}
+        turns: {type: integer, minimum: 1, maximum: 1000, default: 40, description: "Answers of the model in each conversation."}
+    ApprovalDecision:
+      type: object
+      additionalProperties: false
+      required: [id, approved]
+      properties:
+        id: {type: string, minLength: 1, maxLength: 1024}
+        approved: {type: boolean}
+        reason: {type: string, maxLength: 1024, description: "The model is told the reason of a rejection."}
+    Approval:
+      type: object
+      additionalProperties: false
+      required: [id, tool, arguments]
+      properties:
+        id: {type: string}
+        tool: {type: string}
+        arguments: {type: string, description: "JSON. An approval holds for exactly these arguments."}
+    Usage:
+      type: object
+      additionalProperties: false
+      required: [calls, inputTokens, cachedTokens, outputTokens]
+      properties:
+        calls: {type: integer}
+        inputTokens: {type: integer, description: "Including the cached ones."}
+        cachedTokens: {type: integer}
+        outputTokens: {type: integer}
+    Conversations:
+      type: object
+      additionalProperties: false
+      required: [task, conversations]
+      properties:
+        task: {$ref: '#/components/schemas/Task'}
+        conversations:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [taskUid, task, step, checkpoint]
+            properties:
+              taskUid: {type: string}
+              task: {type: string}
+              step: {type: string}
+              checkpoint: {type: string, description: "JSON with the last entries, and the name of the earlier ones in the memory."}
     Change:
       type: object
       additionalProperties: false
@@ -1147,6 +1252,8 @@ components:
         finishedAt: {type: string, format: date-time}
         duration: {$ref: '#/components/schemas/Duration', description: "From start to end."}
         resumeCount: {type: integer, minimum: 0, description: "Attempts that started from a checkpoint."}
+        usage: {$ref: '#/components/schemas/Usage'}
+        approvals: {type: array, items: {$ref: '#/components/schemas/Approval'}, description: "The first calls that wait for a person."}
         checkpoint: {$ref: '#/components/schemas/Checkpoint'}
         lostWork: {$ref: '#/components/schemas/Duration', description: "Run time of attempts since their last checkpoint that had no result."}
         traceId: {type: string, pattern: '^[0-9a-f]{32}$'}

@@ -119,6 +119,16 @@ class HttpApiServerIT {
             heard.add(change.toString());
             return answer.future();
         }
+
+        @Override
+        public Future<Conversations> conversations(Caller caller, String uid) {
+            return answer.future().map(task -> new Conversations(task, List.of()));
+        }
+
+        @Override
+        public Future<Seen> decide(Caller caller, String uid, String id, boolean approved, String reason) {
+            return answer.future();
+        }
     }
 
     /** Must not be called. */

@@ -65,6 +65,15 @@ public final class ModelDownloader implements ModelSource {
         }
     }
 
+    /** The length of a file in bytes, or -1 if it is unknown. */
+    long length(String path) throws IOException {
+        if (path.startsWith("hf://") || path.startsWith("https://")) {
+            return HttpTransfer
+                    .length(path.startsWith("hf") ? hub(path.substring("hf://".length())) : URI.create(path));
+        }
+        return path.startsWith("/") && Files.exists(Path.of(path)) ? Files.size(Path.of(path)) : -1;
+    }
+
     static URI hub(String path) throws IOException {
         var parts = HUB.matcher(path);
         if (!parts.matches()) {

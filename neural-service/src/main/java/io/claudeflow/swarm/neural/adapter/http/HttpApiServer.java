@@ -14,6 +14,7 @@ import io.claudeflow.swarm.kit.http.TracingHandler;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.Tracer;
+import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
 import io.claudeflow.swarm.neural.adapter.Calls;
@@ -29,30 +30,38 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Authenticates and routes requests, and hands gRPC calls on the same port over. */
+/** Authenticates and routes requests, and hands over the calls of gRPC and of the model gateway, which use the same port. */
 public final class HttpApiServer {
 
     private static final long ALL_BODIES = 2L * InferenceProtocol.LONGEST_INFERENCE;
     /** Longer bodies are parsed on a worker thread. */
     private static final int SHORT_BODY = 16 << 10;
 
+    /** A call of a language model may wait for the rate limit, and then for the model. */
+    private static final Duration GATEWAY_IDLE = Duration.ofHours(1);
+
     private final Vertx vertx;
     private final Router router;
     private final Handler<HttpServerRequest> grpc;
+    private final @Nullable Handler<HttpServerRequest> gateway;
     private final TokenHandler<Caller> token;
     private final WorkerPool workers;
     private final Calls calls;
 
     public HttpApiServer(Vertx vertx, Map<String, Endpoint> endpoints, Handler<HttpServerRequest> grpc,
-            CallerAuthenticator callers, WorkerPool workers, Calls calls, Tracer tracer) {
+            @Nullable Handler<HttpServerRequest> gateway, CallerAuthenticator callers, WorkerPool workers, Calls calls,
+            Tracer tracer) {
         this.vertx = vertx;
         this.grpc = grpc;
+        this.gateway = gateway;
         this.workers = workers;
         this.calls = calls;
         token = TokenHandler.of(callers::of);
@@ -77,7 +86,7 @@ public final class HttpApiServer {
 
     public Future<HttpServer> listen(String pod, int port, Certificates certificates) {
         var options = new HttpServerOptions().setHandle100ContinueAutomatically(true)
-                .setIdleTimeout((int) Deadline.LONGEST.plusMinutes(1).toSeconds());
+                .setIdleTimeout((int) (gateway == null ? Deadline.LONGEST.plusMinutes(1) : GATEWAY_IDLE).toSeconds());
         var server = vertx.createHttpServer(certificates.shownOn(options)).requestHandler(this::handle);
         return Servers.listen(server, ServerAddress.of(pod), port, "the API");
     }
@@ -85,6 +94,8 @@ public final class HttpApiServer {
     private void handle(HttpServerRequest request) {
         if (String.valueOf(request.getHeader(HttpReply.CONTENT_TYPE)).startsWith("application/grpc")) {
             grpc.handle(request);
+        } else if (gateway != null && String.valueOf(request.path()).startsWith(GatewayProtocol.PREFIX + "/")) {
+            gateway.handle(request);
         } else {
             router.handle(request);
         }

@@ -3,12 +3,12 @@ package io.claudeflow.swarm.operator.cluster.resources;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.EgressSpec;
-import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
+import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
@@ -54,7 +54,7 @@ final class NetworkObjects {
             memory(MemoryObjects.backend(cluster.getSpec(), observed));
             components.addAll(List.of(Labels.MEMORY_GATEWAY, Labels.MEMORY));
         }
-        if (NeuralSpec.served(cluster.getSpec().neural()) || observed.neural() != null) {
+        if (cluster.getSpec().servesNeural() || observed.neural() != null) {
             bus(Labels.NEURAL);
             openToClients(Labels.NEURAL, MeshPorts.NEURAL);
             open(Labels.NEURAL, MeshPorts.NEURAL, Labels.HIVEMIND);
@@ -70,6 +70,10 @@ final class NetworkObjects {
             components.add(Labels.BACKUP);
         }
         metrics(components);
+        if (new LanguageModels(cluster.getSpec()).local().isPresent() || observed.llm() != null) {
+            open(Labels.LLM, MeshPorts.LLM, Labels.NEURAL);
+            components.add(Labels.LLM);
+        }
         return components.stream().map(this::policy).toList();
     }
 

@@ -3,15 +3,20 @@ package io.claudeflow.swarm.operator.cluster.resources;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.llm.GatewayConfig;
+import io.claudeflow.swarm.mesh.llm.LlmVariables;
 import io.claudeflow.swarm.mesh.neural.NeuralVariables;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
+import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
 import io.claudeflow.swarm.operator.shared.spec.ResourceRequests;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
@@ -38,7 +43,7 @@ final class NeuralObjects {
     }
 
     List<HasMetadata> desired(ObservedResources observed) {
-        boolean wanted = NeuralSpec.served(cluster.getSpec().neural());
+        boolean wanted = cluster.getSpec().servesNeural();
         return !wanted && observed.neural() == null
                 ? List.of()
                 : List.of(
@@ -89,7 +94,20 @@ final class NeuralObjects {
         if (spec.storage() != null) {
             S3Access.add(spec.storage(), NeuralVariables.PREFIX, pod, container);
         }
+        if (cluster.getSpec().usesLlm()) {
+            addGateway(pod, container);
+        }
         return pod.withContainers(container.build()).build();
+    }
+
+    private void addGateway(PodSpecBuilder pod, ContainerBuilder container) {
+        var gateway = new LanguageModels(cluster.getSpec()).gateway(names);
+        container.addToEnv(LanguageModels.variable(LlmVariables.GATEWAY, gateway));
+        var secrets = gateway.keys().stream().map(GatewayConfig.Key::secret).distinct().toList();
+        for (int at = 0; at < secrets.size(); at++) {
+            PodParts.mountOptional(secrets.get(at), "key-" + at, LanguageModels.SECRETS + secrets.get(at), pod,
+                    container);
+        }
     }
 
     /** The models are not in it: the mesh operator sends them, so that a change needs no restart. */

@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
 public record ObservedResources(@Nullable StatefulSet hivemind, @Nullable ConfigMap group,
         @Nullable Deployment operator,
         @Nullable StatefulSet memory, @Nullable Deployment memoryGateway, @Nullable StatefulSet neural,
-        @Nullable Deployment autoscaler, @Nullable StatefulSet backup,
+        @Nullable Deployment autoscaler, @Nullable StatefulSet backup, @Nullable StatefulSet llm,
         @Nullable PodCertificate certificate, List<SwarmAgent> agents, ObservedVolumes volumes) {
     public static final ObservedResources NOTHING = new ObservedResources(null, null, null, null, null, null, null,
-            null, null, List.of(), ObservedVolumes.NONE);
+            null, null, null, List.of(), ObservedVolumes.NONE);
 
     public ObservedResources {
         agents = List.copyOf(agents);
     }
 
     public ObservedResources with(ObservedVolumes claims) {
-        return new ObservedResources(hivemind, group, operator, memory, memoryGateway, neural, autoscaler, backup,
+        return new ObservedResources(hivemind, group, operator, memory, memoryGateway, neural, autoscaler, backup, llm,
                 certificate, agents, claims);
     }
 
@@ -55,7 +55,7 @@ public record ObservedResources(@Nullable StatefulSet hivemind, @Nullable Config
 
     /** Those that exist. */
     public Stream<StatefulSet> statefulSets() {
-        return Stream.of(hivemind, memory, neural, backup).filter(Objects::nonNull);
+        return Stream.of(hivemind, memory, neural, backup, llm).filter(Objects::nonNull);
     }
 
     private static boolean ready(@Nullable Deployment deployment) {

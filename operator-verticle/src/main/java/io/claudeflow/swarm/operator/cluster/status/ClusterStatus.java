@@ -93,6 +93,7 @@ public final class ClusterStatus {
         facts.addAll(memory);
         neural().ifPresent(facts::add);
         autoscaling().ifPresent(facts::add);
+        LlmCondition.of(cluster.getSpec(), observed, problems, current).ifPresent(facts::add);
         facts.addAll(others);
         facts.addAll(UnsupportedSection.notAvailable(cluster.getSpec()));
         facts.addAll(observed.volumes().conditions());
@@ -118,7 +119,7 @@ public final class ClusterStatus {
         if (memory != null) {
             endpoints.put("memory", Objects.requireNonNullElse(memory.exposeUrl(), scheme + names.memoryApi()));
         }
-        if (NeuralSpec.served(cluster.getSpec().neural()) && !awaitsGpu()) {
+        if (cluster.getSpec().servesNeural() && !awaitsGpu()) {
             endpoints.put("neural", scheme + names.neuralApi());
         }
         if (AutoscalingSpec.served(cluster.getSpec().autoscaling())) {
@@ -161,7 +162,7 @@ public final class ClusterStatus {
 
     /** NeuralReady: the pod as this operator sees it, then the models as the mesh operator does. */
     private Optional<ConditionState> neural() {
-        if (!NeuralSpec.served(cluster.getSpec().neural())) {
+        if (!cluster.getSpec().servesNeural()) {
             return Optional.empty();
         }
         var type = ConditionCatalog.NEURAL_READY;
@@ -286,7 +287,8 @@ public final class ClusterStatus {
     private ConditionState degraded(String reason, String sentence) {
         return ConditionState.yes(ConditionCatalog.DEGRADED, reason,
                 PodProblem.explained(sentence, problems, Labels.OPERATOR,
-                        Labels.HIVEMIND, Labels.MEMORY, Labels.MEMORY_GATEWAY, Labels.NEURAL, Labels.AUTOSCALER,
+                        Labels.HIVEMIND, Labels.MEMORY, Labels.MEMORY_GATEWAY, Labels.NEURAL, Labels.LLM,
+                        Labels.AUTOSCALER,
                         Labels.BACKUP));
     }
 

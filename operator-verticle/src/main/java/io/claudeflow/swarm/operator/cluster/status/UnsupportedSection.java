@@ -16,9 +16,7 @@ enum UnsupportedSection {
     CONSENSUS(ConditionCatalog.CONSENSUS_READY,
             spec -> spec.consensus() != null && spec.consensus().weights() != null
                     && spec.consensus().weights().by() == WeightsSpec.By.LEARNED,
-            "spec.consensus.weights.by learned: learned weights are not planned; all ballots weigh the same."), //
-    LLM(ConditionCatalog.LLM_READY, spec -> spec.agentTemplate() != null && spec.agentTemplate().llm() != null,
-            "spec.agentTemplate.llm: this release does not talk to language models.");
+            "spec.consensus.weights.by learned: learned weights are not planned; all ballots weigh the same.");
 
     private final String type;
     private final Predicate<SwarmClusterSpec> used;

@@ -20,7 +20,7 @@ final class AgentStatus {
     private AgentStatus() {}
 
     /** State of an agent besides its Pod. */
-    record Seen(boolean connected, int running, Optional<ConditionState> models) {}
+    record Seen(boolean connected, int running, Optional<ConditionState> models, Optional<String> llmProblem) {}
 
     /**
      * Computes the status.
@@ -37,10 +37,9 @@ final class AgentStatus {
         facts.add(ClusterResolution.resolved(swarm.cluster()));
         facts.add(ready);
         seen.models().ifPresent(facts::add);
-        if (agent.getSpec().llm() != null) {
-            facts.add(ConditionState.no(ConditionCatalog.LLM_READY, ConditionCatalog.NOT_AVAILABLE,
-                    "spec.llm: this release does not talk to language models."));
-        }
+        seen.llmProblem()
+                .ifPresent(why -> facts.add(ConditionState.no(ConditionCatalog.LLM_READY, ConditionCatalog.INVALID,
+                        "spec.llm: " + why + ".")));
         return SwarmAgentStatus.builder()
                 .phase(phase(ready, pod, wasConnected(before)))
                 .observedGeneration(generation)

@@ -29,6 +29,7 @@ import io.claudeflow.swarm.operator.shared.reference.AgentBinding;
 import io.claudeflow.swarm.operator.shared.reference.ClusterIdentity;
 import io.claudeflow.swarm.operator.shared.reference.ClusterResolution;
 import io.claudeflow.swarm.operator.shared.retry.RetryDelay;
+import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
 import io.claudeflow.swarm.operator.shared.spec.SharedVolumes;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -127,8 +128,9 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
         if (cluster.isEmpty() || cluster.get().isMarkedForDeletion()) {
             return UpdateControl.noUpdate();
         }
-        var desired = AgentPod.desired(agent, parts.swarm(), parts.images(),
-                AgentPodParts.shared(parts.swarm().names(), cluster.get().getSpec(), parts.swarm().secured()),
+        var variables = AgentPodParts.shared(parts.swarm().names(), cluster.get().getSpec(), parts.swarm().secured());
+        variables.addAll(new LanguageModels(cluster.get().getSpec()).environment(agent.getSpec()));
+        var desired = AgentPod.desired(agent, parts.swarm(), parts.images(), variables,
                 MetricsPort.of(cluster.get().getSpec()),
                 SharedVolumes.of(parts.swarm().names(), cluster.get().getSpec()));
         var step = PodAction.of(agent, desired, pod(agent));
@@ -209,7 +211,9 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
                 parts.clusters()
                         .get(parts.swarm().namespace(), parts.swarm().cluster())
                         .filter(_ -> !agent.getSpec().neuralModels().isEmpty())
-                        .map(cluster -> parts.models().apply(cluster).of(agent)));
+                        .map(cluster -> parts.models().apply(cluster).of(agent)),
+                cluster().flatMap(cluster -> Optional.ofNullable(agent.getSpec().llm())
+                        .flatMap(new LanguageModels(cluster.getSpec())::problem)));
         var now = AgentStatus.of(agent, parts.swarm(), step, refusal, seen, parts.clock().instant());
         var control = UpdateControl.<SwarmAgent>noUpdate();
         if (now.phase() == SwarmAgentStatus.Phase.DISCONNECTED && !parts.ledgerState().complete()) {

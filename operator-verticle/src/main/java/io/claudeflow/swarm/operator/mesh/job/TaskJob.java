@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.mesh.job;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.api.v1alpha1.agent.SwarmAgentSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -13,6 +14,7 @@ import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
+import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
 import io.claudeflow.swarm.operator.shared.spec.SharedVolumes;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -99,10 +101,11 @@ final class TaskJob {
                     .withContainers(foreign(container, spec, step.path()))
                     .build();
         }
+        var variables = AgentPodParts.shared(swarm.names(), cluster, swarm.secured());
+        variables.addAll(new LanguageModels(cluster).environment(SwarmAgentSpec.builder(Labels.JOB).build()));
         var own = pod.withServiceAccountName(swarm.names().jobAccount())
                 .addAllToVolumes(AgentPodParts.volumes(swarm.clusterUid(), null))
-                .withContainers(ours(container, swarm, mounts.paths(),
-                        AgentPodParts.shared(swarm.names(), cluster, swarm.secured())))
+                .withContainers(ours(container, swarm, mounts.paths(), variables))
                 .build();
         return MetricsPort.of(cluster).on(swarm.secured() ? AgentPodParts.trusting(own, swarm.names()) : own);
     }

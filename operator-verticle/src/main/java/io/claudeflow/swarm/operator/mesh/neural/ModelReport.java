@@ -2,7 +2,6 @@ package io.claudeflow.swarm.operator.mesh.neural;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
-import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.mesh.neural.NeuralReply.ModelState;
 import io.claudeflow.swarm.mesh.neural.NeuralReply.ModelStatus;
@@ -12,26 +11,42 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the neural service says about the models that are wanted now.
  *
  * @param states by name; empty: it does not answer
+ * @param providers what the model gateway says about the language models; null: nothing yet
  */
-public record ModelReport(SwarmCluster cluster, List<DeclaredModel> declared, Map<String, ModelStatus> states) {
+public record ModelReport(SwarmCluster cluster, List<DeclaredModel> declared, Map<String, ModelStatus> states,
+        @Nullable ModelStatus providers) {
     /** In one message, whose length is limited. */
     private static final int MOST_PROBLEMS = 8;
 
     /** The cluster's ModelsReady, if it has a neural service. */
     public Optional<ConditionState> ofCluster() {
-        return NeuralSpec.served(cluster.getSpec().neural())
+        return cluster.getSpec().servesNeural()
                 ? Optional.of(condition(ConditionCatalog.MODELS_READY, ModelDeclarations.shared(cluster)))
                 : Optional.empty();
     }
 
+    /** The cluster's ProvidersReady, if it has language models and the gateway has reported. */
+    public Optional<ConditionState> ofProviders() {
+        var type = ConditionCatalog.PROVIDERS_READY;
+        return Optional.ofNullable(providers)
+                .filter(_ -> cluster.getSpec().usesLlm())
+                .map(status -> switch (status.state()) {
+                    case READY, ON_DEMAND ->
+                        ConditionState.yes(type, ConditionCatalog.SERVING, "Agents can call their language models.");
+                    case LOADING -> ConditionState.no(type, ConditionCatalog.LOADING, status.problem() + ".");
+                    case FAILED -> ConditionState.no(type, ConditionCatalog.INVALID, status.problem());
+                });
+    }
+
     /** The NeuralReady of an agent that names models. */
     public ConditionState of(SwarmAgent agent) {
-        return NeuralSpec.served(cluster.getSpec().neural())
+        return cluster.getSpec().servesNeural()
                 ? condition(ConditionCatalog.NEURAL_READY, ModelDeclarations.own(agent))
                 : ConditionState.no(ConditionCatalog.NEURAL_READY, ConditionCatalog.NO_NEURAL_SERVICE,
                         "spec.neuralModels: SwarmCluster " + cluster.getMetadata().getName()

@@ -42,7 +42,7 @@ final class MeshReport {
      * @param encryption how the memory encrypts entries; empty: not reported yet
      */
     record Seen(Optional<SwarmState> state, boolean fresh, Set<String> connected, boolean released,
-            Optional<Encryption> encryption, Optional<ConditionState> models, BackupView backups) {}
+            Optional<Encryption> encryption, List<ConditionState> models, BackupView backups) {}
 
     static SwarmClusterStatus of(SwarmCluster cluster, Seen seen, List<SwarmAgent> agents, SwarmId swarm,
             Instant now) {
@@ -50,7 +50,7 @@ final class MeshReport {
         var facts = new ArrayList<ConditionState>();
         facts.add(hiveMind(seen, swarm));
         facts.add(agents(cluster, seen, agents));
-        seen.models.ifPresent(facts::add);
+        facts.addAll(seen.models);
         facts.addAll(seen.backups.conditions());
         var memory = cluster.getSpec().memoryOrDefault();
         if (memory != null) {

@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -133,10 +134,12 @@ public final class MeshReportReconciler implements Reconciler<SwarmCluster> {
             announce(cluster, state.avoided());
         });
         var namespace = parts.swarm().namespace();
+        var models = parts.models().apply(cluster);
         var seen = new MeshReport.Seen(parts.ledgerState().state(), parts.ledgerState().fresh(),
                 parts.ledgerState().connected(),
                 parts.drain().over() && released(namespace), parts.encryption().get(),
-                parts.models().apply(cluster).ofCluster(), parts.backups().apply(cluster));
+                Stream.concat(models.ofCluster().stream(), models.ofProviders().stream()).toList(),
+                parts.backups().apply(cluster));
         var now = MeshReport.of(cluster, seen, parts.agents().list(namespace), parts.swarm(), parts.clock().instant());
         var before = MeshReport.ownPart(cluster.getStatus());
         if (before.mesh() != null && !parts.ledgerState().complete() && !cluster.isMarkedForDeletion()) {

@@ -206,7 +206,9 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
                     TaskStatus.unplanned(task, parts.swarm(), hopeless.get(), parts.clock().instant()), context);
             return UpdateControl.noUpdate();
         }
-        var refusal = UnsupportedFields.of(task.getSpec()).or(() -> ResultEntry.obstacle(task, cluster));
+        var refusal = UnsupportedFields.of(task.getSpec())
+                .or(() -> ResultEntry.obstacle(task, cluster))
+                .or(() -> UnsupportedFields.missingModel(task.getSpec(), cluster.getSpec()));
         if (refusal.isPresent()) {
             return hold(task, Phase.PENDING, refusal.get(), context);
         }

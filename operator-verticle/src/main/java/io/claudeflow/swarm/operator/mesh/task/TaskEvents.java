@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskEvents {
     private static final Set<String> TOLD = Set.of("Assigned", "Resumed", "Retrying", "AgentLost", "HandedBack",
-            "Checkpointed", "Hedged", "Suspended", "Unsuspended", "Changed", "Opened", "Decided", "Undecided", "Tied",
+            "Checkpointed", "Hedged", "InputRequired", "Approved", "Rejected", "Suspended", "Unsuspended", "Changed",
+            "Opened", "Decided", "Undecided", "Tied",
             "Vetoed",
             "QuorumUnreachable", "Completed", "Failed", "Cancelled");
     private static final Set<String> WARNINGS = Set.of("Retrying", "AgentLost", "Undecided", "Tied", "Vetoed",

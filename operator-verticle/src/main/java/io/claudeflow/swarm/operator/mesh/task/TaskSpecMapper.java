@@ -7,6 +7,7 @@ import io.claudeflow.swarm.api.v1alpha1.pod.PersistentVolumeSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.RetriesSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.SubtaskSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
+import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
@@ -19,6 +20,7 @@ import io.claudeflow.swarm.mesh.hivemind.TaskPriority;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
+import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import io.claudeflow.swarm.operator.mesh.decision.ConsensusSettings;
 import io.claudeflow.swarm.operator.mesh.job.JobImage;
 import io.claudeflow.swarm.operator.shared.identity.Images;
@@ -30,7 +32,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Maps a SwarmTask's spec, with all defaults resolved, to the ledger's task spec. */
@@ -65,6 +69,7 @@ final class TaskSpecMapper {
                 .workflow(workflow(spec))
                 .strategy(strategy(spec, cluster.getSpec(), place))
                 .consensus(ConsensusSettings.of(spec.consensus()))
+                .llm(llm(spec))
                 .build();
     }
 
@@ -83,6 +88,26 @@ final class TaskSpecMapper {
             case SEQUENTIAL -> Strategy.SEQUENTIAL;
             case CONSENSUS -> task.subtasks().isEmpty() && !place.job() ? Strategy.CONSENSUS : Strategy.PARALLEL;
         };
+    }
+
+    static boolean usesLlm(SwarmTaskSpec spec) {
+        return executors(spec).anyMatch(SwarmTaskSpec.Executor.LLM::equals);
+    }
+
+    /** Those that the task and its subtasks name. */
+    static Stream<SwarmTaskSpec.Executor> executors(SwarmTaskSpec spec) {
+        return Stream.concat(Stream.ofNullable(spec.executor()),
+                spec.subtasks().stream().flatMap(subtask -> Stream.ofNullable(subtask.executor())));
+    }
+
+    private static LlmSettings llm(SwarmTaskSpec spec) {
+        var budget = spec.budget();
+        return new LlmSettings(spec.tools(), spec.approve(), schema(spec.answer()),
+                budget == null ? null : budget.tokens(), budget == null ? null : budget.turns());
+    }
+
+    private static @Nullable String schema(@Nullable Map<String, Object> answer) {
+        return answer == null ? null : Json.write(answer);
     }
 
     private static Map<String, String> environment(List<EnvVar> variables) {
@@ -122,13 +147,14 @@ final class TaskSpecMapper {
 
     private static Subtask subtask(SubtaskSpec spec) {
         var subtask = new Subtask(spec.name(), spec.task(), spec.dependsOn(), spec.agentType(), spec.when(), List.of(),
-                spec.parallelism() == null ? 0 : spec.parallelism(), Boolean.TRUE.equals(spec.optional()));
+                spec.parallelism() == null ? 0 : spec.parallelism(), Boolean.TRUE.equals(spec.optional()),
+                spec.executor() == null ? null : spec.executor().word(), schema(spec.answer()));
         return spec.items() == null ? subtask : subtask.each(spec.items());
     }
 
     /** With {@code resume} and no path, the volume named checkpoint is saved. */
     private static Resume resume(SwarmTaskSpec spec) {
-        boolean enabled = Boolean.TRUE.equals(spec.resume());
+        boolean enabled = Objects.requireNonNullElse(spec.resume(), usesLlm(spec));
         var said = spec.checkpoint();
         var path = said == null ? null : said.path();
         if (path == null && enabled) {

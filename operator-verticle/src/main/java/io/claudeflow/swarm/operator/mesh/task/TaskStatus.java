@@ -7,6 +7,7 @@ import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.DecisionStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.StrategyStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.SubtaskStatus;
+import io.claudeflow.swarm.api.v1alpha1.task.UsageStatus;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.hivemind.ChosenStrategy;
 import io.claudeflow.swarm.mesh.hivemind.DecisionState;
@@ -15,6 +16,7 @@ import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement.WaitingPart;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
+import io.claudeflow.swarm.mesh.llm.LlmState;
 import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
@@ -36,6 +38,8 @@ final class TaskStatus {
     private static final Duration EXACT = Duration.ofSeconds(10);
     /** Most agents that a status names. */
     private static final int AGENTS = 128;
+    /** Longer arguments of a call are left out of a message, because a part of them could mislead. */
+    private static final int SHOWN_ARGUMENTS = 1_000;
 
     private final SwarmTask task;
     private final SwarmId swarm;
@@ -128,6 +132,7 @@ final class TaskStatus {
     private SwarmTaskStatus known(TaskState state, @Nullable String job, @Nullable ConditionState refused,
             @Nullable TaskPlacement placement) {
         var accepted = accepted(refused);
+        var approval = approval(state);
         var progress = state.phase() == TaskPhase.COMPLETED
                 && state.progressPercent() != null ? Integer.valueOf(100) : state.progressPercent();
         return base(phase(state)).attempts(state.attempts())
@@ -136,7 +141,7 @@ final class TaskStatus {
                 .progress(progress)
                 .message(accepted.status() == ConditionState.Status.FALSE
                         ? accepted.message()
-                        : message(state, placement))
+                        : approval.map(ConditionState::message).orElse(message(state, placement)))
                 .exitCode(state.exitCode())
                 .resumeCount(state.saved().resumeCount() == 0 ? null : Integer.valueOf(state.saved().resumeCount()))
                 .checkpoint(checkpoint(state))
@@ -151,8 +156,12 @@ final class TaskStatus {
                 .decisionId(state.decision() == null ? null : state.decision().id())
                 .decision(decision(state.decision()))
                 .strategy(strategy(state.chosen()))
-                .conditions(conditions(Stream.concat(Stream.of(ClusterResolution.resolved(swarm.cluster()), accepted),
-                        Stream.concat(decided(state.decision()).stream(), Stream.of(complete(state), failed(state))))
+                .usage(usage(state.llm()))
+                .conditions(conditions(Stream
+                        .of(Stream.of(ClusterResolution.resolved(swarm.cluster()), accepted),
+                                decided(state.decision()).stream(),
+                                approval.stream(), Stream.of(complete(state), failed(state)))
+                        .flatMap(some -> some)
                         .toList()))
                 .build();
     }
@@ -180,6 +189,26 @@ final class TaskStatus {
                         said.getMessage()))
                 .orElseGet(() -> ConditionState.yes(ConditionCatalog.ACCEPTED, ConditionCatalog.SUBMITTED,
                         "It is in the ledger."));
+    }
+
+    private static @Nullable UsageStatus usage(@Nullable LlmState llm) {
+        return llm == null
+                ? null
+                : new UsageStatus(llm.usage().calls(), llm.usage().input(), llm.usage().cached(), llm.usage().output());
+    }
+
+    private Optional<ConditionState> approval(TaskState state) {
+        var calls = state.llm() == null || state.phase().terminal()
+                ? List.<LlmState.Approval>of()
+                : state.llm().approvals();
+        return calls.stream()
+                .findFirst()
+                .map(call -> ConditionState.yes(ConditionCatalog.INPUT_REQUIRED, ConditionCatalog.APPROVAL,
+                        "The model wants to call " + call.tool() + (call.arguments().length() <= SHOWN_ARGUMENTS
+                                ? " with " + call.arguments()
+                                : "; swarm task chat shows the long arguments")
+                                + ". Decide with: swarm task approve|reject " + task.getMetadata().getName() + " "
+                                + call.id()));
     }
 
     private static @Nullable StrategyStatus strategy(@Nullable ChosenStrategy chosen) {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.mesh.task;
 
+import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.Strategy;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
@@ -16,11 +17,10 @@ import java.util.function.Predicate;
 record UnsupportedFields(Predicate<SwarmTaskSpec> asked, String reason, String sentence, boolean planned) {
     private static final List<UnsupportedFields> ALL = List.of(
             unplanned(
-                    task -> task.executor() == SwarmTaskSpec.Executor.HTTP
-                            || task.executor() == SwarmTaskSpec.Executor.PLUGIN,
+                    task -> TaskSpecMapper.executors(task)
+                            .anyMatch(executor -> ExecutorType.of(executor.word()).isEmpty()),
                     "spec.executor: http and plugin are not planned; use shell, and call the service or the program in the script."),
-            missing(task -> task.executor() != null && ExecutorType.of(task.executor().word()).isEmpty(),
-                    "spec.executor: this release has only " + ExecutorType.allowed() + "."),
+
             unplanned(task -> task.subtasks().stream().anyMatch(subtask -> subtask.strategy() == Strategy.CONSENSUS),
                     "spec.subtasks[].strategy consensus is not planned; make that part a task of its own, with spec.strategy consensus."),
             missing(task -> task.environment().stream().anyMatch(variable -> variable.getValueFrom() != null),
@@ -40,6 +40,13 @@ record UnsupportedFields(Predicate<SwarmTaskSpec> asked, String reason, String s
 
     private static UnsupportedFields unplanned(Predicate<SwarmTaskSpec> asked, String sentence) {
         return new UnsupportedFields(asked, ConditionCatalog.NOT_AVAILABLE, sentence, false);
+    }
+
+    /** Condition Accepted of a task that needs a language model in a swarm without one. */
+    static Optional<ConditionState> missingModel(SwarmTaskSpec task, SwarmClusterSpec cluster) {
+        return Optional.of(ConditionState.no(ConditionCatalog.ACCEPTED, ConditionCatalog.INVALID,
+                "spec.executor is llm, but the SwarmCluster has no language model; set its spec.agentTemplate.llm, where {} runs a local one."))
+                .filter(_ -> TaskSpecMapper.usesLlm(task) && !cluster.usesLlm());
     }
 
     /** Why no later release will run the task either; empty: it may be worth waiting. */

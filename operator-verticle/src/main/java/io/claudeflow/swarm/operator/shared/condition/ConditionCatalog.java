@@ -40,6 +40,8 @@ public final class ConditionCatalog {
     public static final String CONSENSUS_READY = "ConsensusReady";
     public static final String VOLUMES_READY = "VolumesReady";
     public static final String LLM_READY = "LlmReady";
+    public static final String PROVIDERS_READY = "ProvidersReady";
+    public static final String INPUT_REQUIRED = "InputRequired";
 
     public static final String NOT_AVAILABLE = "NotAvailable";
     public static final String ALL_READY = "AllReady";
@@ -115,11 +117,14 @@ public final class ConditionCatalog {
     public static final String NODE_RESTART = "NodeRestart";
     public static final String EXHAUSTED = "Exhausted";
     public static final String AGENT_LOST = "AgentLost";
+    public static final String APPROVAL = "Approval";
+    public static final String BUDGET_SPENT = "BudgetSpent";
+    public static final String NO_ANSWER = "NoAnswer";
 
     /** Conditions that the mesh operator owns. */
     public static final Set<String> MESH_CONDITIONS = Set.of(HIVEMIND_READY,
             AGENTS_READY,
-            DRAINED, ENCRYPTION_READY, MODELS_READY, BACKUP_READY, RESTORED);
+            DRAINED, ENCRYPTION_READY, MODELS_READY, PROVIDERS_READY, BACKUP_READY, RESTORED);
 
     private static final String SECTION = "The section of the spec that the message names asks for something that this"
             + " release does not have. It does not hold Ready back.";
@@ -237,7 +242,20 @@ public final class ConditionCatalog {
             row(CLUSTER, VOLUMES_READY, "True", BOUND, "Every claim of spec.persistentVolumes has a volume."),
             row(CLUSTER, VOLUMES_READY, "False", NOT_BOUND,
                     "A claim is refused or has no volume, so the agents cannot start; the message says what to do."),
-            row(CLUSTER, LLM_READY, "False", NOT_AVAILABLE, SECTION),
+            row(CLUSTER, LLM_READY, "True", SERVING,
+                    "The neural service is ready, and ProvidersReady holds. It does not hold Ready back."),
+            row(CLUSTER, LLM_READY, "False", WAITING_FOR_NEURAL,
+                    "The neural service, which is the model gateway, has no ready pod."),
+            row(CLUSTER, LLM_READY, "False", POD_FAILED,
+                    "The pod of the local model does not work, for example because llama-server is not installed."),
+            row(CLUSTER, LLM_READY, "False", LOADING, "As for ProvidersReady."),
+            row(CLUSTER, LLM_READY, "False", INVALID,
+                    "A setting, a Secret or an endpoint cannot be used; the message says how to fix it."),
+            row(CLUSTER, PROVIDERS_READY, "True", SERVING,
+                    "The gateway has all keys, and the local model, if there is one, has loaded. Providers are not called to find out more."),
+            row(CLUSTER, PROVIDERS_READY, "False", LOADING,
+                    "The local model is being downloaded or loaded; the message has the progress, or why the download fails."),
+            row(CLUSTER, PROVIDERS_READY, "False", INVALID, "A Secret is missing, or an endpoint is not a URL."),
             row(AGENT, CLUSTER_RESOLVED, "True", RESOLVED, "A SwarmCluster has taken it."),
             row(AGENT, CLUSTER_RESOLVED, "False", NO_CLUSTER, "No SwarmCluster of the namespace can take it."),
             row(AGENT, CLUSTER_RESOLVED, "False", AMBIGUOUS, "Several could; spec.clusterRef has to name one."),
@@ -256,7 +274,8 @@ public final class ConditionCatalog {
             row(AGENT, NEURAL_READY, "False", MODEL_FAILED,
                     "A model does not load, is unknown, or has the name of another one."),
             row(AGENT, NEURAL_READY, "False", NO_NEURAL_SERVICE, "Its SwarmCluster has no neural service."),
-            row(AGENT, LLM_READY, "False", NOT_AVAILABLE, SECTION),
+            row(AGENT, LLM_READY, "False", INVALID,
+                    "Its spec.llm does not fit those of its SwarmCluster, so it has no language model."),
             row(TASK, CLUSTER_RESOLVED, "True", RESOLVED, "A SwarmCluster has taken it."),
             row(TASK, CLUSTER_RESOLVED, "False", NO_CLUSTER, "No SwarmCluster of the namespace can take it; it waits."),
             row(TASK, CLUSTER_RESOLVED, "False", AMBIGUOUS, "Several could; it waits until spec.clusterRef names one."),
@@ -278,11 +297,16 @@ public final class ConditionCatalog {
             row(TASK, DECIDED, "False", VOTING, "They are at work, or not all of them have answered."),
             row(TASK, DECIDED, "False", PROVISIONAL, "They have agreed, and that may still be vetoed."),
             row(TASK, DECIDED, "False", UNDECIDED, "They have not agreed; the message says how the votes fell."),
+            row(TASK, INPUT_REQUIRED, "True", APPROVAL,
+                    "A call of a tool waits for swarm task approve or reject. Otherwise the condition is absent."),
             row(TASK, COMPLETE, "True", COMPLETED, "It succeeded."),
             row(TASK, COMPLETE, "False", RUNNING, "It has not ended."),
             row(TASK, COMPLETE, "False", FAILED, "It ended otherwise."),
             row(TASK, COMPLETE, "False", CANCELLED, "It was cancelled."),
             row(TASK, FAILED, "True", EXIT_CODE, "The script's last attempt ended with another exit code than 0."),
+            row(TASK, FAILED, "True", BUDGET_SPENT, "Its budget of tokens or turns, or that of the swarm, is spent."),
+            row(TASK, FAILED, "True", NO_ANSWER,
+                    "The model cannot give an answer that fits, or a tool of the task does not exist."),
             row(TASK, FAILED, "True", TIMED_OUT, "The last attempt took longer than spec.timeout."),
             row(TASK, FAILED, "True", QUEUE_TIMEOUT, "No agent was free within spec.queueTimeout."),
             row(TASK, FAILED, "True", START_TIMEOUT, "No agent began it within spec.startTimeout."),

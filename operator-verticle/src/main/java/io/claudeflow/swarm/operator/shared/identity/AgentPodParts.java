@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.operator.shared.identity;
 
-import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.api.v1alpha1.pod.ResourcesSpec;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
@@ -47,14 +46,14 @@ public final class AgentPodParts {
         return env;
     }
 
-    /** Variables that are the same for all agents of a swarm: the tracing endpoint and the addresses of its services. */
+    /** Variables that are the same for all agents of a swarm: the tracing endpoint and the addresses of its services. The list is mutable. */
     public static List<EnvVar> shared(ClusterNames names, SwarmClusterSpec cluster, boolean secured) {
         var env = new ArrayList<>(PodParts.tracing(cluster));
         var scheme = secured ? "https://" : "http://";
         if (cluster.memoryOrDefault() != null) {
             env.add(PodParts.env(AgentVariables.MEMORY_URL, scheme + names.memoryApi()));
         }
-        if (NeuralSpec.served(cluster.neural())) {
+        if (cluster.servesNeural()) {
             env.add(PodParts.env(AgentVariables.NEURAL_URL, scheme + names.neuralApi()));
         }
         // Also while it is turned off: another variable would replace all agents.

@@ -86,6 +86,11 @@ public record ClusterNames(String namespace, String cluster) {
         return host(neural()) + ":" + MeshPorts.NEURAL;
     }
 
+    /** The StatefulSet and Service of the local language model. */
+    public String llm() {
+        return cluster + "-llm";
+    }
+
     /** The autoscaler's Deployment, Service and HorizontalPodAutoscaler. */
     public String autoscaler() {
         return cluster + "-autoscaler";

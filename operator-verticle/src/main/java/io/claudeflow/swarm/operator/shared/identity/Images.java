@@ -16,8 +16,7 @@ import java.util.stream.Stream;
  * @param pullPolicy of every container that the operators create
  */
 public record Images(String operator, String hivemind, String agent, String memoryGateway, String neural,
-        String neuralGpu, String autoscaler,
-        Map<MemoryBackend, String> memoryServers, String pullPolicy) {
+        String neuralGpu, String autoscaler, String llm, Map<MemoryBackend, String> memoryServers, String pullPolicy) {
     public static final String OPERATOR = "claudeflow/swarm-operator";
     public static final String HIVEMIND = "claudeflow/swarm-hivemind";
     public static final String AGENT = "claudeflow/swarm-agent";
@@ -25,12 +24,14 @@ public record Images(String operator, String hivemind, String agent, String memo
     public static final String NEURAL = "claudeflow/swarm-neural";
     public static final String NEURAL_GPU = "claudeflow/swarm-neural-gpu";
     public static final String AUTOSCALER = "claudeflow/swarm-autoscaler";
+    /** llama.cpp's own image, which runs the local language model. */
+    public static final String LLAMA_SERVER = "ghcr.io/ggml-org/llama.cpp:server-b9222";
     public static final String PULL_POLICY = "IfNotPresent";
 
     /** This project's images, tagged with the release, and the third-party images that belong to it. */
     public static Images ofRelease() {
         return new Images(tagged(OPERATOR), tagged(HIVEMIND), tagged(AGENT), tagged(MEMORY_GATEWAY), tagged(NEURAL),
-                tagged(NEURAL_GPU), tagged(AUTOSCALER),
+                tagged(NEURAL_GPU), tagged(AUTOSCALER), LLAMA_SERVER,
                 memoryServers((_, image) -> image), PULL_POLICY);
     }
 

@@ -13,6 +13,7 @@ public final class OperatorVariables {
     public static final String MEMORY_GATEWAY_IMAGE = "OPERATOR_MEMORY_GATEWAY_IMAGE";
     public static final String NEURAL_IMAGE = "OPERATOR_NEURAL_IMAGE";
     public static final String NEURAL_GPU_IMAGE = "OPERATOR_NEURAL_GPU_IMAGE";
+    public static final String LLM_IMAGE = "OPERATOR_LLM_IMAGE";
     public static final String AUTOSCALER_IMAGE = "OPERATOR_AUTOSCALER_IMAGE";
     public static final String PULL_POLICY = "OPERATOR_IMAGE_PULL_POLICY";
     /** {@code true} for the mesh operator of a swarm that was founded from a backup. */

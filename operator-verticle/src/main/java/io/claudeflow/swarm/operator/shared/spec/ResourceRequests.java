@@ -21,6 +21,8 @@ public record ResourceRequests(String cpu, String memory, @Nullable String stora
     public static final ResourceRequests AUTOSCALER = new ResourceRequests("50m", "128Mi", null);
     public static final ResourceRequests BACKUP = new ResourceRequests("20m", "128Mi", null);
     public static final ResourceRequests NEURAL = new ResourceRequests("50m", "256Mi", null);
+    /** The default model takes 1.8 GB, and its context about 1 GB. */
+    public static final ResourceRequests LLM = new ResourceRequests("250m", "3Gi", null);
     public static final ResourceRequests MEMORY_GATEWAY = new ResourceRequests("50m", "128Mi", null);
     private static final ResourceRequests SMALL_AGENT = new ResourceRequests("50m", "128Mi", null);
 

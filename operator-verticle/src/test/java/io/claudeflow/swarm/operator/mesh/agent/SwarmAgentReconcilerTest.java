@@ -37,7 +37,7 @@ class SwarmAgentReconcilerTest {
     private final SwarmAgentReconciler reconciler = new SwarmAgentReconciler(
             new SwarmAgentParts(swarm.id, Golden.IMAGES, swarm.clusters, swarm.agents,
                     new ReconcileTriggers<>("test"), swarm.ledger.ledgerState,
-                    swarm -> new ModelReport(swarm, List.of(), Map.of()), swarm.ledger.states,
+                    swarm -> new ModelReport(swarm, List.of(), Map.of(), null), swarm.ledger.states,
                     swarm.ledger.declarations, swarm.ledger.gate, swarm.ledger.podEnds,
                     swarm.ledger.drain, swarm.pacing, swarm.eventRecorder, swarm.clock),
             new Pods(), swarm.nanos::get);

@@ -44,7 +44,7 @@ class ModelReportTest {
         var bob = agent("bob", "u", models);
         var report = new ModelReport(CLUSTER,
                 ModelDeclarations.of(CLUSTER, List.of(bob, agent("ada", "u", "{name: own, path: /a}"))),
-                Map.of("shared", READY, "own", READY));
+                Map.of("shared", READY, "own", READY), null);
         assertEquals(reason, report.of(bob).reason());
         assertTrue(report.of(bob).message().contains(words), report.of(bob).message());
         assertTrue(report.ofCluster().orElseThrow().holds());

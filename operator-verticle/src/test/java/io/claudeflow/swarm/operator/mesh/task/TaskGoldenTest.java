@@ -15,7 +15,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Golden tests for a SwarmTask and its SwarmCluster: what is submitted to the ledger, or why nothing is. */
 class TaskGoldenTest {
-    private static final Images IMAGES = new Images("o", "h", "claudeflow/swarm-agent:1", "g", "n", "ng", "a", Map.of(),
+    private static final Images IMAGES = new Images("o", "h", "claudeflow/swarm-agent:1", "g", "n", "ng", "a", "l",
+            Map.of(),
             "IfNotPresent");
 
     @TestFactory

@@ -68,10 +68,33 @@ public record SwarmClusterSpec(
         @JsonPropertyDescription("Defaults for tasks that run as Jobs.") //
         @Nullable ExecutorSpec executor,
         @JsonPropertyDescription("Volumes mounted into every agent and Job; kept when the cluster is deleted.") //
-        @Size(max = 16) List<PersistentVolumeSpec> persistentVolumes) {
+        @Size(max = 16) List<PersistentVolumeSpec> persistentVolumes,
+        @JsonPropertyDescription("MCP servers whose tools tasks may use.") //
+        @Size(max = 32) List<ToolServerSpec> tools,
+        @JsonPropertyDescription("Limits of all calls of language models.") //
+        @Nullable BudgetSpec budget) {
     public SwarmClusterSpec {
         ringOrder = Absent.list(ringOrder);
+        tools = Absent.list(tools);
         persistentVolumes = Absent.list(persistentVolumes);
+    }
+
+    /**
+     * Leaves {@code tools} and {@code budget} unset.
+     *
+     * @deprecated use the constructor with all components
+     */
+    @Deprecated
+    public SwarmClusterSpec(Topology topology, @Nullable QueenMode queenMode, @Nullable Strategy strategy,
+            @Nullable BigDecimal consensusThreshold, @Nullable ConsensusSpec consensus, @Nullable Integer replicas,
+            List<String> ringOrder, @Nullable String drainTimeout, @Nullable ResourceProfile resourceProfile,
+            @Nullable HiveMindSpec hiveMind, @Nullable AutoscalingSpec autoscaling, @Nullable MemorySpec memory,
+            @Nullable NeuralSpec neural, @Nullable MonitoringSpec monitoring, @Nullable NetworkSpec network,
+            @Nullable AgentTemplateSpec agentTemplate, @Nullable ExecutorSpec executor,
+            List<PersistentVolumeSpec> persistentVolumes) {
+        this(topology, queenMode, strategy, consensusThreshold, consensus, replicas, ringOrder, drainTimeout,
+                resourceProfile, hiveMind, autoscaling, memory, neural, monitoring, network, agentTemplate, executor,
+                persistentVolumes, List.of(), null);
     }
 
     /** The shared memory; null: there is none. An explicit {@code hiveMind.enabled: true} brings a persistent Redis, for findings. */
@@ -80,6 +103,17 @@ public record SwarmClusterSpec(
                 ? new MemorySpec(MemorySpec.Backend.REDIS, null, null, true, null, null, null, null, null, null, null,
                         null)
                 : memory;
+    }
+
+    /** Whether the template or one of its types names a language model. */
+    public boolean usesLlm() {
+        return agentTemplate != null && (agentTemplate.llm() != null
+                || agentTemplate.types().values().stream().anyMatch(type -> type.llm() != null));
+    }
+
+    /** Whether the swarm has a neural service, for its own models or as the gateway to language models. */
+    public boolean servesNeural() {
+        return NeuralSpec.served(neural) || usesLlm();
     }
 
     /** The size of the resource requests of the swarm's own pods. */

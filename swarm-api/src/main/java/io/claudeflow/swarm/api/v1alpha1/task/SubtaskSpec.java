@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.claudeflow.swarm.api.v1alpha1.schema.Absent;
 import io.claudeflow.swarm.api.v1alpha1.schema.Patterns;
+import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
@@ -12,6 +14,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One step of a task. */
@@ -41,9 +44,25 @@ public record SubtaskSpec(
         @JsonPropertyDescription("Most of its items at once. Default: no limit.") //
         @Min(1) @Max(10_000) @Nullable Integer parallelism,
         @JsonPropertyDescription("Whether the task goes on when it fails. Default false.") //
-        @Nullable Boolean optional) {
+        @Nullable Boolean optional,
+        @JsonPropertyDescription("What does it, shell or llm. Default: the task's executor.") //
+        SwarmTaskSpec.@Nullable Executor executor,
+        @JsonPropertyDescription("JSON Schema that the model's answer has to fit. Default: any text.") //
+        @PreserveUnknownFields @SchemaFrom(type = Object.class) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Object> answer) {
     public SubtaskSpec {
         dependsOn = Absent.list(dependsOn);
         items = items == null ? null : List.copyOf(items);
+    }
+
+    /**
+     * Leaves {@code executor} and {@code answer} unset.
+     *
+     * @deprecated use the constructor with all components
+     */
+    @Deprecated
+    public SubtaskSpec(String name, String task, List<String> dependsOn, @Nullable String agentType,
+            @Nullable Strategy strategy, @Nullable String when, @Nullable List<String> items,
+            @Nullable Integer parallelism, @Nullable Boolean optional) {
+        this(name, task, dependsOn, agentType, strategy, when, items, parallelism, optional, null, null);
     }
 }

@@ -13,6 +13,8 @@ import io.claudeflow.swarm.api.v1alpha1.schema.Absent;
 import io.claudeflow.swarm.api.v1alpha1.schema.EnumWords;
 import io.claudeflow.swarm.api.v1alpha1.schema.Patterns;
 import io.claudeflow.swarm.api.v1alpha1.schema.PropertyValues;
+import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -50,7 +52,7 @@ public record SwarmTaskSpec(
         @JsonPropertyDescription("Name of the SwarmCluster in the same namespace. Default: the namespace's only"
                 + " one.") //
         @Size(min = 1, max = 253) @Nullable String clusterRef,
-        @JsonPropertyDescription("What does it. Default shell. This release does not have llm. http and plugin are not planned,"
+        @JsonPropertyDescription("What does it: shell runs a script, and llm gives a prompt to a language model. Default shell. http and plugin are not planned,"
                 + " and such a task fails at once.") //
         @Default("shell") @Nullable Executor executor,
         @JsonPropertyDescription("Where it runs: on an agent, as a Job, or as a Job only when it names an image,"
@@ -100,7 +102,7 @@ public record SwarmTaskSpec(
         @Nullable Boolean failFast,
         @JsonPropertyDescription("How agents vote on it, where it differs from the cluster's.") //
         @Nullable ConsensusSpec consensus,
-        @JsonPropertyDescription("Whether a new attempt starts from the last checkpoint. Default false.") //
+        @JsonPropertyDescription("Whether a new attempt starts from the last checkpoint. Default false, with executor llm true.") //
         @Nullable Boolean resume,
         @JsonPropertyDescription("What is kept of a running attempt. Default with resume: the files of the volume checkpoint.") //
         @Nullable CheckpointSpec checkpoint,
@@ -128,7 +130,15 @@ public record SwarmTaskSpec(
         @JsonPropertyDescription("Seconds after its end at which the task is deleted. Default: never.") //
         @Min(0) @Max(Integer.MAX_VALUE) @Nullable Integer ttlSecondsAfterFinished,
         @JsonPropertyDescription("Where the result goes.") //
-        @Nullable ResultSpec result) {
+        @Nullable ResultSpec result,
+        @JsonPropertyDescription("Tools that the model may use: shell, memory, findings, agents, tasks, or names from the SwarmCluster's tools.") //
+        @Size(max = 32) List<@Size(min = 1, max = 24) String> tools,
+        @JsonPropertyDescription("Tools that run only after a person has approved the call: a name from tools, or SERVER.TOOL.") //
+        @Size(max = 32) List<@Size(min = 1, max = 160) String> approve,
+        @JsonPropertyDescription("JSON Schema that the model's answer has to fit. Default: any text.") //
+        @PreserveUnknownFields @SchemaFrom(type = Object.class) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Object> answer,
+        @JsonPropertyDescription("Limits of its calls of language models.") //
+        @Nullable TaskBudgetSpec budget) {
     public SwarmTaskSpec {
         requiredCapabilities = Absent.list(requiredCapabilities);
         parameters = Absent.map(parameters);
@@ -138,6 +148,32 @@ public record SwarmTaskSpec(
         persistentVolumes = Absent.list(persistentVolumes);
         nodeSelector = Absent.map(nodeSelector);
         tolerations = Absent.list(tolerations);
+        tools = Absent.list(tools);
+        approve = Absent.list(approve);
+    }
+
+    /**
+     * Leaves the fields for language models unset.
+     *
+     * @deprecated use the constructor with all components
+     */
+    @Deprecated
+    public SwarmTaskSpec(@Nullable String task, @Nullable String clusterRef, @Nullable Executor executor,
+            @Nullable Execution execution, @Nullable Strategy strategy, @Nullable IntOrString priority,
+            @Nullable String timeout, @Nullable String queueTimeout, @Nullable String startTimeout,
+            @Nullable String heartbeatTimeout, @Nullable String deadline, @Nullable RetriesSpec retries,
+            List<String> requiredCapabilities, @Nullable String agentType, @Nullable AgentSelector agentSelector,
+            Map<String, String> parameters, List<EnvVar> environment, List<SecretMount> secrets,
+            List<SubtaskSpec> subtasks, @Nullable Boolean failFast, @Nullable ConsensusSpec consensus,
+            @Nullable Boolean resume, @Nullable CheckpointSpec checkpoint, List<PersistentVolumeSpec> persistentVolumes,
+            @Nullable String executorImage, @Nullable ExecutorRuntime executorRuntime, Map<String, String> nodeSelector,
+            List<Toleration> tolerations, @Nullable ResourcesSpec resources, @Nullable Boolean suspend,
+            @Nullable Boolean cancel, @Nullable Integer ttlSecondsAfterFinished, @Nullable ResultSpec result) {
+        this(task, clusterRef, executor, execution, strategy, priority, timeout, queueTimeout, startTimeout,
+                heartbeatTimeout, deadline, retries, requiredCapabilities, agentType, agentSelector, parameters,
+                environment, secrets, subtasks, failFast, consensus, resume, checkpoint, persistentVolumes,
+                executorImage, executorRuntime, nodeSelector, tolerations, resources, suspend, cancel,
+                ttlSecondsAfterFinished, result, List.of(), List.of(), null, null);
     }
 
     /** What carries out a task. */

@@ -64,11 +64,32 @@ public record SwarmTaskStatus(
         @JsonPropertyDescription("Where each subtask stands, in the order of the spec.") //
         List<SubtaskStatus> subtasks,
         @JsonPropertyDescription("What holds, by type.") //
-        List<Condition> conditions) {
+        List<Condition> conditions,
+        @JsonPropertyDescription("What it has used of language models.") //
+        @Nullable UsageStatus usage) {
     public SwarmTaskStatus {
         assignedAgents = Absent.list(assignedAgents);
         subtasks = Absent.list(subtasks);
         conditions = Absent.list(conditions);
+    }
+
+    /**
+     * Leaves {@code usage} unset.
+     *
+     * @deprecated use {@link #builder()}
+     */
+    @Deprecated
+    public SwarmTaskStatus(@Nullable Phase phase, @Nullable Long observedGeneration, @Nullable String clusterUid,
+            @Nullable Integer attempts, List<String> assignedAgents, @Nullable String placedBy,
+            @Nullable Integer progress, @Nullable String message, @Nullable Integer exitCode, @Nullable String result,
+            @Nullable Boolean resultTruncated, @Nullable String startedAt, @Nullable String finishedAt,
+            @Nullable String duration, @Nullable Integer resumeCount, @Nullable CheckpointStatus checkpoint,
+            @Nullable String lostWork, @Nullable String decisionId, @Nullable DecisionStatus decision,
+            @Nullable StrategyStatus strategy, @Nullable String traceId, @Nullable String jobName,
+            List<SubtaskStatus> subtasks, List<Condition> conditions) {
+        this(phase, observedGeneration, clusterUid, attempts, assignedAgents, placedBy, progress, message, exitCode,
+                result, resultTruncated, startedAt, finishedAt, duration, resumeCount, checkpoint, lostWork, decisionId,
+                decision, strategy, traceId, jobName, subtasks, conditions, null);
     }
 
     /**
@@ -87,7 +108,7 @@ public record SwarmTaskStatus(
             List<SubtaskStatus> subtasks, List<Condition> conditions) {
         this(phase, observedGeneration, clusterUid, attempts, assignedAgents, null, progress, message, exitCode, result,
                 resultTruncated, startedAt, finishedAt, duration, resumeCount, checkpoint, lostWork, decisionId,
-                decision, strategy, traceId, jobName, subtasks, conditions);
+                decision, strategy, traceId, jobName, subtasks, conditions, null);
     }
 
     /** An empty builder. */
@@ -188,6 +209,7 @@ public record SwarmTaskStatus(
         private @Nullable String jobName;
         private List<SubtaskStatus> subtasks = List.of();
         private List<Condition> conditions = List.of();
+        private @Nullable UsageStatus usage;
 
         private Builder() {}
 
@@ -216,6 +238,7 @@ public record SwarmTaskStatus(
             jobName = from.jobName;
             subtasks = from.subtasks;
             conditions = from.conditions;
+            usage = from.usage;
         }
 
         public Builder phase(@Nullable Phase value) {
@@ -338,11 +361,17 @@ public record SwarmTaskStatus(
             return this;
         }
 
+        public Builder usage(@Nullable UsageStatus value) {
+            usage = value;
+            return this;
+        }
+
         public SwarmTaskStatus build() {
             return new SwarmTaskStatus(phase, observedGeneration, clusterUid, attempts, assignedAgents, placedBy,
                     progress,
                     message, exitCode, result, resultTruncated, startedAt, finishedAt, duration, resumeCount,
-                    checkpoint, lostWork, decisionId, decision, strategy, traceId, jobName, subtasks, conditions);
+                    checkpoint, lostWork, decisionId, decision, strategy, traceId, jobName, subtasks, conditions,
+                    usage);
         }
     }
 }

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.operator.mesh.adapter.bus;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.BackupStatus;
-import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
@@ -97,7 +96,7 @@ public final class BackupSync implements AutoCloseable {
         if (now.getSpec().memoryOrDefault() != null) {
             parts.add(BackupPart.MEMORY);
         }
-        if (NeuralSpec.served(now.getSpec().neural())) {
+        if (now.getSpec().servesNeural()) {
             parts.add(BackupPart.MODELS);
         }
         return new BackupOrder(swarm.clusterUid(), parts,

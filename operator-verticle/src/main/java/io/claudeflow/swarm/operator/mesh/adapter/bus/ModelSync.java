@@ -2,7 +2,6 @@ package io.claudeflow.swarm.operator.mesh.adapter.bus;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
-import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
@@ -47,6 +46,7 @@ public final class ModelSync implements AutoCloseable {
     private final Runnable changed;
     private final SyncLoop loop = new SyncLoop(this::round);
     private volatile Answer last = new Answer(List.of(), Map.of());
+    private volatile NeuralReply.@Nullable ModelStatus providers;
     private Bus.@Nullable Registration subscription;
 
     private record Answer(List<DeclaredModel> declared, Map<String, NeuralReply.ModelStatus> states) {}
@@ -88,7 +88,7 @@ public final class ModelSync implements AutoCloseable {
                     .forEach(model -> states.put(model.name(),
                             new NeuralReply.ModelStatus(NeuralReply.ModelState.LOADING, "")));
         }
-        return new ModelReport(cluster, wanted, answer.states().isEmpty() ? Map.of() : states);
+        return new ModelReport(cluster, wanted, answer.states().isEmpty() ? Map.of() : states, providers);
     }
 
     private void heard(NeuralEvent event) {
@@ -97,6 +97,12 @@ public final class ModelSync implements AutoCloseable {
         }
         switch (event) {
             case NeuralEvent.ModelsChanged _ -> loop.wake();
+            case NeuralEvent.ProviderStatus(_, var status) -> {
+                if (!status.equals(providers)) {
+                    providers = status;
+                    changed.run();
+                }
+            }
             case NeuralEvent.LoadAnomaly found -> threads.newThread(() -> record(found)).start();
         }
     }
@@ -111,7 +117,7 @@ public final class ModelSync implements AutoCloseable {
 
     private Optional<SwarmCluster> cluster() {
         return clusters.get(swarm.namespace(), swarm.cluster())
-                .filter(cluster -> NeuralSpec.served(cluster.getSpec().neural()));
+                .filter(cluster -> cluster.getSpec().servesNeural());
     }
 
     private Duration round() {

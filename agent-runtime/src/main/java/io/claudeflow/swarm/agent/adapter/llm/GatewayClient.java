@@ -1,0 +1,152 @@
+package io.claudeflow.swarm.agent.adapter.llm;
+
+import io.claudeflow.swarm.agent.executor.llm.Gateway;
+import io.claudeflow.swarm.agent.llm.JsonValues;
+import io.claudeflow.swarm.agent.llm.Model;
+import io.claudeflow.swarm.agent.script.GatewayRun;
+import io.claudeflow.swarm.agent.session.TokenFile;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.retry.Backoff;
+import io.claudeflow.swarm.kit.tls.Certificates;
+import io.claudeflow.swarm.kit.trace.TraceContext;
+import io.claudeflow.swarm.mesh.llm.AgentModel;
+import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Sends requests to the model gateway with the agent's token. Used on the agent's context. */
+public final class GatewayClient implements Gateway {
+    /** How long a request waits for a gateway that restarts. */
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+    private static final int CONNECT_MILLIS = 2_000;
+    private static final int CONNECTIONS = 1_024;
+
+    private final Vertx vertx;
+    private final HttpClient client;
+    private final String url;
+    private final AgentModel.Choice choice;
+    private final TokenFile token;
+
+    /** See {@link Gateway#exchange}. */
+    record Request(GatewayRun run, HttpMethod method, String uri, MultiMap headers, Buffer body, boolean repeatable,
+            Future<Void> abandoned) {}
+
+    public GatewayClient(Vertx vertx, String url, AgentModel.Choice choice, Certificates certificates,
+            TokenFile token) {
+        this.vertx = vertx;
+        this.url = url;
+        this.choice = choice;
+        this.token = token;
+        client = vertx.createHttpClient(
+                certificates.usedBy(new HttpClientOptions().setConnectTimeout(CONNECT_MILLIS).setTcpKeepAlive(true)),
+                new PoolOptions().setHttp1MaxSize(CONNECTIONS));
+    }
+
+    @Override
+    public Future<Model.Answer> exchange(GatewayRun run, String path, @Nullable String body, boolean repeatable,
+            Future<Void> abandoned) {
+        var request = new Request(run, body == null ? HttpMethod.GET : HttpMethod.POST, path,
+                MultiMap.caseInsensitiveMultiMap(),
+                Buffer.buffer(Objects.toString(body, "")), repeatable, abandoned);
+        return send(request, response -> response.body()
+                .map(whole -> new Model.Answer(response.statusCode(), whole.toString(),
+                        Double.parseDouble(
+                                Objects.requireNonNullElse(response.getHeader(GatewayProtocol.SPENT), "0")))));
+    }
+
+    /** @param reader gets the response; the request is repeated if it fails with anything but a SwarmException */
+    <T> Future<T> send(Request request, Function<HttpClientResponse, Future<T>> reader) {
+        var exchange = new Exchange<>(request, reader);
+        request.abandoned().onComplete(_ -> exchange.abandon());
+        return request.run().waiting(() -> {
+            exchange.attempt();
+            return exchange.result.future();
+        });
+    }
+
+    private final class Exchange<T> {
+        private final Request request;
+        private final Function<HttpClientResponse, Future<T>> reader;
+        private final Promise<T> result = Promise.promise();
+        private final Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+        private Duration paused = Duration.ZERO;
+        private @Nullable HttpClientRequest sent;
+
+        Exchange(Request request, Function<HttpClientResponse, Future<T>> reader) {
+            this.request = request;
+            this.reader = reader;
+        }
+
+        void abandon() {
+            var open = sent;
+            if (result.tryFail(new SwarmException(ErrorCode.REQUEST_TIMEOUT, "the caller has left")) && open != null) {
+                var _ = open.reset();
+            }
+        }
+
+        void attempt() {
+            sent = null;
+            token.read()
+                    .compose(secret -> client.request(new RequestOptions().setMethod(request.method())
+                            .setAbsoluteURI(url + request.uri())
+                            .setHeaders(MultiMap.caseInsensitiveMultiMap().addAll(request.headers()))
+                            .putHeader("Authorization", "Bearer " + secret)
+                            .putHeader(TraceContext.HEADER, request.run().traceparent())
+                            .putHeader(GatewayProtocol.RUN,
+                                    new GatewayProtocol.Run(request.run().step(), choice).header())))
+                    .compose(opened -> {
+                        if (result.future().isComplete()) {
+                            return opened.reset().compose(_ -> result.future());
+                        }
+                        sent = opened;
+                        return opened.send(request.body()).compose(this::answered);
+                    })
+                    .onComplete(result::tryComplete, this::failed);
+        }
+
+        private Future<T> answered(HttpClientResponse response) {
+            if (!"true".equals(response.getHeader(GatewayProtocol.SHOULD_RETRY))) {
+                return reader.apply(response);
+            }
+            return response.body().compose(body -> {
+                // The gateway has done nothing.
+                sent = null;
+                return Future.failedFuture(JsonValues.errorMessage(body.toString()));
+            });
+        }
+
+        private void failed(Throwable cause) {
+            if (result.future().isComplete() || cause instanceof SwarmException) {
+                result.tryFail(cause);
+            } else if (sent != null && !request.repeatable()) {
+                result.fail(new SwarmException(ErrorCode.INDETERMINATE,
+                        "the connection to the gateway broke, so it is unknown whether the call had its effect; check that before you repeat it"));
+            } else if (paused.compareTo(PATIENCE) > 0) {
+                result.fail(new SwarmException(GatewayProtocol.UPSTREAM_FAILED,
+                        "the model gateway in the neural service is not available: " + cause.getMessage()
+                                + "; see: swarm status"));
+            } else {
+                long pause = backoff.nextJittered();
+                paused = paused.plusMillis(pause);
+                vertx.setTimer(pause, _ -> attempt());
+            }
+        }
+    }
+}

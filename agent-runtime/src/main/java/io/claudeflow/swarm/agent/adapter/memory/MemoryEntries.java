@@ -1,0 +1,60 @@
+package io.claudeflow.swarm.agent.adapter.memory;
+
+import io.claudeflow.swarm.agent.executor.llm.SharedEntries;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.http.HttpReply;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Entries of the shared memory over its HTTP API. */
+public final class MemoryEntries implements SharedEntries {
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    private static final Map<String, String> TEXT = Map.of(HttpReply.CONTENT_TYPE, "text/plain; charset=utf-8");
+
+    private final MemoryClient memory;
+
+    public MemoryEntries(MemoryClient memory) {
+        this.memory = memory;
+    }
+
+    @Override
+    public Future<String> read(String key) {
+        return send(HttpMethod.GET, key, Map.of(), "");
+    }
+
+    @Override
+    public Future<Void> write(String key, String text) {
+        return send(HttpMethod.PUT, key, TEXT, text).mapEmpty();
+    }
+
+    @Override
+    public Future<String> list(String namespace) {
+        return read(namespace);
+    }
+
+    @Override
+    public Future<Void> archive(String key, String text) {
+        return send(HttpMethod.PUT, key,
+                Map.of("Swarm-Type", "conversation", "Swarm-Ttl", String.valueOf(MemoryResults.KEPT.toSeconds())), text)
+                .mapEmpty();
+    }
+
+    private Future<String> send(HttpMethod method, String key, Map<String, String> headers, String text) {
+        var path = Stream.of(key.split("/", -1))
+                .map(segment -> URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20"))
+                .collect(Collectors.joining("/", "/v1/memory/", ""));
+        return memory.send(method, path, headers, Buffer.buffer(text), DEADLINE)
+                .compose(reply -> reply.succeeded()
+                        ? Future.succeededFuture(reply.body().toString())
+                        : Future.failedFuture(new SwarmException(ErrorCode.INVALID,
+                                "the memory answered " + reply.status() + " " + reply.body())));
+    }
+}

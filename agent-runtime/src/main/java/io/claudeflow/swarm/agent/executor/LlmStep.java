@@ -1,0 +1,15 @@
+package io.claudeflow.swarm.agent.executor;
+
+import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
+import io.claudeflow.swarm.agent.script.ScriptCalls;
+import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
+import io.vertx.core.Future;
+import java.util.function.Function;
+
+/**
+ * What the executor llm needs beyond a {@link StepRequest}. Used on the agent's context.
+ *
+ * @param calls the same that a script can request
+ * @param checkpoint completes when the ledger has the data; the step's own shell commands cannot take checkpoints
+ */
+public record LlmStep(LlmWork work, ScriptCalls calls, Function<CheckpointData, Future<Long>> checkpoint) {}

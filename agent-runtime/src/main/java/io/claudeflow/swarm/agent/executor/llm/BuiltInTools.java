@@ -1,0 +1,192 @@
+package io.claudeflow.swarm.agent.executor.llm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.agent.executor.LlmStep;
+import io.claudeflow.swarm.agent.llm.NoAnswerException;
+import io.claudeflow.swarm.agent.llm.Tool;
+import io.claudeflow.swarm.agent.script.Submission;
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.agent.v1.Colleague;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
+import io.claudeflow.swarm.mesh.llm.LlmSettings;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The tools that every agent has, in the groups that a task names. */
+final class BuiltInTools {
+    static final String SHELL = "shell";
+    static final Set<String> GROUPS = Set.of(SHELL, "memory", "findings", LlmSettings.AGENTS, LlmSettings.TASKS);
+    private static final int RECALLED = 5;
+    private static final int MOST_TASKS = 16;
+
+    private final ContextCalls agent;
+    private final LlmStep step;
+    private final @Nullable SharedEntries memory;
+    private final ShellTool shell;
+
+    BuiltInTools(ContextCalls agent, LlmStep step, @Nullable SharedEntries memory, ShellTool shell) {
+        this.agent = agent;
+        this.step = step;
+        this.memory = memory;
+        this.shell = shell;
+    }
+
+    /** Throws NoAnswerException if the swarm lacks what the group needs. */
+    List<Tool> of(String group) {
+        return switch (group) {
+            case SHELL -> List.of(
+                    tool(SHELL, "Runs a bash command, and returns its output. Files stay for later commands.", false,
+                            texts("command"), arguments -> shell.run(arguments.path("command").asText())));
+            case LlmSettings.AGENTS ->
+                List.of(tool("ask_agent", "Asks another agent, and returns its answer. The agents are: " + colleagues(),
+                        false, texts("agent", "question"),
+                        arguments -> ask(arguments.path("agent").asText(), arguments.path("question").asText())));
+            case LlmSettings.TASKS -> List.of(runTasks());
+            case "findings" -> {
+                var _ = memory(group);
+                yield findings();
+            }
+            default -> Stream.concat(entries(memory(group)).stream(), findings().stream()).toList();
+        };
+    }
+
+    private SharedEntries memory(String group) {
+        if (memory == null) {
+            throw new NoAnswerException(
+                    "tools: " + group + " needs a shared memory; give the SwarmCluster spec.memory");
+        }
+        return memory;
+    }
+
+    private List<Tool> entries(SharedEntries entries) {
+        return List.of(
+                tool("read_memory",
+                        "Reads an entry of the memory that all agents share. A key has the form namespace/name.", true,
+                        texts("key"),
+                        arguments -> text(() -> entries.read(arguments.path("key").asText()))),
+                tool("list_memory", "Lists the entries in a namespace of the shared memory.", true, texts("namespace"),
+                        arguments -> text(() -> entries.list(arguments.path("namespace").asText()))),
+                tool("write_memory", "Writes an entry of the shared memory. A key has the form namespace/name.", false,
+                        texts("key", "text"),
+                        arguments -> text(
+                                () -> entries.write(arguments.path("key").asText(), arguments.path("text").asText())
+                                        .map("Written."))));
+    }
+
+    private List<Tool> findings() {
+        var calls = step.calls();
+        var review = texts("id", "verdict", "reason");
+        review.withObject("/properties/verdict").putArray("enum").add("confirm").add("dispute");
+        return List.of(
+                tool("recall_findings", "Searches what the agents of this swarm have found out.", true, texts("query"),
+                        arguments -> text(() -> calls
+                                .knowing(knowledge -> knowledge.recall(arguments.path("query").asText(), RECALLED))
+                                .map(found -> Json.write(found.findings())))),
+                tool("share_finding", "Shares one fact that you have found out with all agents. Name its source.",
+                        false, texts("text"),
+                        arguments -> text(() -> calls
+                                .knowing(knowledge -> knowledge.learn(arguments.path("text").asText(), List.of()))
+                                .map(id -> "Shared with the id " + id + "."))),
+                tool("review_finding", "Confirms or disputes the finding of another agent.", false, review,
+                        arguments -> text(
+                                () -> calls.knowing(knowledge -> knowledge.review(arguments.path("id").asText(),
+                                        arguments.path("verdict").asText(), arguments.path("reason").asText())))));
+    }
+
+    private Tool runTasks() {
+        var task = texts("task");
+        task.withObject("/properties/agentType").put("type", "string");
+        var schema = JsonNodeFactory.instance.objectNode().put("type", "object");
+        schema.putArray("required").add("tasks");
+        schema.withObject("/properties/tasks")
+                .put("type", "array")
+                .put("minItems", 1)
+                .put("maxItems", MOST_TASKS)
+                .set("items", task);
+        return tool("run_tasks",
+                "Lets other agents do independent tasks in parallel, and returns their results. They see only the text of"
+                        + " their task. The agents are: " + colleagues(),
+                false, schema, arguments -> submitAll(arguments.path("tasks")));
+    }
+
+    private Tool.Result submitAll(JsonNode tasks) {
+        var types = step.work()
+                .getColleaguesList()
+                .stream()
+                .map(Colleague::getType)
+                .collect(Collectors.toCollection(TreeSet::new));
+        // A task for a type that no agent has would wait for ever.
+        tasks.findValuesAsText("agentType")
+                .stream()
+                .filter(type -> !type.isEmpty() && !types.contains(type))
+                .findFirst()
+                .ifPresent(type -> {
+                    throw new SwarmException(ErrorCode.INVALID, "No task was submitted, because no agent has the type "
+                            + type + ". The types are: " + types);
+                });
+        return new Tool.Submitted(tasks.valueStream()
+                .map(task -> submit(task.path("task").asText(), task.path("agentType").asText(), ""))
+                .toList());
+    }
+
+    private Tool.Result ask(String name, String question) {
+        var colleague = step.work()
+                .getColleaguesList()
+                .stream()
+                .filter(one -> one.getName().equals(name) || one.getName().endsWith("-" + name)
+                        || one.getType().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND,
+                        "There is no such agent. The agents are: " + colleagues()));
+        return new Tool.Submitted(List.of(submit(question, "", colleague.getName())));
+    }
+
+    private String submit(String prompt, String type, String name) {
+        return agent.await(() -> step.calls()
+                .submit(new Submission("", prompt, Map.of(), OptionalInt.empty(), type, List.of(), ExecutorType.LLM,
+                        name)));
+    }
+
+    private String colleagues() {
+        return step.work()
+                .getColleaguesList()
+                .stream()
+                .map(one -> one.getName() + " ("
+                        + String.join(", ",
+                                Stream.concat(Stream.of(one.getType()), one.getSpecializationList().stream()).toList())
+                        + ")")
+                .collect(Collectors.joining("; "));
+    }
+
+    private Tool.Result text(Supplier<Future<String>> call) {
+        return new Tool.Output(agent.await(call), false);
+    }
+
+    private static Tool tool(String name, String description, boolean repeatable, JsonNode schema,
+            Function<JsonNode, Tool.Result> action) {
+        return new Tool(name, description, schema, repeatable, false, action);
+    }
+
+    /** The schema of an object with these required texts. */
+    private static ObjectNode texts(String... names) {
+        var schema = JsonNodeFactory.instance.objectNode().put("type", "object");
+        for (var name : names) {
+            schema.withObjectProperty("properties").putObject(name).put("type", "string");
+            schema.withArrayProperty("required").add(name);
+        }
+        return schema;
+    }
+}

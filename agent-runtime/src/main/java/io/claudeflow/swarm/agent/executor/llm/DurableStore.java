@@ -1,0 +1,83 @@
+package io.claudeflow.swarm.agent.executor.llm;
+
+import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
+import io.claudeflow.swarm.agent.executor.LlmStep;
+import io.claudeflow.swarm.agent.llm.ConversationStore;
+import io.claudeflow.swarm.agent.llm.NoAnswerException;
+import io.claudeflow.swarm.agent.result.ResultStore;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps a conversation in the step's checkpoints and, as long results are kept, in the shared memory. It waits while they are away. */
+final class DurableStore implements ConversationStore {
+    private static final long PAUSE_MILLIS = 1_000;
+
+    private final Vertx vertx;
+    private final ContextCalls agent;
+    private final LlmStep step;
+    private final @Nullable ResultStore parts;
+    private final Consumer<String> log;
+
+    DurableStore(Vertx vertx, ContextCalls agent, LlmStep step, @Nullable ResultStore parts, Consumer<String> log) {
+        this.vertx = vertx;
+        this.agent = agent;
+        this.step = step;
+        this.parts = parts;
+        this.log = log;
+    }
+
+    @Override
+    public void checkpoint(String json) {
+        var _ = agent.await(() -> step.checkpoint().apply(CheckpointData.of(json.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    @Override
+    public boolean keep(String name, String json) {
+        var memory = parts;
+        try {
+            return memory != null
+                    && patiently(() -> memory.keep(name, json.getBytes(StandardCharsets.UTF_8)).map(true));
+        } catch (SwarmException e) {
+            log.accept("the shared memory does not take the conversation: " + e.getMessage());
+            return false;
+        }
+    }
+
+    @Override
+    public String read(String name) {
+        var memory = parts;
+        if (memory == null) {
+            throw new NoAnswerException(
+                    "the beginning of the conversation was in the shared memory, which the swarm no longer has");
+        }
+        try {
+            return new String(patiently(() -> memory.read(name)), StandardCharsets.UTF_8);
+        } catch (SwarmException e) {
+            throw new NoAnswerException(
+                    "the beginning of the conversation is no longer in the shared memory, which keeps it for 7 days: "
+                            + e.getMessage());
+        }
+    }
+
+    private <T> T patiently(Supplier<Future<T>> call) {
+        for (boolean first = true;; first = false) {
+            try {
+                return agent.await(call);
+            } catch (SwarmException e) {
+                if (!e.code().equals(ErrorCode.UNAVAILABLE)) {
+                    throw e;
+                }
+                if (first) {
+                    log.accept("the conversation waits for the shared memory: " + e.getMessage());
+                }
+                agent.await(() -> vertx.timer(PAUSE_MILLIS));
+            }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.claudeflow.swarm.agent.executor.llm;
+
+import io.claudeflow.swarm.agent.executor.StepExecutor;
+import io.claudeflow.swarm.agent.executor.StepListener;
+import io.claudeflow.swarm.agent.executor.StepOutcome;
+import io.claudeflow.swarm.agent.executor.StepRequest;
+import io.claudeflow.swarm.agent.executor.StepRun;
+import io.claudeflow.swarm.agent.executor.shell.ShellConfig;
+import io.claudeflow.swarm.agent.llm.Schemas;
+import io.claudeflow.swarm.agent.result.ResultStore;
+import io.claudeflow.swarm.mesh.llm.AgentModel;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the steps whose script is a prompt. */
+public final class LlmExecutor implements StepExecutor {
+    public static final String NO_MODEL = "this agent has no language model; give its SwarmCluster spec.agentTemplate.llm, or see the agent's condition LlmReady";
+
+    private final @Nullable Parts parts;
+
+    /** What all conversations of an agent share. The stores are null if the swarm has no shared memory. */
+    public record Parts(Vertx vertx, AgentModel model, Gateway gateway, Schemas schemas, StepExecutor shell,
+            ShellConfig shellConfig,
+            @Nullable ResultStore results, @Nullable SharedEntries entries) {}
+
+    /** @param parts null: the agent has no language model */
+    public LlmExecutor(@Nullable Parts parts) {
+        this.parts = parts;
+    }
+
+    @Override
+    public StepRun start(StepRequest request, StepListener listener) {
+        var step = request.llm();
+        return parts == null || step == null
+                ? new Refused(Future.succeededFuture(StepOutcome.notStarted(NO_MODEL)))
+                : new LlmRun(parts, request, step, listener).start();
+    }
+
+    private record Refused(Future<StepOutcome> outcome) implements StepRun {
+        @Override
+        public void cancel(String reason, Duration grace) {
+            // It has ended already.
+        }
+
+        @Override
+        public void kill(String reason) {
+            // It has ended already.
+        }
+    }
+}

@@ -1,0 +1,232 @@
+package io.claudeflow.swarm.agent.executor.llm;
+
+import io.claudeflow.swarm.agent.executor.EarlierResult;
+import io.claudeflow.swarm.agent.executor.LlmStep;
+import io.claudeflow.swarm.agent.executor.StepListener;
+import io.claudeflow.swarm.agent.executor.StepLog;
+import io.claudeflow.swarm.agent.executor.StepOutcome;
+import io.claudeflow.swarm.agent.executor.StepRequest;
+import io.claudeflow.swarm.agent.executor.StepRun;
+import io.claudeflow.swarm.agent.llm.Assignment;
+import io.claudeflow.swarm.agent.llm.Conversation;
+import io.claudeflow.swarm.agent.llm.ConversationLoop;
+import io.claudeflow.swarm.agent.llm.ConversationPart;
+import io.claudeflow.swarm.agent.llm.Entry;
+import io.claudeflow.swarm.agent.llm.JsonValues;
+import io.claudeflow.swarm.agent.llm.Model;
+import io.claudeflow.swarm.agent.llm.NoAnswerException;
+import io.claudeflow.swarm.agent.llm.Prompts;
+import io.claudeflow.swarm.agent.llm.Transcript;
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.agent.AgentVariables;
+import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
+import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One attempt of a conversation, on a virtual thread. */
+final class LlmRun implements StepRun {
+    private static final Logger LOG = LoggerFactory.getLogger(LlmRun.class);
+    private static final int LOGGED_CHARS = 300;
+    private static final int HASH_DIGITS = 16;
+
+    private final LlmExecutor.Parts parts;
+    private final StepRequest request;
+    private final LlmStep step;
+    private final StepListener listener;
+    private final ContextCalls agent;
+    private final Promise<StepOutcome> outcome = Promise.promise();
+    private final long begin = System.nanoTime();
+    private final Transcript transcript = new Transcript();
+    private volatile @Nullable ShellTool shell;
+    private volatile @Nullable String checkpoint;
+    private int turn;
+
+    /** Call it on the agent's context. */
+    LlmRun(LlmExecutor.Parts parts, StepRequest request, LlmStep step, StepListener listener) {
+        this.parts = parts;
+        this.request = request;
+        this.step = step;
+        this.listener = listener;
+        agent = new ContextCalls(parts.vertx().getOrCreateContext());
+    }
+
+    LlmRun start() {
+        var limit = request.limits().run();
+        if (limit != null) {
+            long timer = parts.vertx()
+                    .setTimer(limit.toMillis(),
+                            _ -> agent.stop(ended(StepOutcome.End.TIMED_OUT,
+                                    "it ran longer than its timeout of " + Durations.format(limit))));
+            outcome.future().onComplete(_ -> parts.vertx().cancelTimer(timer));
+        }
+        Thread.ofVirtual().name("llm-" + request.task() + "-" + request.attempt()).start(() -> {
+            var ended = run();
+            agent.run(() -> cleanUp().onComplete(_ -> outcome.complete(ended)));
+        });
+        return this;
+    }
+
+    private StepOutcome run() {
+        try {
+            return switch (converse()) {
+                case ConversationLoop.Answered(var text) ->
+                    new StepOutcome(StepOutcome.End.SUCCEEDED, 0, text, false, duration(), "");
+                case ConversationLoop.Paused(var pause) ->
+                    new StepOutcome(StepOutcome.End.PAUSED, -1, "", false, duration(), "", pause);
+            };
+        } catch (IOException e) {
+            return StepOutcome.notStarted("the last checkpoint could not be restored: " + e);
+        } catch (NoAnswerException e) {
+            return ended(StepOutcome.End.NO_ANSWER, e.getMessage());
+        } catch (SwarmException e) {
+            return agent.stopped()
+                    .orElseGet(
+                            () -> ended(e.code().equals(GatewayProtocol.BUDGET_SPENT)
+                                    ? StepOutcome.End.BUDGET_SPENT
+                                    : StepOutcome.End.FAILED, e.getMessage()));
+        } catch (RuntimeException | LinkageError e) {
+            return agent.stopped().orElseGet(() -> {
+                agent.run(() -> LOG.atError()
+                        .addKeyValue("task", request.task())
+                        .setCause(e)
+                        .log("a conversation ended by a defect"));
+                return ended(StepOutcome.End.FAILED, "a defect of the agent ended the step: " + e);
+            });
+        }
+    }
+
+    private ConversationLoop.End converse() throws IOException {
+        var resumed = request.inputs()
+                .prepare()
+                .map(data -> new String(data.bytes(), StandardCharsets.UTF_8))
+                .filter(json -> !json.isEmpty());
+        var results = request.inputs().results();
+        var commands = new ShellTool(agent, parts, request, listener, results);
+        shell = commands;
+        var conversation = new Conversation(
+                new DurableStore(parts.vertx(), agent, step, parts.results(),
+                        sentence -> listener.lines(List.of(StepLog.said(sentence)))),
+                resumed.orElse(null));
+        conversation.entries().forEach(this::follow);
+        var work = step.work();
+        var tools = new Toolbox(work, new BuiltInTools(agent, step, parts.entries(), commands), this::exchange).tools();
+        var answer = JsonValues.parse(work.getAnswer()).orElse(null);
+        var prompt = Prompts.of(parts.model(), type(), request.script(), data(results), answer);
+        try {
+            return new ConversationLoop(conversation,
+                    new Assignment(prompt, tools, answer, work.getTurns(), parts.model().context(), work.getPauseEnd()),
+                    (api, body) -> exchange(GatewayProtocol.MODELS + api.path(), body.toString(), true),
+                    parts.schemas()).run(this::report);
+        } finally {
+            checkpoint = conversation.json();
+        }
+    }
+
+    private Model.Answer exchange(String path, @Nullable String body, boolean repeatable) {
+        return agent.awaitOrAbandon(
+                abandoned -> parts.gateway().exchange(step.calls().gateway(), path, body, repeatable, abandoned));
+    }
+
+    /** A warm agent acts as the type that the task asks for. */
+    private String type() {
+        var own = parts.shellConfig().agentType();
+        return own.equals(WarmLabels.TYPE) ? request.environment().getOrDefault(AgentVariables.TYPE, own) : own;
+    }
+
+    private Map<String, String> data(List<EarlierResult> results) {
+        var data = new LinkedHashMap<>(new TreeMap<>(request.parameters()));
+        Optional.ofNullable(request.environment().get(AgentVariables.ITEM)).ifPresent(item -> data.put("item", item));
+        results.forEach(result -> data.put("result of " + result.file(), result.value()));
+        return data;
+    }
+
+    private List<Transcript.Line> follow(Entry entry) {
+        turn += entry instanceof Entry.Reply ? 1 : 0;
+        return transcript.lines(entry);
+    }
+
+    private void report(Entry entry) {
+        listener.lines(follow(entry).stream().map(line -> {
+            var text = line.text().replaceAll("\\s+", " ");
+            return line.speaker() + ": "
+                    + (text.length() <= LOGGED_CHARS ? text : text.substring(0, LOGGED_CHARS) + "…");
+        }).toList());
+        if (entry instanceof Entry.Reply reply) {
+            listener.progress(-1, "turn " + turn
+                    + reply.calls()
+                            .stream()
+                            .map(Entry.Call::tool)
+                            .distinct()
+                            .collect(Collectors.joining(", ", reply.calls().isEmpty() ? "" : ": ", "")));
+        }
+    }
+
+    /** Waits for a command that was stopped, removes the folder, and leaves the conversation where it can be read after the task's end. */
+    private Future<?> cleanUp() {
+        var commands = shell;
+        var removed = commands == null
+                ? Future.succeededFuture()
+                : commands.idle().compose(_ -> parts.vertx().executeBlocking(() -> {
+                    commands.close();
+                    return true;
+                }, false));
+        return Future.join(removed, archive())
+                .onFailure(cause -> listener
+                        .lines(List.of(StepLog.said("after the conversation: " + cause.getMessage()))));
+    }
+
+    private Future<?> archive() {
+        var last = checkpoint;
+        var key = step.calls().gateway().step();
+        if (last == null || parts.entries() == null) {
+            return Future.succeededFuture();
+        }
+        // An agent cannot overwrite the entry of another one, so each attempt has its own.
+        var name = key.taskUid().split("/", 2)[0] + "/" + Sha256.hex(key.toString()).substring(0, HASH_DIGITS);
+        return parts.entries()
+                .archive(ConversationPart.ARCHIVE + "/" + name,
+                        Json.write(new ConversationPart.Archived(key.taskUid(), request.task(), key.path(),
+                                key.attempt(), Instant.now(), last)));
+    }
+
+    private StepOutcome ended(StepOutcome.End end, @Nullable String message) {
+        return new StepOutcome(end, 1, "", false, duration(), String.valueOf(message));
+    }
+
+    private Duration duration() {
+        return Duration.ofNanos(System.nanoTime() - begin);
+    }
+
+    @Override
+    public Future<StepOutcome> outcome() {
+        return outcome.future();
+    }
+
+    @Override
+    public void cancel(String reason, Duration grace) {
+        agent.stop(ended(StepOutcome.End.CANCELLED, reason));
+    }
+
+    @Override
+    public void kill(String reason) {
+        cancel(reason, Duration.ZERO);
+        Optional.ofNullable(shell).ifPresent(commands -> commands.kill(reason));
+    }
+}

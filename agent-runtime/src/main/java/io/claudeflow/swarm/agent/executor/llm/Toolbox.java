@@ -1,0 +1,94 @@
+package io.claudeflow.swarm.agent.executor.llm;
+
+import io.claudeflow.swarm.agent.llm.JsonValues;
+import io.claudeflow.swarm.agent.llm.Model;
+import io.claudeflow.swarm.agent.llm.NoAnswerException;
+import io.claudeflow.swarm.agent.llm.Tool;
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
+import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the tools of a step, and marks those that need approval. */
+final class Toolbox {
+    private final LlmWork work;
+    private final BuiltInTools builtIn;
+    private final Exchange gateway;
+
+    /** A blocking request to the gateway. See {@link Gateway#exchange}. */
+    interface Exchange {
+        Model.Answer send(String path, @Nullable String body, boolean repeatable);
+    }
+
+    Toolbox(LlmWork work, BuiltInTools builtIn, Exchange gateway) {
+        this.work = work;
+        this.builtIn = builtIn;
+        this.gateway = gateway;
+    }
+
+    /** Throws NoAnswerException for a name that is wrong, and a SwarmException for a server that does not answer. */
+    List<Tool> tools() {
+        var tools = new LinkedHashMap<String, Tool>();
+        for (var group : work.getToolsList()) {
+            (BuiltInTools.GROUPS.contains(group) ? builtIn.of(group) : ofServer(group))
+                    .forEach(tool -> tools.merge(tool.name(),
+                            needsApproval(group, tool) ? tool.approved() : tool,
+                            (one, other) -> one.approve() ? one : other));
+        }
+        work.getApproveList()
+                .stream()
+                .filter(name -> name.contains(".") && !tools.containsKey(name))
+                .findFirst()
+                .ifPresent(name -> {
+                    throw new NoAnswerException("approve: there is no tool " + name + "; there are " + tools.keySet());
+                });
+        return tools.values()
+                .stream()
+                .filter(tool -> !work.getOnlyRepeatable() || tool.repeatable() && !tool.approve())
+                .toList();
+    }
+
+    /** A shell can do whatever the other built-in tools do, so it needs approval if one of them does. */
+    private boolean needsApproval(String group, Tool tool) {
+        var approve = work.getApproveList();
+        return approve.contains(group) || approve.contains(tool.name())
+                || group.equals(BuiltInTools.SHELL) && approve.stream().anyMatch(BuiltInTools.GROUPS::contains);
+    }
+
+    private List<Tool> ofServer(String server) {
+        var path = GatewayProtocol.TOOLS + encoded(server);
+        var answer = gateway.send(path, null, true);
+        if (answer.status() / 100 == 4) {
+            throw new NoAnswerException(JsonValues.errorMessage(answer.body()));
+        }
+        return Json.read(accepted(answer), GatewayProtocol.Tools.class)
+                .tools()
+                .stream()
+                .map(tool -> new Tool(server + "." + tool.name(), tool.description(),
+                        Json.MAPPER.valueToTree(tool.schema()), tool.repeatable(),
+                        tool.approve(), arguments -> {
+                            var result = Json.read(
+                                    accepted(gateway.send(path + "/" + encoded(tool.name()), arguments.toString(),
+                                            tool.repeatable())),
+                                    GatewayProtocol.ToolResult.class);
+                            return new Tool.Output(result.text(), result.error());
+                        }))
+                .toList();
+    }
+
+    private static String encoded(String segment) {
+        return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    private static String accepted(Model.Answer answer) {
+        if (answer.status() != 200) {
+            throw new SwarmException(GatewayProtocol.UPSTREAM_FAILED, JsonValues.errorMessage(answer.body()));
+        }
+        return answer.body();
+    }
+}

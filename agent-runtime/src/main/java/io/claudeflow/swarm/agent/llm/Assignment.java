@@ -1,0 +1,17 @@
+package io.claudeflow.swarm.agent.llm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.mesh.agent.v1.PauseEnd;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one attempt of a conversation works with.
+ *
+ * @param prompt used only if the conversation is new
+ * @param answer the JSON Schema of the answer; null: any text
+ * @param context the size of the model's context in tokens; null: unknown
+ * @param pauseEnd how the last pause has ended; its id is empty if there was none
+ */
+public record Assignment(Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNode answer, int turns,
+        @Nullable Integer context, PauseEnd pauseEnd) {}

@@ -1,0 +1,59 @@
+package io.claudeflow.swarm.agent.llm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** OpenAI's Chat Completions. */
+final class ChatDialect implements Dialect {
+    @Override
+    public ArrayNode begin(ObjectNode request, String system) {
+        var messages = request.putArray("messages");
+        messages.addObject().put("role", "system").put("content", system);
+        return messages;
+    }
+
+    @Override
+    public void reply(ArrayNode messages, JsonNode raw) {
+        messages.add(raw);
+    }
+
+    @Override
+    public void result(ArrayNode messages, Entry.Call call, String output, boolean error) {
+        messages.addObject().put("role", "tool").put("tool_call_id", call.id()).put("content", output);
+    }
+
+    @Override
+    public void tool(ObjectNode element, Tool tool) {
+        element.put("type", "function")
+                .putObject("function")
+                .put("name", tool.modelName())
+                .put("description", tool.description())
+                .set("parameters", tool.schema());
+    }
+
+    @Override
+    public void format(ObjectNode request, JsonNode schema) {
+        request.putObject("response_format")
+                .put("type", "json_schema")
+                .putObject("json_schema")
+                .put("name", "answer")
+                .set("schema", schema);
+    }
+
+    @Override
+    public Parsed read(JsonNode response) {
+        var choice = response.at("/choices/0");
+        var message = choice.path("message");
+        var content = message.path("content");
+        var calls = message.path("tool_calls")
+                .valueStream()
+                .map(call -> new Entry.Call(call.path("id").asText(), call.at("/function/name").asText(),
+                        Dialect.arguments(call.at("/function/arguments"))))
+                .toList();
+        return new Parsed(message,
+                content.isArray() ? Dialect.text(Dialect.ofType(content, "text")) : content.asText(""), calls,
+                choice.path("finish_reason").asText().equals("length"),
+                response.at("/usage/prompt_tokens").asLong() + response.at("/usage/completion_tokens").asLong());
+    }
+}

@@ -1,0 +1,72 @@
+package io.claudeflow.swarm.agent.llm;
+
+import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.agent.HeadAndTail;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The entries of a conversation. An entry is durable when {@link #add} returns. */
+public final class Conversation {
+    /** Beyond this many bytes, the entries of the checkpoint move to the shared memory, so that the ledger's writes stay small. */
+    private static final int INLINE_BYTES = 8 << 10;
+    static final String DROPPED = "[This output was dropped to make room.]";
+
+    private final ConversationStore store;
+    private final List<Entry> entries = new ArrayList<>();
+    private final List<Entry> inline = new ArrayList<>();
+    private @Nullable String earlier;
+
+    /** @param checkpoint null: it is a new one */
+    public Conversation(ConversationStore store, @Nullable String checkpoint) {
+        this.store = store;
+        if (checkpoint != null) {
+            var last = ConversationPart.parse(checkpoint);
+            entries.addAll(last.all(store::read));
+            inline.addAll(last.entries());
+            earlier = last.earlier();
+        }
+    }
+
+    public List<Entry> entries() {
+        return Collections.unmodifiableList(entries);
+    }
+
+    <T extends Entry> Stream<T> all(Class<T> kind) {
+        return entries.stream().filter(kind::isInstance).map(kind::cast);
+    }
+
+    /** Throws NoAnswerException if the conversation is too long to be stored. */
+    void add(Entry entry) {
+        entries.add(entry);
+        inline.add(entry);
+        var json = json();
+        if (HeadAndTail.length(json) > INLINE_BYTES && store.keep(Sha256.hex(json), json)) {
+            earlier = Sha256.hex(json);
+            inline.clear();
+            json = json();
+        }
+        for (int at = 0; HeadAndTail.length(json) > CheckpointData.MAX_BYTES; at++) {
+            if (at == inline.size()) {
+                throw new NoAnswerException(
+                        "the conversation is longer than the 64 KiB of a checkpoint, and no shared memory takes it;"
+                                + " give the SwarmCluster spec.memory, or make room there");
+            }
+            // This attempt keeps the output. Only a later one would miss it.
+            if (inline.get(at) instanceof Entry.Called called && called.output().length() > DROPPED.length()) {
+                inline.set(at, new Entry.Called(called.call(), DROPPED, called.error()));
+                json = json();
+            }
+        }
+        store.checkpoint(json);
+    }
+
+    /** The content of the checkpoint. */
+    public String json() {
+        return Json.write(new ConversationPart(ConversationPart.FORMAT, earlier, inline));
+    }
+}

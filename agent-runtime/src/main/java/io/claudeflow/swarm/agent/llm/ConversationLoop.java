@@ -1,0 +1,151 @@
+package io.claudeflow.swarm.agent.llm;
+
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.agent.v1.Pause;
+import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leads a conversation to its answer. Each decision follows from the stored entries alone, so an attempt continues wherever the one
+ * before it has stopped. Blocks.
+ */
+public final class ConversationLoop {
+    /** At this share of a budget, the model is told to finish. */
+    private static final double NEARLY_SPENT = 0.9;
+    private static final int MOST_INCOMPLETE = 3;
+
+    private final Conversation conversation;
+    private final Assignment work;
+    private final Schemas schemas;
+    private final Turns turns;
+    private final ToolRunner runner;
+
+    /** Why the loop has stopped. */
+    public sealed interface End {}
+
+    public record Answered(String text) implements End {}
+
+    public record Paused(Pause pause) implements End {}
+
+    public ConversationLoop(Conversation conversation, Assignment work, Model model, Schemas schemas) {
+        this.conversation = conversation;
+        this.work = work;
+        this.schemas = schemas;
+        turns = new Turns(conversation, model, work.context());
+        runner = new ToolRunner(conversation, work, schemas);
+    }
+
+    /**
+     * Throws NoAnswerException, or a SwarmException such as BudgetSpent.
+     *
+     * @param added is told of each new entry
+     */
+    public End run(Consumer<Entry> added) {
+        // An invalid schema is found before any token is spent.
+        var _ = misfit("{}");
+        var end = Optional.<End>empty();
+        while (end.isEmpty()) {
+            int known = conversation.entries().size();
+            end = step();
+            conversation.entries().stream().skip(known).forEach(added);
+        }
+        return end.get();
+    }
+
+    private Optional<End> step() {
+        var entries = conversation.entries();
+        if (entries.isEmpty()) {
+            conversation.add(work.prompt());
+            return Optional.empty();
+        }
+        int at = entries.size() - 1;
+        while (at > 0 && !(entries.get(at) instanceof Entry.Reply)) {
+            at--;
+        }
+        var since = List.copyOf(entries.subList(at + 1, entries.size()));
+        if (entries.get(at) instanceof Entry.Reply reply) {
+            if (reply.calls().isEmpty() && since.isEmpty()) {
+                return conclude(reply);
+            }
+            for (int index = 0; index < reply.calls().size(); index++) {
+                var last = lastAbout(index, since);
+                if (!(last instanceof Entry.Called)) {
+                    return runner.advance(index, reply.calls().get(index), last).map(Paused::new);
+                }
+            }
+        }
+        ask();
+        return Optional.empty();
+    }
+
+    private static @Nullable Entry lastAbout(int index, List<Entry> entries) {
+        return entries.reversed().stream().filter(entry -> index == switch (entry) {
+            case Entry.Asked asked -> asked.call();
+            case Entry.Calling calling -> calling.call();
+            case Entry.Awaiting awaiting -> awaiting.call();
+            case Entry.Called called -> called.call();
+            default -> -1;
+        }).findFirst().orElse(null);
+    }
+
+    private void ask() {
+        var replies = conversation.all(Entry.Reply.class).toList();
+        boolean repairs = notices(Entry.Notice.Kind.REPAIR) > 0;
+        if (replies.size() >= work.turns() + (repairs ? 1 : 0)) {
+            throw new SwarmException(GatewayProtocol.BUDGET_SPENT,
+                    "the model has given no answer in " + work.turns() + " turns; raise the task's budget.turns");
+        }
+        if (!replies.isEmpty() && !repairs && notices(Entry.Notice.Kind.FINISH) == 0
+                && (replies.getLast().spent() >= NEARLY_SPENT || replies.size() + 1 > NEARLY_SPENT * work.turns())) {
+            conversation.add(new Entry.Notice(Entry.Notice.Kind.FINISH,
+                    "The budget is nearly spent. Give your final answer now, with what you have."));
+        }
+        // Given both tools and a format, small models call nothing and invent an answer.
+        turns.next(repairs ? List.of() : work.tools(), repairs ? work.answer() : null);
+    }
+
+    private Optional<End> conclude(Entry.Reply reply) {
+        if (reply.raw() == null) {
+            if (notices(Entry.Notice.Kind.INCOMPLETE) + 1 >= MOST_INCOMPLETE) {
+                throw new NoAnswerException("the model's answer was empty or cut off " + MOST_INCOMPLETE
+                        + " times; raise its limit of tokens in llm.options, or its context");
+            }
+            conversation.add(new Entry.Notice(Entry.Notice.Kind.INCOMPLETE,
+                    "Your last answer was empty or cut off. Answer again, and be brief."));
+            return Optional.empty();
+        }
+        var problem = misfit(reply.text());
+        if (problem.isEmpty()) {
+            return Optional.of(new Answered(work.answer() == null
+                    ? reply.text().strip()
+                    : JsonValues.inAnswer(reply.text()).orElseThrow().toString()));
+        }
+        if (notices(Entry.Notice.Kind.REPAIR) > 0) {
+            throw new NoAnswerException("the model's answer does not fit the schema in answer: " + problem.get());
+        }
+        conversation.add(new Entry.Notice(Entry.Notice.Kind.REPAIR,
+                "Your answer does not fit the schema: " + problem.get()
+                        + ". Reply with only JSON that fits this schema: " + work.answer()));
+        return Optional.empty();
+    }
+
+    private Optional<String> misfit(String text) {
+        var schema = work.answer();
+        try {
+            return schema == null
+                    ? Optional.empty()
+                    : JsonValues.inAnswer(text)
+                            .map(value -> schemas.problem(schema, value))
+                            .orElse(Optional.of("it is not JSON"));
+        } catch (IllegalArgumentException e) {
+            throw new NoAnswerException("answer: is not a valid JSON Schema: " + e.getMessage());
+        }
+    }
+
+    private long notices(Entry.Notice.Kind kind) {
+        return conversation.all(Entry.Notice.class).filter(notice -> notice.kind() == kind).count();
+    }
+}

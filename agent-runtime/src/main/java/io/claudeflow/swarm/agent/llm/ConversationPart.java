@@ -1,0 +1,43 @@
+package io.claudeflow.swarm.agent.llm;
+
+import io.claudeflow.swarm.kit.bus.Json;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The content of a checkpoint, or an earlier part of the conversation in the shared memory. This is a stored format.
+ *
+ * @param earlier the name of the part before this one, which is the hash of its JSON; null: this is the first
+ */
+public record ConversationPart(int format, @Nullable String earlier, List<Entry> entries) {
+    public static final int FORMAT = 1;
+    /** The namespace of the shared memory with the {@link Archived} conversations. */
+    public static final String ARCHIVE = "conversations";
+
+    /** The last checkpoint of a run, which outlives its task in the ledger. */
+    public record Archived(String taskUid, String task, String step, int attempt, Instant at, String checkpoint) {}
+
+    /** Throws IllegalArgumentException. */
+    public static ConversationPart parse(String json) {
+        var part = Json.read(json, ConversationPart.class);
+        if (part.format() != FORMAT) {
+            throw new IllegalArgumentException(
+                    "the conversation has the format " + part.format() + ", and this release reads " + FORMAT);
+        }
+        return part;
+    }
+
+    /** The entries from the beginning. The function returns the JSON of the part with that name. */
+    public List<Entry> all(UnaryOperator<String> parts) {
+        var all = new ArrayList<>(entries);
+        for (var name = earlier; name != null;) {
+            var part = parse(parts.apply(name));
+            all.addAll(0, part.entries());
+            name = part.earlier();
+        }
+        return all;
+    }
+}

@@ -1,0 +1,53 @@
+package io.claudeflow.swarm.agent.llm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.mesh.llm.ModelApi;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The JSON of one API. */
+interface Dialect {
+    static Dialect of(ModelApi api) {
+        return switch (api) {
+            case CHAT -> new ChatDialect();
+            case RESPONSES -> new ResponsesDialect();
+            case MESSAGES -> new MessagesDialect();
+        };
+    }
+
+    /** Begins a request. Returns the list in it to which the messages are added. */
+    ArrayNode begin(ObjectNode request, String system);
+
+    /** Adds an earlier reply, as it came. */
+    void reply(ArrayNode messages, JsonNode raw);
+
+    void result(ArrayNode messages, Entry.Call call, String output, boolean error);
+
+    /** Describes a tool in an element of {@code tools}. */
+    void tool(ObjectNode element, Tool tool);
+
+    /** Asks for an answer that fits the schema. */
+    void format(ObjectNode request, JsonNode schema);
+
+    Parsed read(JsonNode response);
+
+    /** @param cut whether the model has reached its limit of tokens, so that a call may be incomplete */
+    record Parsed(JsonNode raw, String text, List<Entry.Call> calls, boolean cut, long tokens) {}
+
+    /** The elements of a list that have that type. */
+    static Stream<JsonNode> ofType(JsonNode list, String type) {
+        return list.valueStream().filter(element -> element.path("type").asText().equals(type));
+    }
+
+    static String text(Stream<JsonNode> parts) {
+        return parts.map(part -> part.path("text").asText()).collect(Collectors.joining());
+    }
+
+    /** Arguments are JSON in a text, but some servers send the object itself. */
+    static String arguments(JsonNode given) {
+        return given.isTextual() ? given.asText() : given.toString();
+    }
+}

@@ -1,0 +1,49 @@
+package io.claudeflow.swarm.agent.llm;
+
+import io.claudeflow.swarm.mesh.llm.ModelApi;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One entry of a conversation. This is a stored format. The field {@code call} is the index of a call in the last reply. */
+public sealed interface Entry {
+    /** The first entry. A conversation keeps its API and its prompts when another agent continues it. */
+    record Prompt(ModelApi api, String system, String text) implements Entry {}
+
+    /**
+     * An answer of the model.
+     *
+     * @param raw what is sent back to the model, as it came, because providers sign their reasoning; null: it was cut off or empty
+     * @param tokens the size of the context after it; 0: unknown
+     * @param spent the spent share of the budget after it
+     */
+    record Reply(@Nullable String raw, String text, List<Call> calls, long tokens, double spent) implements Entry {}
+
+    /** @param arguments JSON as the model wrote it, which may be invalid */
+    record Call(String id, String tool, String arguments) {}
+
+    /** The call waits for a person. */
+    record Asked(int call, String pause) implements Entry {}
+
+    /** The tool is about to run. If no later entry is about this call, it is unknown whether it has run. */
+    record Calling(int call) implements Entry {}
+
+    /** The call has submitted tasks, and waits for them. */
+    record Awaiting(int call, String pause, List<String> tasks) implements Entry {}
+
+    record Called(int call, String output, boolean error) implements Entry {}
+
+    /** A message of the swarm to the model. */
+    record Notice(Kind kind, String text) implements Entry {
+        public enum Kind {
+            /** The last answer was cut off or empty. */
+            INCOMPLETE,
+            /** The budget is nearly spent. */
+            FINISH,
+            /** The last answer does not fit the schema. */
+            REPAIR
+        }
+    }
+
+    /** The output of tools in the entries before that index is no longer sent, because the context is full. */
+    record Dropped(int before) implements Entry {}
+}

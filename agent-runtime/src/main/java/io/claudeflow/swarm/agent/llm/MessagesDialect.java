@@ -1,0 +1,60 @@
+package io.claudeflow.swarm.agent.llm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Anthropic's Messages. */
+final class MessagesDialect implements Dialect {
+    @Override
+    public ArrayNode begin(ObjectNode request, String system) {
+        return request.put("system", system).putArray("messages");
+    }
+
+    @Override
+    public void reply(ArrayNode messages, JsonNode raw) {
+        messages.addObject().put("role", "assistant").set("content", raw);
+    }
+
+    /** The results of all calls of a reply belong into one message. */
+    @Override
+    public void result(ArrayNode messages, Entry.Call call, String output, boolean error) {
+        var last = messages.get(messages.size() - 1);
+        var results = last.path("role").asText().equals("user") && last.get("content") instanceof ArrayNode earlier
+                ? earlier
+                : messages.addObject().put("role", "user").putArray("content");
+        results.addObject()
+                .put("type", "tool_result")
+                .put("tool_use_id", call.id())
+                .put("content", output)
+                .put("is_error", error);
+    }
+
+    @Override
+    public void tool(ObjectNode element, Tool tool) {
+        element.put("name", tool.modelName()).put("description", tool.description()).set("input_schema", tool.schema());
+    }
+
+    @Override
+    public void format(ObjectNode request, JsonNode schema) {
+        request.putObject("output_config").putObject("format").put("type", "json_schema").set("schema", schema);
+    }
+
+    @Override
+    public Parsed read(JsonNode response) {
+        var content = response.path("content");
+        var calls = Dialect.ofType(content, "tool_use")
+                .map(call -> new Entry.Call(call.path("id").asText(), call.path("name").asText(),
+                        Dialect.arguments(call.path("input"))))
+                .toList();
+        long tokens = Stream
+                .of("input_tokens", "cache_read_input_tokens", "cache_creation_input_tokens", "output_tokens")
+                .mapToLong(field -> response.path("usage").path(field).asLong())
+                .sum();
+        return new Parsed(content, Dialect.text(Dialect.ofType(content, "text")), calls,
+                Set.of("max_tokens", "model_context_window_exceeded").contains(response.path("stop_reason").asText()),
+                tokens);
+    }
+}

@@ -1,0 +1,57 @@
+package io.claudeflow.swarm.agent.llm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** OpenAI's Responses. The provider stores nothing, and returns the reasoning encrypted so that it can be sent back. */
+final class ResponsesDialect implements Dialect {
+    @Override
+    public ArrayNode begin(ObjectNode request, String system) {
+        request.put("instructions", system).put("store", false).putArray("include").add("reasoning.encrypted_content");
+        return request.putArray("input");
+    }
+
+    @Override
+    public void reply(ArrayNode messages, JsonNode raw) {
+        raw.forEach(messages::add);
+    }
+
+    @Override
+    public void result(ArrayNode messages, Entry.Call call, String output, boolean error) {
+        messages.addObject().put("type", "function_call_output").put("call_id", call.id()).put("output", output);
+    }
+
+    @Override
+    public void tool(ObjectNode element, Tool tool) {
+        element.put("type", "function")
+                .put("name", tool.modelName())
+                .put("description", tool.description())
+                .put("strict", false)
+                .set("parameters", tool.schema());
+    }
+
+    @Override
+    public void format(ObjectNode request, JsonNode schema) {
+        request.putObject("text")
+                .putObject("format")
+                .put("type", "json_schema")
+                .put("name", "answer")
+                .put("strict", false)
+                .set("schema", schema);
+    }
+
+    @Override
+    public Parsed read(JsonNode response) {
+        var output = response.path("output");
+        var calls = Dialect.ofType(output, "function_call")
+                .map(call -> new Entry.Call(call.path("call_id").asText(), call.path("name").asText(),
+                        Dialect.arguments(call.path("arguments"))))
+                .toList();
+        return new Parsed(output,
+                Dialect.text(Dialect.ofType(output, "message")
+                        .flatMap(message -> Dialect.ofType(message.path("content"), "output_text"))),
+                calls, response.path("status").asText().equals("incomplete"),
+                response.at("/usage/input_tokens").asLong() + response.at("/usage/output_tokens").asLong());
+    }
+}

@@ -1,0 +1,144 @@
+package io.claudeflow.swarm.agent.llm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.agent.v1.Pause;
+import io.claudeflow.swarm.mesh.llm.LlmState;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the calls of a reply. {@link Entry.Calling} is durable before a tool runs, and {@link Entry.Called} after it. So after a crash it is
+ * known which call may have run, and only a repeatable one runs again.
+ */
+final class ToolRunner {
+    private static final int LONGEST_OUTPUT = 16_000;
+    private static final int ID_DIGITS = 8;
+
+    private final Conversation conversation;
+    private final Assignment work;
+    private final Schemas schemas;
+
+    ToolRunner(Conversation conversation, Assignment work, Schemas schemas) {
+        this.conversation = conversation;
+        this.work = work;
+        this.schemas = schemas;
+    }
+
+    /**
+     * Takes one call a step further. Returns the pause if it has to wait.
+     *
+     * @param last the last entry about this call; null: there is none
+     */
+    Optional<Pause> advance(int index, Entry.Call call, @Nullable Entry last) {
+        if (last instanceof Entry.Awaiting awaiting) {
+            return work.pauseEnd().getId().equals(awaiting.pause())
+                    ? finish(index, results(work.pauseEnd().getResultsList()), false)
+                    : Optional.of(Pause.newBuilder().setId(awaiting.pause()).addAllAwaited(awaiting.tasks()).build());
+        }
+        var tool = work.tools().stream().filter(one -> one.modelName().equals(call.tool())).findFirst().orElse(null);
+        if (last instanceof Entry.Calling && (tool == null || !tool.repeatable())) {
+            return finish(index,
+                    "The agent was interrupted during this call, so it is unknown whether the call had its effect."
+                            + " Check that before you repeat it.",
+                    true);
+        }
+        if (tool == null) {
+            return finish(index,
+                    "There is no such tool. There are: " + work.tools().stream().map(Tool::modelName).toList(), true);
+        }
+        var arguments = JsonValues.parse(call.arguments().isBlank() ? "{}" : call.arguments())
+                .filter(JsonNode::isObject)
+                .orElse(null);
+        var problem = arguments == null ? Optional.of("they are not a JSON object") : problem(tool, arguments);
+        if (arguments == null || problem.isPresent()) {
+            return finish(index, "The tool did not run, because its arguments are invalid: " + problem.orElse(""),
+                    true);
+        }
+        if (!tool.approve()) {
+            return run(index, tool, arguments);
+        }
+        if (!(last instanceof Entry.Asked asked)) {
+            conversation.add(new Entry.Asked(index, newId()));
+            return Optional.empty();
+        }
+        if (!work.pauseEnd().getId().equals(asked.pause())) {
+            return Optional.of(Pause.newBuilder()
+                    .setId(asked.pause())
+                    .setTool(tool.name())
+                    .setArguments(arguments.toString())
+                    .build());
+        }
+        return work.pauseEnd().getApproved()
+                ? run(index, tool, arguments)
+                : finish(index,
+                        ("A person has rejected this call, so it did not run. " + work.pauseEnd().getReason()).strip(),
+                        true);
+    }
+
+    private Optional<String> problem(Tool tool, JsonNode arguments) {
+        if (tool.approve() && arguments.toString().length() > LlmState.Approval.MOST_ARGUMENTS) {
+            return Optional.of("a person has to read them, so they may have at most " + LlmState.Approval.MOST_ARGUMENTS
+                    + " characters");
+        }
+        try {
+            return schemas.problem(tool.schema(), arguments);
+        } catch (IllegalArgumentException e) {
+            // An MCP server with a schema that cannot be read still checks the arguments itself.
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Pause> run(int index, Tool tool, JsonNode arguments) {
+        conversation.add(new Entry.Calling(index));
+        Tool.Result result;
+        try {
+            result = tool.action().apply(arguments);
+        } catch (SwarmException e) {
+            result = new Tool.Output(String.valueOf(e.getMessage()), true);
+        }
+        conversation.add(switch (result) {
+            case Tool.Output(var text, var error) ->
+                new Entry.Called(index, cut(text.isEmpty() ? "(no output)" : text, longest()), error);
+            case Tool.Submitted(var tasks) -> new Entry.Awaiting(index, newId(), tasks);
+        });
+        return Optional.empty();
+    }
+
+    private Optional<Pause> finish(int index, String output, boolean error) {
+        conversation.add(new Entry.Called(index, output, error));
+        return Optional.empty();
+    }
+
+    private String results(List<String> results) {
+        return IntStream.range(0, results.size())
+                .mapToObj(at -> (results.size() == 1 ? "" : "Result of task " + (at + 1) + ":\n")
+                        + cut(results.get(at), longest() / results.size()))
+                .collect(Collectors.joining("\n\n"));
+    }
+
+    /** As many characters as the context has tokens, which is about a quarter of it. */
+    private int longest() {
+        return Math.min(LONGEST_OUTPUT, Objects.requireNonNullElse(work.context(), LONGEST_OUTPUT));
+    }
+
+    /** Keeps the head and the tail of a long text. */
+    static String cut(String text, int most) {
+        if (text.length() <= most) {
+            return text;
+        }
+        int head = text.offsetByCodePoints(most / 2 + 1, -1);
+        int tail = text.offsetByCodePoints(text.length() - most / 2, 1);
+        return text.substring(0, head) + "\n[... " + (tail - head) + " characters are left out ...]\n"
+                + text.substring(tail);
+    }
+
+    private static String newId() {
+        return UUID.randomUUID().toString().substring(0, ID_DIGITS);
+    }
+}

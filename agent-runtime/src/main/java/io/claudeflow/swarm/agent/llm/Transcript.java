@@ -1,0 +1,36 @@
+package io.claudeflow.swarm.agent.llm;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Turns the entries of a conversation into text for people, one after the other. */
+public final class Transcript {
+    private List<Entry.Call> calls = List.of();
+
+    /** Who says what. */
+    public record Line(String speaker, String text) {}
+
+    public List<Line> lines(Entry entry) {
+        return switch (entry) {
+            case Entry.Prompt prompt -> List.of(new Line("task", prompt.text()));
+            case Entry.Reply reply -> {
+                calls = reply.calls();
+                yield Stream.concat(
+                        Stream.of(reply.text())
+                                .filter(text -> !text.isBlank())
+                                .map(text -> new Line("model", text.strip())),
+                        calls.stream().map(call -> new Line("model calls " + call.tool(), call.arguments()))).toList();
+            }
+            case Entry.Called called ->
+                List.of(new Line(calls.get(called.call()).tool() + (called.error() ? " failed" : " returned"),
+                        called.output()));
+            case Entry.Asked asked -> List.of(new Line("swarm",
+                    "The call of " + calls.get(asked.call()).tool() + " needs approval (id " + asked.pause() + ")."));
+            case Entry.Awaiting _ -> List.of(new Line("swarm", "Waiting for the submitted tasks."));
+            case Entry.Notice notice -> List.of(new Line("swarm", notice.text()));
+            case Entry.Dropped _ ->
+                List.of(new Line("swarm", "The context is full, so older output of tools is no longer sent."));
+            case Entry.Calling _ -> List.of();
+        };
+    }
+}

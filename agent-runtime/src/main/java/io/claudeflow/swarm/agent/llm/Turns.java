@@ -1,0 +1,142 @@
+package io.claudeflow.swarm.agent.llm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the model for its next reply, and keeps the conversation within the model's context. */
+final class Turns {
+    private static final int CHARS_PER_TOKEN = 3;
+    /** Beyond this share of the context, too little is left for the answer. */
+    private static final double FULL = 0.8;
+    /** How llama.cpp, OpenAI, vLLM and Anthropic say that a prompt does not fit. */
+    private static final Pattern OVERFLOW = Pattern
+            .compile(
+                    "exceed_context_size|context_length_exceeded|maximum context length|prompt is too long|context window");
+    private static final int SHOWN = 500;
+
+    private final Conversation conversation;
+    private final Model model;
+    private final @Nullable Integer context;
+
+    Turns(Conversation conversation, Model model, @Nullable Integer context) {
+        this.conversation = conversation;
+        this.model = model;
+        this.context = context;
+    }
+
+    /**
+     * Adds the next reply. Throws a SwarmException if the provider or the gateway refuses the call.
+     *
+     * @param schema the format to ask for; null: none
+     */
+    void next(List<Tool> tools, @Nullable JsonNode schema) {
+        var prompt = (Entry.Prompt) conversation.entries().getFirst();
+        var dialect = Dialect.of(prompt.api());
+        if (context != null && estimate() > FULL * context) {
+            // Ollama would cut the prompt without an error.
+            var _ = dropOutput();
+        }
+        var answer = model.call(prompt.api(), request(dialect, prompt, tools, schema));
+        while (answer.status() / 100 == 4 && OVERFLOW.matcher(answer.body()).find()) {
+            if (!dropOutput()) {
+                throw new NoAnswerException(
+                        "the conversation does not fit into the model's context, even without the output of tools: "
+                                + message(answer) + "; shorten the task, or use a larger context");
+            }
+            answer = model.call(prompt.api(), request(dialect, prompt, tools, schema));
+        }
+        if (answer.status() == 400 && schema != null) {
+            // Providers accept only some schemas as a format. The notice before has the schema too.
+            answer = model.call(prompt.api(), request(dialect, prompt, tools, null));
+        }
+        conversation.add(reply(dialect, answer));
+    }
+
+    private static Entry.Reply reply(Dialect dialect, Model.Answer answer) {
+        if (answer.status() == 402) {
+            throw new SwarmException(GatewayProtocol.BUDGET_SPENT, message(answer));
+        }
+        var parsed = dialect.read(JsonValues.parse(answer.body()).orElse(MissingNode.getInstance()));
+        if (answer.status() != 200 || parsed.raw().isMissingNode()) {
+            throw new SwarmException(GatewayProtocol.UPSTREAM_FAILED,
+                    "the call of the model ended with status " + answer.status() + ": " + message(answer));
+        }
+        boolean usable = !parsed.cut() && (!parsed.text().isBlank() || !parsed.calls().isEmpty());
+        return new Entry.Reply(usable ? parsed.raw().toString() : null, parsed.text(),
+                usable ? parsed.calls() : List.of(), parsed.tokens(),
+                answer.spent());
+    }
+
+    private static String message(Model.Answer answer) {
+        var message = JsonValues.errorMessage(answer.body());
+        return message.substring(0, Math.min(SHOWN, message.length()));
+    }
+
+    private ObjectNode request(Dialect dialect, Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNode schema) {
+        var request = JsonNodeFactory.instance.objectNode();
+        var messages = dialect.begin(request, prompt.system());
+        messages.addObject().put("role", "user").put("content", prompt.text());
+        var entries = conversation.entries();
+        int dropped = dropped();
+        var calls = List.<Entry.Call>of();
+        for (int at = 1; at < entries.size(); at++) {
+            switch (entries.get(at)) {
+                case Entry.Reply reply when reply.raw() != null -> {
+                    dialect.reply(messages, JsonValues.parse(reply.raw()).orElseThrow());
+                    calls = reply.calls();
+                }
+                case Entry.Called called -> dialect.result(messages, calls.get(called.call()),
+                        at < dropped && droppable(called) ? Conversation.DROPPED : called.output(), called.error());
+                case Entry.Notice notice -> messages.addObject().put("role", "user").put("content", notice.text());
+                default -> {
+                    // The model is not told of the other entries.
+                }
+            }
+        }
+        tools.forEach(tool -> dialect.tool(request.withArrayProperty("tools").addObject(), tool));
+        if (schema != null) {
+            dialect.format(request, schema);
+        }
+        return request;
+    }
+
+    /** The tokens of the next request: those that the provider has counted, and an estimate for the output since. */
+    private long estimate() {
+        long tokens = 0;
+        for (var entry : conversation.entries()) {
+            tokens = switch (entry) {
+                case Entry.Reply reply -> reply.tokens();
+                case Entry.Called called -> tokens + called.output().length() / CHARS_PER_TOKEN;
+                case Entry.Dropped _ -> 0;
+                default -> tokens;
+            };
+        }
+        return tokens;
+    }
+
+    private int dropped() {
+        return conversation.all(Entry.Dropped.class).mapToInt(Entry.Dropped::before).max().orElse(0);
+    }
+
+    private static boolean droppable(Entry entry) {
+        return entry instanceof Entry.Called called && called.output().length() > 4 * Conversation.DROPPED.length();
+    }
+
+    /** Drops the older half of the outputs at once, because each change of the prefix empties the provider's cache. False: none is left. */
+    private boolean dropOutput() {
+        var entries = conversation.entries();
+        var kept = IntStream.range(dropped(), entries.size()).filter(at -> droppable(entries.get(at))).toArray();
+        if (kept.length > 0) {
+            conversation.add(new Entry.Dropped(kept[(kept.length - 1) / 2] + 1));
+        }
+        return kept.length > 0;
+    }
+}

@@ -1,0 +1,46 @@
+package io.claudeflow.swarm.agent.script;
+
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.vertx.core.Future;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A run as a caller of the model gateway. Used on the agent's context. */
+public final class GatewayRun {
+    private final StepKey step;
+    private final String traceparent;
+    private final Runnable asked;
+    private final Runnable answered;
+    private @Nullable String budgetSpent;
+
+    /** @param asked stops the heartbeat timeout until {@code answered} runs */
+    public GatewayRun(StepKey step, String traceparent, Runnable asked, Runnable answered) {
+        this.step = step;
+        this.traceparent = traceparent;
+        this.asked = asked;
+        this.answered = answered;
+    }
+
+    public StepKey step() {
+        return step;
+    }
+
+    public String traceparent() {
+        return traceparent;
+    }
+
+    /** Waiting for a model does not count as silence for the heartbeat timeout. */
+    public <T> Future<T> waiting(Supplier<Future<T>> call) {
+        asked.run();
+        return Future.succeededFuture().compose(_ -> call.get()).andThen(_ -> answered.run());
+    }
+
+    /** @param message why the gateway has refused the run's last call with status 402; null: it has not */
+    public void budgetSpent(@Nullable String message) {
+        budgetSpent = message;
+    }
+
+    public @Nullable String budgetSpent() {
+        return budgetSpent;
+    }
+}

@@ -1,0 +1,140 @@
+package io.claudeflow.swarm.hivemind.codec;
+
+import io.claudeflow.swarm.hivemind.codec.v1.AccountRecord;
+import io.claudeflow.swarm.hivemind.codec.v1.CountUsageRecord;
+import io.claudeflow.swarm.hivemind.codec.v1.DecideApprovalRecord;
+import io.claudeflow.swarm.hivemind.codec.v1.LlmSettingsRecord;
+import io.claudeflow.swarm.hivemind.codec.v1.PauseRecord;
+import io.claudeflow.swarm.hivemind.codec.v1.PauseStepRecord;
+import io.claudeflow.swarm.hivemind.codec.v1.ToolCallRecord;
+import io.claudeflow.swarm.hivemind.codec.v1.UseApprovalRecord;
+import io.claudeflow.swarm.hivemind.ledger.Account;
+import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
+import io.claudeflow.swarm.hivemind.ledger.Pause;
+import io.claudeflow.swarm.mesh.llm.LlmSettings;
+import io.claudeflow.swarm.mesh.llm.LlmState;
+import io.claudeflow.swarm.mesh.llm.TokenUsage;
+import java.util.Optional;
+
+/** Converts what the ledger stores about language models to records of the file format and back. */
+final class LlmCodec {
+    private LlmCodec() {}
+
+    static LlmSettingsRecord write(LlmSettings settings) {
+        var record = LlmSettingsRecord.newBuilder().addAllTools(settings.tools()).addAllApprove(settings.approve());
+        Optional.ofNullable(settings.answer()).ifPresent(record::setAnswer);
+        Optional.ofNullable(settings.tokens()).ifPresent(record::setTokens);
+        Optional.ofNullable(settings.turns()).ifPresent(record::setTurns);
+        return record.build();
+    }
+
+    static LlmSettings read(LlmSettingsRecord record) {
+        return new LlmSettings(record.getToolsList(), record.getApproveList(),
+                record.hasAnswer() ? record.getAnswer() : null,
+                record.hasTokens() ? record.getTokens() : null, record.hasTurns() ? record.getTurns() : null);
+    }
+
+    static AccountRecord write(Account account) {
+        var usage = account.usage();
+        return AccountRecord.newBuilder()
+                .setId(account.id())
+                .setCalls(usage.calls())
+                .setInput(usage.input())
+                .setCached(usage.cached())
+                .setOutput(usage.output())
+                .setPeriod(account.period())
+                .build();
+    }
+
+    static Account read(AccountRecord record) {
+        return new Account(record.getId(),
+                new TokenUsage(record.getCalls(), record.getInput(), record.getCached(), record.getOutput()),
+                record.getPeriod());
+    }
+
+    static PauseRecord write(Pause pause) {
+        var record = PauseRecord.newBuilder()
+                .setTaskUid(pause.taskUid())
+                .setPath(pause.path())
+                .setCall(write(pause.call()))
+                .addAllAwaited(pause.awaited())
+                .putAllResults(pause.results());
+        var decision = pause.decision();
+        if (decision != null) {
+            record.setApproved(decision.approved()).setReason(decision.reason()).setUsedBy(decision.usedBy());
+        }
+        return record.build();
+    }
+
+    static Pause read(PauseRecord record) {
+        return new Pause(record.getTaskUid(), record.getPath(), read(record.getCall()), record.getAwaitedList(),
+                record.getResultsMap(),
+                record.hasApproved()
+                        ? new Pause.Decided(record.getApproved(), record.getReason(), record.getUsedBy())
+                        : null);
+    }
+
+    private static ToolCallRecord write(LlmState.Approval call) {
+        return ToolCallRecord.newBuilder().setId(call.id()).setTool(call.tool()).setArguments(call.arguments()).build();
+    }
+
+    private static LlmState.Approval read(ToolCallRecord record) {
+        return new LlmState.Approval(record.getId(), record.getTool(), record.getArguments());
+    }
+
+    static CountUsageRecord write(LedgerCommand.CountUsage count) {
+        return CountUsageRecord.newBuilder()
+                .setId(count.id())
+                .setUsage(write(new Account(count.taskUid(), count.usage(), count.period())))
+                .build();
+    }
+
+    static LedgerCommand read(CountUsageRecord record) {
+        var used = read(record.getUsage());
+        return new LedgerCommand.CountUsage(record.getId(), used.id(), used.usage(), used.period());
+    }
+
+    static PauseStepRecord write(LedgerCommand.PauseStep pause) {
+        return PauseStepRecord.newBuilder()
+                .setStep(AgentRecords.write(pause.step()))
+                .setAgentUid(pause.agentUid())
+                .setCall(write(pause.call()))
+                .addAllAwaited(pause.awaited())
+                .build();
+    }
+
+    static LedgerCommand read(PauseStepRecord record) {
+        return new LedgerCommand.PauseStep(AgentRecords.read(record.getStep()), record.getAgentUid(),
+                read(record.getCall()),
+                record.getAwaitedList());
+    }
+
+    static DecideApprovalRecord write(LedgerCommand.DecideApproval decide) {
+        return DecideApprovalRecord.newBuilder()
+                .setTaskUid(decide.taskUid())
+                .setId(decide.id())
+                .setApproved(decide.approved())
+                .setBy(decide.by())
+                .setReason(decide.reason())
+                .build();
+    }
+
+    static LedgerCommand read(DecideApprovalRecord record) {
+        return new LedgerCommand.DecideApproval(record.getTaskUid(), record.getId(), record.getApproved(),
+                record.getBy(), record.getReason());
+    }
+
+    static UseApprovalRecord write(LedgerCommand.UseApproval use) {
+        return UseApprovalRecord.newBuilder()
+                .setId(use.id())
+                .setStep(AgentRecords.write(use.step()))
+                .setTool(use.tool())
+                .setArguments(use.arguments())
+                .build();
+    }
+
+    static LedgerCommand read(UseApprovalRecord record) {
+        return new LedgerCommand.UseApproval(record.getId(), AgentRecords.read(record.getStep()), record.getTool(),
+                record.getArguments());
+    }
+}

@@ -1,0 +1,82 @@
+package io.claudeflow.swarm.hivemind.leader.dispatch;
+
+import com.google.protobuf.ByteString;
+import io.claudeflow.swarm.hivemind.ledger.Account;
+import io.claudeflow.swarm.hivemind.ledger.Agent;
+import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.Pause;
+import io.claudeflow.swarm.hivemind.ledger.Step;
+import io.claudeflow.swarm.hivemind.ledger.Task;
+import io.claudeflow.swarm.hivemind.topology.TopologyShape;
+import io.claudeflow.swarm.hivemind.topology.Tree;
+import io.claudeflow.swarm.mesh.agent.v1.Colleague;
+import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
+import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
+import io.claudeflow.swarm.mesh.agent.v1.PauseEnd;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
+import io.claudeflow.swarm.mesh.hivemind.Strategy;
+import io.claudeflow.swarm.mesh.llm.LlmSettings;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/** Adds what the executor llm needs to the assignment of a step. */
+final class LlmAssignments {
+    /** The most agents that a model is told of. */
+    private static final int COLLEAGUES = 32;
+
+    private LlmAssignments() {}
+
+    static GatewayFrame completed(GatewayFrame frame, Task task, Step step, LedgerView view, TopologyShape shape) {
+        if (!frame.getAssign().getExecutor().equals(ExecutorType.LLM.word())) {
+            return frame;
+        }
+        var settings = task.spec().at(step.path()).llm();
+        var work = LlmWork.newBuilder()
+                .addAllTools(settings.tools())
+                .addAllApprove(settings.approve())
+                .setAnswer(Objects.toString(settings.answer(), ""))
+                .setTurns(Objects.requireNonNullElse(settings.turns(), LlmSettings.TURNS))
+                .setOnlyRepeatable(task.spec().strategy() == Strategy.CONSENSUS);
+        var agent = view.agent(Objects.requireNonNull(step.holder()).agentUid());
+        if (agent != null && agent.coordinates() && shape instanceof Tree && settings.tools().isEmpty()
+                && Account.of(task.uid()).equals(task.uid())) {
+            work.addTools(LlmSettings.TASKS);
+        }
+        if (agent != null && (work.getToolsList().contains(LlmSettings.TASKS)
+                || work.getToolsList().contains(LlmSettings.AGENTS))) {
+            work.addAllColleagues(colleagues(agent, view, shape));
+        }
+        var assign = frame.getAssign().toBuilder();
+        var pause = view.llm().pause(task.uid(), step.path());
+        var checkpoint = step.checkpoint();
+        if (pause != null && checkpoint != null) {
+            // A conversation continues after a pause even if the task does not resume after failures.
+            work.setPauseEnd(end(pause));
+            assign.setResume(true).setCheckpoint(ByteString.copyFrom(checkpoint.data().bytes()));
+        }
+        return GatewayFrame.newBuilder().setAssign(assign.setLlm(work)).build();
+    }
+
+    private static List<Colleague> colleagues(Agent agent, LedgerView view, TopologyShape shape) {
+        var below = shape.below(agent);
+        return (below == null ? view.agents() : below.agents()).stream()
+                .filter(other -> !other.uid().equals(agent.uid()) && !other.lost() && other.declaration().job() == null)
+                .sorted(Comparator.comparingLong(Agent::index))
+                .limit(COLLEAGUES)
+                .map(Agent::declaration)
+                .map(other -> Colleague.newBuilder()
+                        .setName(other.name())
+                        .setType(other.type())
+                        .addAllSpecialization(other.specialization())
+                        .build())
+                .toList();
+    }
+
+    private static PauseEnd end(Pause pause) {
+        var end = PauseEnd.newBuilder().setId(pause.call().id());
+        pause.awaited().forEach(uid -> end.addResults(pause.results().getOrDefault(uid, "")));
+        var decision = pause.decision();
+        return (decision == null ? end : end.setApproved(decision.approved()).setReason(decision.reason())).build();
+    }
+}

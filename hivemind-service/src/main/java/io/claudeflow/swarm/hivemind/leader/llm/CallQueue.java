@@ -1,0 +1,115 @@
+package io.claudeflow.swarm.hivemind.leader.llm;
+
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+
+/**
+ * The calls that wait for one provider, by priority. A caller asks repeatedly, because a request on the bus has a short deadline. Times
+ * are monotonic milliseconds.
+ */
+final class CallQueue {
+    /** A second more than a minute, because requests reach the provider later than they are admitted, and not equally late. */
+    private static final long WINDOW = 61_000;
+    /** How long one question waits for its answer. */
+    private static final long POLL = 500;
+    /** A call loses its place if its caller has not asked for this long. */
+    private static final long ABANDONED = 2_000;
+    /** After a hold, calls go one by one at this distance, so that they reach the provider in the order of their priorities. */
+    private static final long PACE = 50;
+    private static final long PACED_FOR = 10_000;
+
+    private final Map<Long, Ticket> tickets = new HashMap<>();
+    private final NavigableSet<Ticket> waiting = new TreeSet<>(
+            Comparator.comparingInt((Ticket ticket) -> -ticket.priority)
+                    .thenComparing(ticket -> ticket.since)
+                    .thenComparingLong(ticket -> ticket.id));
+    private final Deque<Long> admitted = new ArrayDeque<>();
+    private int perMinute;
+    private long notBefore = Long.MIN_VALUE;
+    private long pacedUntil = Long.MIN_VALUE;
+
+    private static final class Ticket {
+        private final long id;
+        private final int priority;
+        private final Instant since;
+        private Promise<Boolean> answer = Promise.promise();
+        private long asked;
+        private boolean granted;
+
+        Ticket(long id, int priority, Instant since) {
+            this.id = id;
+            this.priority = priority;
+            this.since = since;
+        }
+    }
+
+    /** Completes with true when the call may go ahead, or with false when the caller has to ask again. */
+    Future<Boolean> ask(HivemindCommand.AdmitModelCall call, int priority, long now) {
+        perMinute = Objects.requireNonNullElse(call.budget().requestsPerMinute(), 0);
+        var ticket = tickets.get(call.id());
+        if (ticket == null) {
+            ticket = new Ticket(call.id(), priority, call.since());
+            tickets.put(ticket.id, ticket);
+            waiting.add(ticket);
+            if (call.hold().isPositive()) {
+                notBefore = Math.max(notBefore, now + call.hold().toMillis());
+                pacedUntil = notBefore + PACED_FOR;
+            }
+        } else if (ticket.granted) {
+            return Future.succeededFuture(true);
+        }
+        ticket.answer.tryComplete(false);
+        ticket.answer = Promise.promise();
+        ticket.asked = now;
+        admit(now);
+        return ticket.answer.future();
+    }
+
+    void tick(long now) {
+        for (var ticket : List.copyOf(tickets.values())) {
+            if (now - ticket.asked >= ABANDONED) {
+                tickets.remove(ticket.id);
+                waiting.remove(ticket);
+            }
+            if (now - ticket.asked >= POLL) {
+                ticket.answer.tryComplete(false);
+            }
+        }
+        admit(now);
+    }
+
+    private void admit(long now) {
+        while (!admitted.isEmpty() && now - admitted.getFirst() >= WINDOW) {
+            admitted.removeFirst();
+        }
+        while (!waiting.isEmpty() && now >= notBefore && (perMinute == 0 || admitted.size() < perMinute)) {
+            var next = waiting.removeFirst();
+            next.granted = true;
+            if (perMinute > 0) {
+                admitted.add(now);
+            }
+            if (now < pacedUntil) {
+                notBefore = now + PACE;
+            }
+            if (next.answer.tryComplete(true)) {
+                tickets.remove(next.id);
+            }
+        }
+    }
+
+    /** The term is over, so all callers have to ask the next leader. */
+    void close() {
+        tickets.values().forEach(ticket -> ticket.answer.tryComplete(false));
+    }
+}

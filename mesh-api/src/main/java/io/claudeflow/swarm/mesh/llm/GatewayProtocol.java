@@ -1,0 +1,83 @@
+package io.claudeflow.swarm.mesh.llm;
+
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.http.HttpReply;
+import io.claudeflow.swarm.kit.http.ProblemMapper;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The HTTP API between agents and the model gateway. Scripts use the same paths at their agent. */
+public final class GatewayProtocol {
+    public static final String PREFIX = "/llm";
+    /** The base of the providers' APIs. */
+    public static final String MODELS = PREFIX + "/v1";
+    /** {@code GET <server>} lists the tools of an MCP server, and {@code POST <server>/<tool>} calls one. */
+    public static final String TOOLS = PREFIX + "/tools/";
+    /** The request header with {@link Run#header}. */
+    public static final String RUN = "Swarm-Run";
+    /** The response header with the spent share of the tightest budget, from 0. */
+    public static final String SPENT = "Swarm-Budget-Spent";
+    /** With the value {@code false}, the SDKs of OpenAI and Anthropic do not repeat a request. */
+    public static final String SHOULD_RETRY = "x-should-retry";
+    /** The longest request. It is Anthropic's limit. */
+    public static final int LONGEST_REQUEST = 32 << 20;
+    /** The headers of a client that reach the provider. */
+    public static final List<String> REQUEST_HEADERS = List.of("Accept", "anthropic-version", "anthropic-beta",
+            "OpenAI-Beta");
+    /** The headers of a provider that reach the client. */
+    public static final List<String> RESPONSE_HEADERS = List.of("Content-Type", "request-id", "x-request-id");
+
+    public static final ErrorCode BUDGET_SPENT = new ErrorCode("BudgetSpent", ErrorCode.Blame.USER);
+    public static final ErrorCode APPROVAL_REQUIRED = new ErrorCode("ApprovalRequired", ErrorCode.Blame.USER);
+    /** A provider or an MCP server cannot be used, and the gateway has given up. */
+    public static final ErrorCode UPSTREAM_FAILED = new ErrorCode("UpstreamFailed", ErrorCode.Blame.RESOURCE);
+
+    private static final ProblemMapper PROBLEMS = new ProblemMapper("the model gateway",
+            Map.of(BUDGET_SPENT, new ProblemMapper.Kind(402), APPROVAL_REQUIRED, new ProblemMapper.Kind(403),
+                    UPSTREAM_FAILED, new ProblemMapper.Kind(502)));
+
+    private GatewayProtocol() {}
+
+    /** The step that calls, and its agent's model. */
+    public record Run(StepKey step, AgentModel.Choice choice) {
+        public String header() {
+            return Base64.getUrlEncoder().encodeToString(Json.write(this).getBytes(StandardCharsets.UTF_8));
+        }
+
+        /** Throws Invalid. */
+        public static Run of(@Nullable String header) {
+            try {
+                return Json.read(new String(Base64.getUrlDecoder().decode(Objects.requireNonNullElse(header, "")),
+                        StandardCharsets.UTF_8), Run.class);
+            } catch (IllegalArgumentException e) {
+                throw new SwarmException(ErrorCode.INVALID,
+                        "call the gateway from a task, at $SWARM_AGENT_URL" + PREFIX, e);
+            }
+        }
+    }
+
+    /** A tool of an MCP server, with the JSON Schema of its arguments. */
+    public record Tool(String name, String description, Map<String, Object> schema, boolean repeatable,
+            boolean approve) {}
+
+    public record Tools(List<Tool> tools) {}
+
+    /** @param error whether the tool reports a failure */
+    public record ToolResult(String text, boolean error) {}
+
+    /** An error in a shape that the SDKs of both OpenAI and Anthropic show. Only status 503 is worth repeating. */
+    public static HttpReply error(Throwable cause) {
+        var problem = PROBLEMS.of(cause);
+        return HttpReply
+                .json(problem.status(), Map.of("type", "error", "error",
+                        Map.of("type", problem.code(), "code", problem.code(), "message", problem.detail())))
+                .with(SHOULD_RETRY, String.valueOf(problem.status() == 503));
+    }
+}

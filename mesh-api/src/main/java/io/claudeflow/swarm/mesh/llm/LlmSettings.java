@@ -1,0 +1,56 @@
+package io.claudeflow.swarm.mesh.llm;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a task says about language models.
+ *
+ * @param tools names of built-in tools and of MCP servers
+ * @param approve the tools whose calls a person has to approve: names from {@code tools}, or {@code <server>.<tool>}
+ * @param answer the JSON Schema of the result; null: any text
+ * @param tokens the limit for the task and the tasks that it submits together; null: none
+ * @param turns the limit for each conversation; null: {@value #TURNS}
+ */
+public record LlmSettings(List<String> tools, List<String> approve, @Nullable String answer, @Nullable Long tokens,
+        @Nullable Integer turns) {
+    public static final LlmSettings NONE = new LlmSettings(List.of(), List.of(), null, null, null);
+    public static final int TURNS = 40;
+    /** The built-in tool with which a model asks another agent. */
+    public static final String AGENTS = "agents";
+    /** The built-in tool with which a model submits tasks. */
+    public static final String TASKS = "tasks";
+    /** The limit of a task whose model delegates and that names none, because models can delegate to each other without end. */
+    private static final long DELEGATED_TOKENS = 1_000_000;
+
+    public LlmSettings {
+        tools = List.copyOf(tools);
+        approve = List.copyOf(approve);
+    }
+
+    /** A copy with another schema. */
+    public LlmSettings withAnswer(@Nullable String schema) {
+        return new LlmSettings(tools, approve, schema, tokens, turns);
+    }
+
+    /** The settings of a task that this one submits to that executor. It cannot escape the approvals or the budget. */
+    public LlmSettings inherited(boolean byModel) {
+        return new LlmSettings(tools, approve, null, tokens == null && byModel ? (Long) DELEGATED_TOKENS : tokens,
+                turns);
+    }
+
+    /** Whether the task asks for an approval of that tool of an MCP server. */
+    public boolean needsApproval(String server, String tool) {
+        return approve.contains(server) || approve.contains(server + "." + tool);
+    }
+
+    /** What is wrong, with the field and the fix; null: nothing. */
+    public @Nullable String problem() {
+        return approve.stream()
+                .filter(name -> !tools.contains(name.split("\\.", 2)[0]))
+                .map(name -> "approve: '" + name + "' is not among the task's tools " + tools
+                        + "; name one of them, or a tool of an MCP server as SERVER.TOOL")
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,15 @@
+package io.claudeflow.swarm.mesh.llm;
+
+/** The environment variables for language models. */
+public final class LlmVariables {
+    /** In an agent's pod: its {@link AgentModel} as JSON; absent if the swarm has no language model. */
+    public static final String AGENT = "AGENT_LLM";
+    /** In the neural service: the {@link GatewayConfig} as JSON; absent if the swarm has no language model. */
+    public static final String GATEWAY = "NEURAL_GATEWAY";
+    /** In the init container of the local model: the GGUF file to fetch. */
+    public static final String SOURCE = "LLM_SOURCE";
+    /** The absolute mount path at which that container stores it. */
+    public static final String FILE = "LLM_FILE";
+
+    private LlmVariables() {}
+}

@@ -1,0 +1,87 @@
+package io.claudeflow.swarm.neural.adapter.llm;
+
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
+import io.claudeflow.swarm.mesh.hivemind.HivemindLeader;
+import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.llm.SwarmBudget;
+import io.claudeflow.swarm.mesh.llm.TokenUsage;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
+
+/** The gateway's questions to the hive-mind's leader. They are repeated while there is no leader. */
+final class Admissions {
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final long AGAIN_MILLIS = 250;
+
+    private final Vertx vertx;
+    private final HivemindLeader leader;
+    private final SwarmBudget budget;
+    private final InstantSource clock;
+
+    Admissions(Vertx vertx, HivemindLeader leader, SwarmBudget budget, InstantSource clock) {
+        this.vertx = vertx;
+        this.leader = leader;
+        this.budget = budget;
+        this.clock = clock;
+    }
+
+    static long newId() {
+        return ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+    }
+
+    Instant now() {
+        return clock.instant();
+    }
+
+    /** Waits for the turn of a call of a model, unless its client leaves. */
+    Future<HivemindReply.CallAdmitted> admit(GatewayCaller caller, Instant since, Duration hold) {
+        return admit(new HivemindCommand.AdmitModelCall(newId(), caller.run().step(), caller.agent(),
+                caller.run().choice().provider(),
+                budget, since, hold), caller);
+    }
+
+    /** Sends the command until its call is admitted or refused. */
+    Future<HivemindReply.CallAdmitted> admit(HivemindCommand command, GatewayCaller caller) {
+        Promise<HivemindReply> admitted = Promise.promise();
+        ask(command, caller::gone, now().plus(PATIENCE), admitted);
+        return admitted.future().map(HivemindReply.CallAdmitted.class::cast);
+    }
+
+    /** Completes when the ledger has the usage. */
+    Future<HivemindReply> record(GatewayCaller caller, TokenUsage usage) {
+        Promise<HivemindReply> recorded = Promise.promise();
+        ask(new HivemindCommand.RecordUsage(newId(), caller.run().step().taskUid(), usage, budget.period(now())),
+                () -> false,
+                now().plus(PATIENCE), recorded);
+        return recorded.future();
+    }
+
+    private void ask(HivemindCommand command, BooleanSupplier gone, Instant until, Promise<HivemindReply> result) {
+        if (gone.getAsBoolean()) {
+            result.fail(GatewayCaller.left());
+            return;
+        }
+        leader.ask(command, HivemindReply.class).onComplete(reply -> {
+            if (reply instanceof HivemindReply.CallQueued) {
+                ask(command, gone, now().plus(PATIENCE), result);
+            } else {
+                result.complete(reply);
+            }
+        }, cause -> {
+            if (cause instanceof SwarmException known && known.code().blame() == ErrorCode.Blame.USER
+                    || now().isAfter(until)) {
+                result.fail(cause);
+            } else {
+                vertx.setTimer(AGAIN_MILLIS, _ -> ask(command, gone, until, result));
+            }
+        });
+    }
+}

@@ -1,0 +1,236 @@
+package io.claudeflow.swarm.neural.adapter.llm;
+
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.http.HttpReply;
+import io.claudeflow.swarm.kit.trace.Span;
+import io.claudeflow.swarm.kit.trace.Tracer;
+import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import io.claudeflow.swarm.mesh.llm.ModelApi;
+import io.claudeflow.swarm.mesh.llm.TokenUsage;
+import io.claudeflow.swarm.neural.port.GatewayMetrics;
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpServerResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One call of a model: waits for its turn, sends it until the provider answers, passes the answer on, and records the usage. The answer
+ * ends only when the ledger has the usage, so a task's status and its next call both see it.
+ */
+final class ModelCall {
+    private static final Logger LOG = LoggerFactory.getLogger(ModelCall.class);
+    /** How long an answer waits for the ledger. After that, the usage is recorded later. */
+    private static final int LEDGER_SECONDS = 10;
+    /** The status in logs and metrics of a call whose client has left, as in nginx. */
+    private static final int CLIENT_LEFT = 499;
+
+    private final Parts parts;
+    private final GatewayCaller caller;
+    private final Provider provider;
+    private final ModelRequest request;
+    private final HttpServerResponse response;
+    private final UsageMeter meter;
+    private final RetryRule retries;
+    private final Instant since;
+    private final long begin = System.nanoTime();
+    private final Promise<Void> done = Promise.promise();
+    private HivemindReply.CallAdmitted admitted = new HivemindReply.CallAdmitted("", 0, 0);
+    private @Nullable Instant firstFailure;
+    private @Nullable HttpClientRequest upstream;
+    private TokenUsage usage = TokenUsage.NONE;
+
+    /** What all calls share. */
+    record Parts(Vertx vertx, Admissions admissions, Keys keys, GatewayMetrics metrics, Tracer tracer) {}
+
+    ModelCall(Parts parts, GatewayCaller caller, Provider provider, ModelRequest request) {
+        this.parts = parts;
+        this.caller = caller;
+        this.provider = provider;
+        this.request = request;
+        response = caller.request().response();
+        meter = new UsageMeter(request);
+        retries = new RetryRule(provider.local());
+        since = parts.admissions().now();
+    }
+
+    /** Answers the client, also with an error, and completes afterwards. */
+    Future<Void> run() {
+        var span = parts.tracer()
+                .start("chat " + request.model(), caller.trace(),
+                        Map.of("gen_ai.operation.name", "chat", "gen_ai.request.model", request.model(),
+                                "gen_ai.provider.name",
+                                request.api() == ModelApi.MESSAGES ? "anthropic" : "openai", "swarm.agent",
+                                caller.agent()));
+        attempt(Duration.ZERO);
+        return done.future().transform(ended -> {
+            if (ended.failed()) {
+                fail(ended.cause());
+            }
+            report(span,
+                    ended.succeeded() || response.ended()
+                            ? response.getStatusCode()
+                            : caller.gone() ? CLIENT_LEFT : 502);
+            return Future.succeededFuture();
+        });
+    }
+
+    /** The client has left, so the provider can stop working. */
+    void abandon() {
+        var sent = upstream;
+        if (sent != null && !response.ended()) {
+            var _ = sent.reset();
+        }
+    }
+
+    private void attempt(Duration hold) {
+        long asked = System.nanoTime();
+        parts.admissions().admit(caller, since, hold).compose(turn -> {
+            admitted = turn;
+            parts.metrics().admitted(System.nanoTime() - asked);
+            return provider.open(request, caller.request().headers());
+        }).compose(opened -> {
+            upstream = opened;
+            return opened.send(request.body()).compose(this::answered);
+        }).onFailure(this::unanswered);
+    }
+
+    private Future<?> answered(HttpClientResponse answer) {
+        if (answer.statusCode() / 100 != 2) {
+            return answer.body().onSuccess(body -> refused(answer, parts.keys().masked(body.toString())));
+        }
+        if (String.valueOf(answer.getHeader(HttpReply.CONTENT_TYPE)).startsWith("text/event-stream")) {
+            stream(answer);
+            return Future.succeededFuture();
+        }
+        return answer.body().onSuccess(body -> {
+            meter.answer(body);
+            record().compose(_ -> head(answer).end(body)).onComplete(done);
+        });
+    }
+
+    private void stream(HttpClientResponse answer) {
+        var _ = head(answer).setChunked(true).writeHead();
+        response.drainHandler(_ -> answer.resume());
+        answer.handler(chunk -> {
+            var lines = meter.events(chunk);
+            if (caller.gone()) {
+                abandon();
+            } else if (lines.length() > 0) {
+                var _ = response.write(lines);
+                if (response.writeQueueFull()) {
+                    answer.pause();
+                }
+            }
+        });
+        answer.end().onComplete(ended -> {
+            var last = meter.rest();
+            record().compose(_ -> ended.succeeded() ? response.end(last) : Future.failedFuture(ended.cause()))
+                    .onComplete(done);
+        });
+    }
+
+    private HttpServerResponse head(HttpClientResponse answer) {
+        GatewayProtocol.RESPONSE_HEADERS.stream()
+                .filter(answer.headers()::contains)
+                .forEach(name -> response.putHeader(name, answer.getHeader(name)));
+        if (admitted.limit() > 0) {
+            response.putHeader(GatewayProtocol.SPENT,
+                    String.valueOf((double) (admitted.spent() + usage.tokens()) / admitted.limit()));
+        }
+        return response.setStatusCode(answer.statusCode());
+    }
+
+    private void refused(HttpClientResponse answer, String body) {
+        if (!retried(answer.statusCode(), answer.headers(), body)) {
+            head(answer).putHeader(GatewayProtocol.SHOULD_RETRY, "false").end(body).onComplete(done);
+        }
+    }
+
+    private void unanswered(Throwable cause) {
+        if (cause instanceof SwarmException) {
+            done.fail(cause);
+        } else if (caller.gone()) {
+            // The provider may have read the prompt.
+            (upstream == null ? Future.succeededFuture() : record()).onComplete(_ -> done.fail(GatewayCaller.left()));
+        } else if (cause instanceof SSLException || cause instanceof TimeoutException
+                || !retried(RetryRule.NO_RESPONSE, MultiMap.caseInsensitiveMultiMap(), "")) {
+            done.fail(new SwarmException(GatewayProtocol.UPSTREAM_FAILED,
+                    "the provider " + provider.name() + " does not answer: "
+                            + parts.keys().masked(String.valueOf(cause.getMessage()))
+                            + (cause instanceof SSLException
+                                    ? "; if a private authority has signed its certificate, set llm.ca"
+                                    : "; check llm.endpoint")));
+        }
+    }
+
+    private boolean retried(int status, MultiMap headers, String body) {
+        upstream = null;
+        var now = parts.admissions().now();
+        firstFailure = Objects.requireNonNullElse(firstFailure, now);
+        var pause = retries.pause(status, headers, body, Duration.between(firstFailure, now));
+        if (pause.isPresent() && status == RetryRule.TOO_MANY_REQUESTS) {
+            // The leader holds back all calls to this provider, so that priorities apply afterwards.
+            attempt(pause.get());
+        } else if (pause.isPresent()) {
+            parts.vertx().setTimer(pause.get().toMillis(), _ -> attempt(Duration.ZERO));
+        }
+        return pause.isPresent();
+    }
+
+    private Future<?> record() {
+        if (!request.generates()) {
+            return Future.succeededFuture();
+        }
+        usage = meter.usage();
+        return parts.admissions()
+                .record(caller, usage)
+                .onFailure(cause -> LOG.atWarn()
+                        .addKeyValue("tokens", usage.tokens())
+                        .setCause(cause)
+                        .log("usage was not recorded"))
+                .timeout(LEDGER_SECONDS, TimeUnit.SECONDS)
+                .otherwiseEmpty();
+    }
+
+    /** A stream that breaks is cut off without its end, so that the client does not take it for complete. */
+    private void fail(Throwable cause) {
+        if (response.headWritten()) {
+            var _ = caller.request().connection().close();
+        } else if (!caller.gone()) {
+            GatewayProtocol.error(cause).send(caller.request());
+        }
+    }
+
+    private void report(Span span, int status) {
+        parts.metrics().modelCalled(request.model(), status, usage, System.nanoTime() - begin);
+        caller.audit(LOG, request.body())
+                .addKeyValue("task", admitted.task())
+                .addKeyValue("model", request.model())
+                .addKeyValue("status", status)
+                .addKeyValue("inputTokens", usage.input())
+                .addKeyValue("outputTokens", usage.output())
+                .log("model called");
+        span.set("gen_ai.usage.input_tokens", usage.input());
+        span.set("gen_ai.usage.cache_read.input_tokens", usage.cached());
+        span.set("gen_ai.usage.output_tokens", usage.output());
+        if (status / 100 == 2) {
+            span.end();
+        } else {
+            span.fail("status " + status);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.claudeflow.swarm.neural.adapter.llm;
+
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.http.BodyReader;
+import io.claudeflow.swarm.kit.http.HttpReply;
+import io.claudeflow.swarm.kit.http.ProblemHandler;
+import io.claudeflow.swarm.kit.http.TokenHandler;
+import io.claudeflow.swarm.kit.trace.Tracer;
+import io.claudeflow.swarm.mesh.hivemind.HivemindLeader;
+import io.claudeflow.swarm.mesh.llm.GatewayConfig;
+import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import io.claudeflow.swarm.mesh.neural.NeuralReply;
+import io.claudeflow.swarm.mesh.token.Caller;
+import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
+import io.claudeflow.swarm.neural.port.GatewayMetrics;
+import io.claudeflow.swarm.neural.port.ToolServer;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Serves {@link GatewayProtocol}. It has its own router, because its answers are streams and its errors have the providers' shape. */
+public final class ModelGateway implements Handler<HttpServerRequest> {
+    /** How often {@link #refresh} has to be called. */
+    public static final Duration REFRESH = Duration.ofSeconds(2);
+    /** The requests that are in progress, together. Each is held about three times while it is parsed. */
+    private static final long ALL_BODIES = 2L * GatewayProtocol.LONGEST_REQUEST;
+    private static final int LONGEST_ARGUMENTS = 1 << 20;
+    /** Longer bodies are parsed on a worker thread. */
+    private static final int SHORT_BODY = 64 << 10;
+
+    private final ModelCall.Parts parts;
+    private final Map<String, Provider> providers = new TreeMap<>();
+    private final ToolCalls tools;
+    private final TokenHandler<Caller> token;
+    private final Router router;
+
+    /** The parts of the neural service that the gateway uses. */
+    public record Service(Vertx vertx, HivemindLeader leader, CallerAuthenticator callers, GatewayMetrics metrics,
+            Tracer tracer,
+            InstantSource clock) {}
+
+    public ModelGateway(Service service, GatewayConfig config, Keys keys,
+            Function<GatewayConfig.ToolServer, ToolServer> toolServers) {
+        var vertx = service.vertx();
+        parts = new ModelCall.Parts(vertx, new Admissions(vertx, service.leader(), config.budget(), service.clock()),
+                keys,
+                service.metrics(), service.tracer());
+        config.providers().forEach((id, provider) -> providers.put(id, new Provider(vertx, provider, keys)));
+        tools = new ToolCalls(parts, config.tools(), toolServers);
+        token = TokenHandler.of(service.callers()::of);
+        var bodies = new BodyReader(vertx, ALL_BODIES, Duration.ofMinutes(1));
+        router = Router.router(vertx);
+        router.route().handler(token);
+        router.get(GatewayProtocol.MODELS + "/models").handler(this::listModels);
+        router.route(GatewayProtocol.MODELS + "/*")
+                .handler(bodies.handler(GatewayProtocol.LONGEST_REQUEST, this::callModel));
+        router.get(GatewayProtocol.TOOLS + ":server")
+                .handler(routing -> HttpReply.send(routing, tools.list(parameter(routing, "server")).map(listed -> HttpReply.json(200, listed))));
+        router.post(GatewayProtocol.TOOLS + ":server/:tool")
+                .handler(bodies.handler(LONGEST_ARGUMENTS, this::callTool));
+        router.route()
+                .handler(routing -> routing.fail(new SwarmException(ErrorCode.NOT_FOUND,
+                        "nothing at " + routing.request().path() + "; the gateway has " + GatewayProtocol.MODELS
+                                + " and " + GatewayProtocol.TOOLS + "SERVER")));
+        ProblemHandler.install(router, (_, cause) -> GatewayProtocol.error(cause));
+    }
+
+    @Override
+    public void handle(HttpServerRequest request) {
+        router.handle(request);
+    }
+
+    private static String parameter(RoutingContext routing, String name) {
+        return Objects.requireNonNull(routing.pathParam(name));
+    }
+
+    private Future<?> callTool(RoutingContext routing, Buffer body) {
+        return tools.call(caller(routing), parameter(routing, "server"), parameter(routing, "tool"), body)
+                .onSuccess(result -> HttpReply.json(200, result).send(routing.request()));
+    }
+
+    private GatewayCaller caller(RoutingContext routing) {
+        var run = GatewayProtocol.Run.of(routing.request().getHeader(GatewayProtocol.RUN));
+        if (token.caller(routing) instanceof Caller.Agent agent) {
+            return new GatewayCaller(routing.request(), agent.name(), run);
+        }
+        throw new SwarmException(ErrorCode.FORBIDDEN,
+                "only tasks call language models, because their usage is counted by task");
+    }
+
+    /** Some clients ask for the models when they start. The list has the fields of both OpenAI and Anthropic. */
+    private void listModels(RoutingContext routing) {
+        var models = Stream.ofNullable(caller(routing).run().choice().model())
+                .map(name -> Map.of("id", name, "object", "model", "type", "model", "display_name", name, "created", 0,
+                        "owned_by", "swarm"))
+                .toList();
+        HttpReply.json(200, Map.of("object", "list", "data", models, "has_more", false)).send(routing.request());
+    }
+
+    private Future<?> callModel(RoutingContext routing, Buffer body) {
+        var caller = caller(routing);
+        var provider = providers.get(caller.run().choice().provider());
+        if (provider == null) {
+            throw new SwarmException(ErrorCode.UNAVAILABLE,
+                    "the gateway does not know this agent's endpoint and Secret; either they have just"
+                            + " changed, or its SwarmCluster does not name them in spec.agentTemplate");
+        }
+        var method = routing.request().method();
+        var path = routing.normalizedPath().substring(GatewayProtocol.MODELS.length());
+        var query = routing.request().query();
+        Supplier<ModelRequest> read = () -> ModelRequest.of(method, path, query, body, caller.run().choice());
+        var request = body.length() <= SHORT_BODY
+                ? Future.succeededFuture(read.get())
+                : parts.vertx().executeBlocking(read::get, false);
+        return request.compose(parsed -> {
+            var call = new ModelCall(parts, caller, provider, parsed);
+            routing.addEndHandler(_ -> call.abandon());
+            return call.run();
+        });
+    }
+
+    /** Reads the keys again, and finds out whether the models can be used. It makes no call that a provider would charge for. */
+    public Future<NeuralReply.ModelStatus> refresh() {
+        return parts.vertx().executeBlocking(() -> {
+            parts.keys().read();
+            return parts.keys()
+                    .problem()
+                    .or(() -> providers.values().stream().map(Provider::problem).flatMap(Optional::stream).findFirst()).orElse(""); }, false)
+                .compose(problem -> problem != null && !problem.isEmpty()
+                        ? Future.succeededFuture(
+                                new NeuralReply.ModelStatus(NeuralReply.ModelState.FAILED, problem))
+                        : providers.values()
+                                .stream()
+                                .filter(Provider::local)
+                                .findFirst()
+                                .map(Provider::progress)
+                                .orElse(Future.succeededFuture(""))
+                                .map(progress -> new NeuralReply.ModelStatus(progress.isEmpty()
+                                        ? NeuralReply.ModelState.READY
+                                        : NeuralReply.ModelState.LOADING, progress)));
+    }
+
+    public Future<Void> close() {
+        return parts.vertx().executeBlocking(() -> {
+            tools.close();
+            return true;
+        }, false).mapEmpty();
+    }
+}

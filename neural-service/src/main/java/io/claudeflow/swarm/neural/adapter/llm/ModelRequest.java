@@ -1,0 +1,114 @@
+package io.claudeflow.swarm.neural.adapter.llm;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.http.UnreadableRequestException;
+import io.claudeflow.swarm.mesh.llm.AgentModel;
+import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import io.claudeflow.swarm.mesh.llm.ModelApi;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request as it goes to the provider: with the agent's model and options, and otherwise unchanged.
+ *
+ * @param path below the provider's base URL, with the query
+ * @param generates whether it makes the model work, and so counts towards the budgets
+ * @param hidesUsage whether the gateway has asked for the usage of a stream, which the client does not expect
+ */
+record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, String model, boolean generates,
+        boolean hidesUsage) {
+    /** Messages requires this field. Executor llm leaves it out, so that the options can set it. */
+    private static final int MAX_TOKENS = 8_192;
+    private static final Pattern SUBPATH = Pattern.compile("(/[\\w-]+)*");
+    /** Keeps every number as it was written, and has no limit for a text beyond that of the body. */
+    private static final ObjectMapper JSON = JsonMapper
+            .builder(JsonFactory.builder()
+                    .streamReadConstraints(
+                            StreamReadConstraints.builder().maxStringLength(GatewayProtocol.LONGEST_REQUEST).build())
+                    .build())
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .build();
+
+    /** Throws NotFound or Invalid. */
+    static ModelRequest of(HttpMethod method, String path, @Nullable String query, Buffer body,
+            AgentModel.Choice choice) {
+        var api = Stream.of(ModelApi.values())
+                .filter(one -> path.startsWith(one.path())
+                        && SUBPATH.matcher(path.substring(one.path().length())).matches())
+                .findFirst()
+                .orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND,
+                        "the gateway does not pass " + path
+                                + " through, only /chat/completions, /responses and /messages"));
+        var subpath = path.substring(api.path().length());
+        if (subpath.startsWith("/batches")) {
+            throw uncounted("batches");
+        }
+        boolean generates = subpath.isEmpty() || subpath.equals("/compact");
+        if (generates && !method.equals(HttpMethod.POST)) {
+            throw new SwarmException(ErrorCode.METHOD_NOT_ALLOWED, path + " takes POST");
+        }
+        var target = query == null ? path : path + "?" + query;
+        if (body.length() == 0 && !generates) {
+            return new ModelRequest(api, method, target, body, Objects.toString(choice.model(), ""), false, false);
+        }
+        try {
+            if (!(JSON.readTree(body.getBytes()) instanceof ObjectNode fields)) {
+                throw new UnreadableRequestException("body", "has to be a JSON object");
+            }
+            boolean hidesUsage = subpath.isEmpty() && complete(fields, api, choice);
+            if (choice.model() != null && (generates || fields.has("model"))) {
+                fields.put("model", choice.model());
+            }
+            return new ModelRequest(api, method, target, Buffer.buffer(JSON.writeValueAsBytes(fields)),
+                    fields.path("model").asText(),
+                    generates, hidesUsage);
+        } catch (IOException e) {
+            throw new UnreadableRequestException("body", "is not JSON: " + e.getMessage());
+        }
+    }
+
+    /** Adds the options. Returns whether it has also asked for the usage, which a chat stream has only on request. */
+    private static boolean complete(ObjectNode fields, ModelApi api, AgentModel.Choice choice) throws IOException {
+        if (choice.options() != null && choice.api() == api) {
+            JSON.readTree(choice.options()).forEachEntry((name, value) -> {
+                if (!fields.has(name)) {
+                    fields.set(name, value);
+                }
+            });
+        }
+        if (api == ModelApi.MESSAGES && !fields.has("max_tokens")) {
+            fields.put("max_tokens", MAX_TOKENS);
+        }
+        if (fields.path("background").asBoolean()) {
+            throw uncounted("background responses");
+        }
+        if (api != ModelApi.CHAT || !fields.path("stream").asBoolean()
+                || fields.at("/stream_options/include_usage").asBoolean()) {
+            return false;
+        }
+        var options = fields.get("stream_options") instanceof ObjectNode given
+                ? given
+                : fields.putObject("stream_options");
+        options.put("include_usage", true);
+        return true;
+    }
+
+    private static SwarmException uncounted(String what) {
+        return new SwarmException(ErrorCode.INVALID,
+                "the gateway cannot count the tokens of " + what + "; send ordinary requests");
+    }
+}

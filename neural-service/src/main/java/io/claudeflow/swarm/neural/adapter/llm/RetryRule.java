@@ -1,0 +1,56 @@
+package io.claudeflow.swarm.neural.adapter.llm;
+
+import io.claudeflow.swarm.kit.http.HttpReply;
+import io.claudeflow.swarm.kit.retry.Backoff;
+import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import io.vertx.core.MultiMap;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Decides whether a request that a provider has not served is sent again, and when. */
+final class RetryRule {
+    static final int TOO_MANY_REQUESTS = 429;
+    /** Stands for a request without any response. */
+    static final int NO_RESPONSE = 0;
+    /** For rate limits, and for a local model that starts. It is less than the ten minutes that the SDKs wait. */
+    private static final Duration LONG = Duration.ofMinutes(8);
+    private static final Duration SHORT = Duration.ofSeconds(30);
+    private static final Duration FIRST = Duration.ofMillis(500);
+    private static final Duration LONGEST = Duration.ofSeconds(8);
+    /** A model that fails on a prompt usually fails again, after working as long. */
+    private static final int SERVER_ERRORS = 3;
+
+    private final boolean local;
+    private final Backoff backoff = new Backoff(FIRST, LONGEST);
+    private int serverErrors;
+
+    RetryRule(boolean local) {
+        this.local = local;
+    }
+
+    /**
+     * The pause before the next attempt; empty: there is none.
+     *
+     * @param failing the time since the first failure
+     */
+    Optional<Duration> pause(int status, MultiMap headers, String body, Duration failing) {
+        // OpenAI also answers 429 when an account has no credit.
+        boolean limited = status == TOO_MANY_REQUESTS && !body.contains("insufficient_quota");
+        boolean starting = local && (status == NO_RESPONSE || status == 503);
+        boolean passing = status == NO_RESPONSE || status == 408 || status > 500
+                || status == 500 && ++serverErrors < SERVER_ERRORS;
+        if (!limited && !passing || "false".equals(headers.get(GatewayProtocol.SHOULD_RETRY))) {
+            return Optional.empty();
+        }
+        var pause = asked(headers, "retry-after-ms", 1).or(() -> asked(headers, HttpReply.RETRY_AFTER, 1_000))
+                .orElseGet(() -> Duration.ofMillis(backoff.nextJittered()));
+        return Optional.of(pause).filter(_ -> failing.plus(pause).compareTo(limited || starting ? LONG : SHORT) <= 0);
+    }
+
+    private static Optional<Duration> asked(MultiMap headers, String name, int millis) {
+        return Optional.ofNullable(headers.get(name))
+                .filter(value -> value.matches("\\d{1,9}(\\.\\d+)?"))
+                .map(value -> Duration.ofMillis((long) Math.ceil(Double.parseDouble(value) * millis)))
+                .filter(Duration::isPositive);
+    }
+}

@@ -1,0 +1,123 @@
+package io.claudeflow.swarm.neural.adapter.llm;
+
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.http.UnreadableRequestException;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
+import io.claudeflow.swarm.mesh.llm.GatewayConfig;
+import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import io.claudeflow.swarm.mesh.llm.LlmState;
+import io.claudeflow.swarm.neural.port.ToolServer;
+import io.claudeflow.swarm.neural.work.WorkerPool;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Lists and calls the tools of MCP servers. It enforces {@code allow} and {@code approve}, because a shell can call it too. */
+final class ToolCalls {
+    private static final Logger LOG = LoggerFactory.getLogger(ToolCalls.class);
+
+    private final ModelCall.Parts parts;
+    private final WorkerPool workers = new WorkerPool("tools", 64, 1_024);
+    private final Map<String, Server> servers = new TreeMap<>();
+
+    private record Server(GatewayConfig.ToolServer config, ToolServer client) {}
+
+    ToolCalls(ModelCall.Parts parts, List<GatewayConfig.ToolServer> configs,
+            Function<GatewayConfig.ToolServer, ToolServer> clients) {
+        this.parts = parts;
+        configs.forEach(config -> servers.put(config.name(), new Server(config, clients.apply(config))));
+    }
+
+    Future<GatewayProtocol.Tools> list(String name) {
+        var server = server(name);
+        var config = server.config();
+        return onWorker(server.client()::tools).map(tools -> {
+            var names = tools.stream().map(ToolServer.Tool::name).toList();
+            // A misspelt name would let the real tool run without approval.
+            config.approve().stream().filter(tool -> !names.contains(tool)).findFirst().ifPresent(tool -> {
+                throw new SwarmException(ErrorCode.INVALID,
+                        "spec.tools[" + name + "].approve of the SwarmCluster names " + tool
+                                + ", but the server has only " + names);
+            });
+            return new GatewayProtocol.Tools(tools.stream()
+                    .filter(tool -> config.allows(tool.name()))
+                    .map(tool -> new GatewayProtocol.Tool(tool.name(), tool.description(), tool.schema(),
+                            config.repeatable().contains(tool.name()), config.approve().contains(tool.name())))
+                    .toList());
+        });
+    }
+
+    Future<GatewayProtocol.ToolResult> call(GatewayCaller caller, String name, String tool, Buffer body) {
+        var server = server(name);
+        var arguments = arguments(body);
+        var span = parts.tracer()
+                .start("execute_tool " + tool, caller.trace(),
+                        Map.of("gen_ai.operation.name", "execute_tool", "gen_ai.tool.name",
+                                tool, "swarm.tool.server", name, "swarm.agent", caller.agent()));
+        return list(name).compose(listed -> {
+            // Only a name from the server's own list is passed on, because a server may accept other spellings of a protected one.
+            var known = listed.tools()
+                    .stream()
+                    .filter(one -> one.name().equals(tool))
+                    .findFirst()
+                    .orElseThrow(() -> new SwarmException(ErrorCode.FORBIDDEN,
+                            "the server " + name + " has no tool " + tool
+                                    + ", or spec.tools[].allow of the SwarmCluster does not list it"));
+            return parts.admissions()
+                    .admit(new HivemindCommand.AdmitToolCall(Admissions.newId(), caller.run().step(), caller.agent(),
+                            name, tool, body.length() <= 4 * LlmState.Approval.MOST_ARGUMENTS ? body.toString() : "",
+                            known.repeatable(), known.approve()), caller);
+        }).compose(_ -> onWorker(() -> server.client().call(tool, arguments))).andThen(called -> {
+            var result = called.succeeded()
+                    ? called.result().error() ? "Failed" : "Succeeded"
+                    : called.cause() instanceof SwarmException known ? known.code().name() : ErrorCode.INTERNAL.name();
+            parts.metrics().toolCalled(name, tool, result);
+            caller.audit(LOG, body)
+                    .addKeyValue("tool", name + "." + tool)
+                    .addKeyValue("result", result)
+                    .log("tool called");
+            if (called.succeeded() && !called.result().error()) {
+                span.end();
+            } else {
+                span.fail(result);
+            }
+        });
+    }
+
+    private <T> Future<T> onWorker(Supplier<T> work) {
+        return Future.fromCompletionStage(workers.submit(work).toCompletionStage(), parts.vertx().getOrCreateContext());
+    }
+
+    private Server server(String name) {
+        var server = servers.get(name);
+        if (server == null) {
+            throw new SwarmException(ErrorCode.NOT_FOUND,
+                    "tools: '" + name + "' is neither a built-in tool (shell, memory, findings, agents,"
+                            + " tasks) nor in spec.tools of the SwarmCluster, which has " + servers.keySet());
+        }
+        return server;
+    }
+
+    private static Map<String, Object> arguments(Buffer body) {
+        try {
+            return new JsonObject(body).getMap();
+        } catch (DecodeException e) {
+            throw new UnreadableRequestException("body", "has to be a JSON object with the arguments of the tool");
+        }
+    }
+
+    /** Blocks. */
+    void close() {
+        workers.close();
+        servers.values().forEach(server -> server.client().close());
+    }
+}

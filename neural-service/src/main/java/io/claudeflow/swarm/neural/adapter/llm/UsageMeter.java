@@ -1,0 +1,103 @@
+package io.claudeflow.swarm.neural.adapter.llm;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.mesh.llm.TokenUsage;
+import io.vertx.core.buffer.Buffer;
+import java.util.stream.Stream;
+
+/** Reads the usage from an answer, or from its server-sent events. It estimates what the provider does not report. */
+final class UsageMeter {
+    private static final int BYTES_PER_TOKEN = 4;
+    private static final int LONGEST_LINE = 32 << 20;
+    private static final String DATA = "data:";
+
+    private final ModelRequest request;
+    private Buffer partial = Buffer.buffer();
+    private long input;
+    private long cached;
+    private long output;
+    private long estimatedOutput;
+    private boolean finalCount;
+
+    UsageMeter(ModelRequest request) {
+        this.request = request;
+    }
+
+    /** Reads a whole answer. */
+    void answer(Buffer body) {
+        estimatedOutput = body.length() / BYTES_PER_TOKEN;
+        var _ = read(body.toString());
+    }
+
+    /** Reads the next piece of a stream, and returns the complete lines that the client gets. */
+    Buffer events(Buffer chunk) {
+        var passed = Buffer.buffer(chunk.length());
+        int from = 0;
+        for (int at = 0; at < chunk.length(); at++) {
+            if (chunk.getByte(at) == '\n') {
+                partial.appendBuffer(chunk, from, at + 1 - from);
+                from = at + 1;
+                passed.appendBuffer(rest());
+            }
+        }
+        partial.appendBuffer(chunk, from, chunk.length() - from);
+        return partial.length() > LONGEST_LINE ? passed.appendBuffer(rest()) : passed;
+    }
+
+    /** Reads the line that has begun, and returns it unless the client does not expect it. */
+    Buffer rest() {
+        var line = partial;
+        partial = Buffer.buffer();
+        var text = line.toString();
+        if (!text.startsWith(DATA)) {
+            return line;
+        }
+        // Providers send about one token in each event.
+        estimatedOutput++;
+        boolean onlyUsage = text.contains("_tokens") && read(text.substring(DATA.length()));
+        return onlyUsage && request.hidesUsage() ? Buffer.buffer() : line;
+    }
+
+    /** Returns whether the JSON is a chunk of a chat that has the usage and no choices. */
+    private boolean read(String text) {
+        JsonNode json;
+        try {
+            json = Json.MAPPER.readTree(text);
+        } catch (JsonProcessingException e) {
+            return false;
+        }
+        var usage = Stream.of("/usage", "/response/usage", "/message/usage")
+                .map(json::at)
+                .filter(JsonNode::isObject)
+                .findFirst();
+        // Anthropic's first event has only the input's count.
+        finalCount |= usage.isPresent() && !json.path("type").asText().equals("message_start");
+        usage.ifPresent(this::take);
+        return usage.isPresent() && json.path("choices").isEmpty();
+    }
+
+    /** Counts in a stream are cumulative. OpenAI's input includes the cached tokens, and Anthropic's does not. */
+    private void take(JsonNode usage) {
+        input = Math.max(input, sum(usage, "/prompt_tokens") > 0
+                ? sum(usage, "/prompt_tokens")
+                : sum(usage, "/input_tokens", "/cache_read_input_tokens", "/cache_creation_input_tokens"));
+        cached = Math.max(cached, max(usage, "/prompt_tokens_details/cached_tokens",
+                "/input_tokens_details/cached_tokens", "/cache_read_input_tokens"));
+        output = Math.max(output, max(usage, "/completion_tokens", "/output_tokens"));
+    }
+
+    private static long sum(JsonNode usage, String... fields) {
+        return Stream.of(fields).mapToLong(field -> usage.at(field).asLong()).sum();
+    }
+
+    private static long max(JsonNode usage, String... fields) {
+        return Stream.of(fields).mapToLong(field -> usage.at(field).asLong()).max().orElse(0);
+    }
+
+    TokenUsage usage() {
+        return new TokenUsage(1, input > 0 ? input : request.body().length() / BYTES_PER_TOKEN, cached,
+                finalCount ? output : Math.max(output, estimatedOutput));
+    }
+}

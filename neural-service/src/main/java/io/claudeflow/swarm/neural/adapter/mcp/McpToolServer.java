@@ -1,0 +1,123 @@
+package io.claudeflow.swarm.neural.adapter.mcp;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.llm.GatewayConfig;
+import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import io.claudeflow.swarm.neural.port.ToolServer;
+import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** An MCP server of either revision. The newer one is tried first, and again after every failure, because the server may have changed. */
+public final class McpToolServer implements ToolServer {
+    /** How long a list of tools is used again. */
+    private static final Duration LISTED = Duration.ofSeconds(10);
+
+    private final GatewayConfig.ToolServer config;
+    private final Supplier<@Nullable String> token;
+    private final UnaryOperator<String> mask;
+    private @Nullable Connection connection;
+
+    private record Connection(McpSession session, List<Tool> tools, long listed) {}
+
+    /**
+     * @param token returns the bearer token, or null
+     * @param mask hides keys in a text
+     */
+    public McpToolServer(GatewayConfig.ToolServer config, Supplier<@Nullable String> token,
+            UnaryOperator<String> mask) {
+        this.config = config;
+        this.token = token;
+        this.mask = mask;
+    }
+
+    @Override
+    public List<Tool> tools() {
+        return connection().tools();
+    }
+
+    private synchronized Connection connection() {
+        var known = connection;
+        if (known != null && System.nanoTime() - known.listed() < LISTED.toNanos()) {
+            return known;
+        }
+        // A missing Secret is reported in its own words.
+        var _ = token.get();
+        var json = new JacksonMcpJsonMapper(new ObjectMapper());
+        var candidates = new ArrayList<Supplier<McpSession>>(
+                List.of(() -> new StatelessSession(config.url(), json, token),
+                        () -> new InitializedSession(config.url(), json, token)));
+        if (known != null) {
+            candidates.addFirst(known::session);
+        }
+        connection = null;
+        var failures = new LinkedHashSet<String>();
+        for (var candidate : candidates) {
+            var session = candidate.get();
+            try {
+                var listed = new Connection(session, session.tools(), System.nanoTime());
+                connection = listed;
+                return listed;
+            } catch (RuntimeException e) {
+                session.close();
+                failures.add(reason(e));
+            }
+        }
+        throw new SwarmException(GatewayProtocol.UPSTREAM_FAILED,
+                "the MCP server " + config.name() + " does not list its tools: " + String.join("; ", failures));
+    }
+
+    @Override
+    public GatewayProtocol.ToolResult call(String tool, Map<String, Object> arguments) {
+        var session = connection().session();
+        try {
+            return result(Json.MAPPER.valueToTree(session.call(tool, arguments)));
+        } catch (RuntimeException e) {
+            throw new SwarmException(GatewayProtocol.UPSTREAM_FAILED,
+                    "the call of " + config.name() + "." + tool + " failed, and may or may not have had an effect: "
+                            + reason(e),
+                    e);
+        }
+    }
+
+    /** Models get text. Other content is only named. */
+    private GatewayProtocol.ToolResult result(JsonNode result) {
+        var text = result.path("content")
+                .valueStream()
+                .map(part -> part.findPath("text")
+                        .asText("[content of the type " + part.findPath("mimeType").asText("unknown")
+                                + " is left out]"))
+                .collect(Collectors.joining("\n"));
+        return new GatewayProtocol.ToolResult(
+                mask.apply(text.isEmpty() ? result.path("structuredContent").toString() : text),
+                result.path("isError").asBoolean());
+    }
+
+    private String reason(Throwable failure) {
+        var reason = failure;
+        for (var cause = failure.getCause(); cause != null; cause = cause.getCause()) {
+            reason = cause instanceof ConnectException || cause.getMessage() != null ? cause : reason;
+        }
+        return reason instanceof ConnectException
+                ? "no connection to " + config.url()
+                : mask.apply(String.valueOf(reason.getMessage()));
+    }
+
+    @Override
+    public synchronized void close() {
+        if (connection != null) {
+            connection.session().close();
+        }
+    }
+}

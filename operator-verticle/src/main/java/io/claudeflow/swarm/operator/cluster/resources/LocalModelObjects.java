@@ -1,0 +1,92 @@
+package io.claudeflow.swarm.operator.cluster.resources;
+
+import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.environment.MeshVariables;
+import io.claudeflow.swarm.mesh.llm.LlmVariables;
+import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.operator.shared.identity.Images;
+import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.operator.shared.identity.PodParts;
+import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
+import io.claudeflow.swarm.operator.shared.spec.ResourceRequests;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import java.util.List;
+
+/** Objects of a swarm's local language model, which llama.cpp's llama-server runs. If the spec drops it, it is scaled to 0. */
+final class LocalModelObjects {
+    private static final String DATA = "/data";
+    private static final String FILE = DATA + "/model.gguf";
+    private static final Quantity VOLUME = new Quantity("10Gi");
+
+    private LocalModelObjects() {}
+
+    static List<HasMetadata> desired(SwarmCluster cluster, ClusterNames names, Images images,
+            ObservedResources observed) {
+        var model = new LanguageModels(cluster.getSpec()).local();
+        if (model.isEmpty() && observed.llm() == null) {
+            return List.of();
+        }
+        // The gateway reads the progress of the download from a pod that is not ready yet.
+        var service = ClusterObjects.service(cluster, names.llm(), Labels.LLM, "http", MeshPorts.LLM, true);
+        return List.of(service,
+                new StatefulSetBuilder().withMetadata(ClusterObjects.meta(cluster, names.llm(), Labels.LLM))
+                        .withNewSpec()
+                        .withServiceName(names.llm())
+                        .withReplicas(model.isPresent() ? 1 : 0)
+                        // Otherwise a pod that never gets ready, because its model's path is wrong, would not be replaced.
+                        .withPodManagementPolicy("Parallel")
+                        .withNewSelector()
+                        .withMatchLabels(Labels.selector(names.cluster(), Labels.LLM))
+                        .endSelector()
+                        .withNewTemplate()
+                        .withNewMetadata()
+                        .withLabels(Labels.of(names.cluster(), Labels.LLM, Labels.CLUSTER_OPERATOR))
+                        .endMetadata()
+                        .withSpec(pod(model.orElse(new LanguageModels.Local("", 0)), images,
+                                PodParts.self(names, cluster.getMetadata().getUid())))
+                        .endTemplate()
+                        .withVolumeClaimTemplates(ClusterObjects.claim(cluster, Labels.LLM, VOLUME))
+                        .endSpec()
+                        .build());
+    }
+
+    private static PodSpec pod(LanguageModels.Local model, Images images, List<EnvVar> self) {
+        var common = new ContainerBuilder().withImage(images.llm())
+                .withImagePullPolicy(images.pullPolicy())
+                .withEnv(self)
+                .withVolumeMounts(PodParts.scratchMount(),
+                        new VolumeMountBuilder().withName("data").withMountPath(DATA).build())
+                .withResources(ResourceRequests.NEURAL.requirements())
+                .withSecurityContext(PodParts.containerSecurity())
+                .build();
+        // A missing program or image shows before the long download.
+        var check = common.edit().withName("check").withArgs("--version").build();
+        var download = common.edit()
+                .withName("download")
+                .withImage(images.neural())
+                .addToEnv(PodParts.env(LlmVariables.SOURCE, model.source()), PodParts.env(LlmVariables.FILE, FILE))
+                .build();
+        var server = common.edit()
+                .withName(Labels.LLM)
+                .withArgs("--model", FILE, "--host", "$(" + MeshVariables.POD_IP + ")", "--port",
+                        String.valueOf(MeshPorts.LLM), "--ctx-size",
+                        String.valueOf(model.context()), "--jinja", "--no-webui")
+                .addNewPort()
+                .withName("http")
+                .withContainerPort(MeshPorts.LLM)
+                .withProtocol("TCP")
+                .endPort()
+                .withReadinessProbe(
+                        PodParts.readiness(MeshPorts.LLM).edit().editHttpGet().withPath("/health").endHttpGet().build())
+                .withResources(ResourceRequests.LLM.requirements())
+                .build();
+        return PodParts.withoutApiAccess().withInitContainers(check, download).withContainers(server).build();
+    }
+}

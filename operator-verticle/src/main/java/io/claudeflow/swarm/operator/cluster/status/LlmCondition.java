@@ -1,0 +1,41 @@
+package io.claudeflow.swarm.operator.cluster.status;
+
+import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
+import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
+import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
+import io.claudeflow.swarm.operator.shared.condition.ConditionState;
+import io.claudeflow.swarm.operator.shared.condition.Conditions;
+import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.operator.shared.pod.PodProblem;
+import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.List;
+import java.util.Optional;
+
+/** Computes LlmReady: from the spec and the pods as this operator sees them, then from what the gateway has told the mesh operator. */
+final class LlmCondition {
+    private static final String TYPE = ConditionCatalog.LLM_READY;
+
+    private LlmCondition() {}
+
+    static Optional<ConditionState> of(SwarmClusterSpec spec, ObservedResources observed, List<PodProblem> problems,
+            List<Condition> current) {
+        if (!spec.usesLlm()) {
+            return Optional.empty();
+        }
+        return new LanguageModels(spec).problem()
+                .map(problem -> ConditionState.no(TYPE, ConditionCatalog.INVALID,
+                        "An llm in spec.agentTemplate cannot be used: " + problem + "."))
+                .or(() -> problems.stream()
+                        .filter(problem -> problem.component().equals(Labels.LLM))
+                        .findFirst()
+                        .map(problem -> ConditionState.no(TYPE, ConditionCatalog.POD_FAILED, problem.sentence())))
+                .or(() -> Conditions.find(current, ConditionCatalog.PROVIDERS_READY)
+                        .filter(_ -> observed.neuralReady())
+                        .map(providers -> providers.getStatus().equals("True")
+                                ? ConditionState.yes(TYPE, providers.getReason(), providers.getMessage())
+                                : ConditionState.no(TYPE, providers.getReason(), providers.getMessage())))
+                .or(() -> Optional.of(ConditionState.no(TYPE, ConditionCatalog.WAITING_FOR_NEURAL,
+                        "The model gateway in the neural service has not reported yet.")));
+    }
+}

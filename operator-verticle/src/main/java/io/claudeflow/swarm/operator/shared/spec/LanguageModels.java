@@ -1,0 +1,187 @@
+package io.claudeflow.swarm.operator.shared.spec;
+
+import io.claudeflow.swarm.api.v1alpha1.agent.SwarmAgentSpec;
+import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
+import io.claudeflow.swarm.api.v1alpha1.pod.LlmSpec;
+import io.claudeflow.swarm.api.v1alpha1.pod.SecretRef;
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.environment.MeshPorts;
+import io.claudeflow.swarm.mesh.llm.AgentModel;
+import io.claudeflow.swarm.mesh.llm.GatewayConfig;
+import io.claudeflow.swarm.mesh.llm.LlmVariables;
+import io.claudeflow.swarm.mesh.llm.ModelApi;
+import io.claudeflow.swarm.mesh.llm.SwarmBudget;
+import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.operator.shared.identity.PodParts;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The language models that a SwarmCluster names, and which of them an agent uses. */
+public final class LanguageModels {
+    /** Where the neural service finds the Secrets with the keys, each in a folder of its name. */
+    public static final String SECRETS = "/etc/swarm/keys/";
+    private static final String LOCAL_MODEL = "hf://Qwen/Qwen3-1.7B-GGUF/Qwen3-1.7B-Q8_0.gguf";
+    private static final int LOCAL_CONTEXT = 8_192;
+    private static final int ID_DIGITS = 12;
+    /** The options are part of a request's headers, of which the neural service reads 8 KiB. */
+    private static final int LONGEST_OPTIONS = 2_048;
+
+    private final SwarmClusterSpec cluster;
+    /** The template's first, then those of the types by name, each with what it inherits. */
+    private final List<LlmSpec> named = new ArrayList<>();
+
+    public LanguageModels(SwarmClusterSpec cluster) {
+        this.cluster = cluster;
+        var template = cluster.agentTemplate();
+        if (template != null) {
+            Optional.ofNullable(template.llm()).ifPresent(named::add);
+            new TreeMap<>(template.types()).values()
+                    .stream()
+                    .flatMap(type -> Stream.ofNullable(type.llm()))
+                    .forEach(own -> named.add(template.llm() == null ? own : over(own, template.llm())));
+        }
+    }
+
+    /** A setting with another endpoint inherits only the instructions, so that no key goes to the wrong provider. */
+    private static LlmSpec over(LlmSpec own, LlmSpec base) {
+        var from = own.endpoint() == null || own.endpoint().equals(base.endpoint()) ? base : own;
+        return new LlmSpec(from.endpoint(), or(own.model(), from.model()), or(own.secretRef(), from.secretRef()),
+                or(own.api(), from.api()),
+                or(own.instructions(), base.instructions()), or(own.options(), from.options()),
+                own.headers().isEmpty() ? from.headers() : own.headers(), or(own.ca(), from.ca()),
+                or(own.context(), from.context()));
+    }
+
+    private static <T> @Nullable T or(@Nullable T own, @Nullable T other) {
+        return own == null ? other : own;
+    }
+
+    /** The swarm's own model: its GGUF file, and the size of its context. */
+    public record Local(String source, int context) {}
+
+    public Optional<Local> local() {
+        return named.stream()
+                .filter(llm -> llm.endpoint() == null)
+                .findFirst()
+                .map(llm -> new Local(source(llm), Objects.requireNonNullElse(llm.context(), LOCAL_CONTEXT)));
+    }
+
+    private static String source(LlmSpec llm) {
+        return Objects.requireNonNullElse(llm.model(), LOCAL_MODEL);
+    }
+
+    private static String id(LlmSpec llm) {
+        return Sha256.hex(Json.write(llm.endpoint() == null
+                ? source(llm)
+                : Arrays.asList(llm.endpoint(), key(llm.secretRef(), "apiKey"), new TreeMap<>(llm.headers()),
+                        llm.ca())))
+                .substring(0, ID_DIGITS);
+    }
+
+    private static GatewayConfig.@Nullable Key key(@Nullable SecretRef secret, String usual) {
+        if (secret == null) {
+            return null;
+        }
+        var name = Objects.requireNonNullElse(secret.key(), usual);
+        return new GatewayConfig.Key(secret.name(), name, SECRETS + secret.name() + "/" + name);
+    }
+
+    public GatewayConfig gateway(ClusterNames names) {
+        var providers = new HashMap<String, GatewayConfig.Provider>();
+        for (var llm : named) {
+            providers.put(id(llm), llm.endpoint() == null
+                    ? new GatewayConfig.Provider("http://" + names.host(names.llm()) + ":" + MeshPorts.LLM + "/v1",
+                            null, Map.of(), null, true)
+                    : new GatewayConfig.Provider(llm.endpoint(), key(llm.secretRef(), "apiKey"), llm.headers(),
+                            llm.ca(), false));
+        }
+        var tools = cluster.tools()
+                .stream()
+                .map(server -> new GatewayConfig.ToolServer(server.name(), server.url(),
+                        key(server.secretRef(), "token"), server.allow(),
+                        server.repeatable(), server.approve()))
+                .toList();
+        var budget = cluster.budget();
+        return new GatewayConfig(providers, tools, budget == null
+                ? SwarmBudget.NONE
+                : new SwarmBudget(budget.tokens(), budget.every() == null ? null : Durations.parse(budget.every()),
+                        budget.requestsPerMinute()));
+    }
+
+    /** Empty if the swarm has no language model. */
+    private Optional<LlmSpec> resolved(@Nullable LlmSpec own) {
+        if (own == null || named.isEmpty()) {
+            return named.stream().findFirst();
+        }
+        var template = Objects.requireNonNull(cluster.agentTemplate());
+        var inherited = template.llm() == null ? own : over(own, template.llm());
+        if (named.contains(inherited)) {
+            return Optional.of(inherited);
+        }
+        // A SwarmAgent of its own builds on the first setting with its endpoint.
+        return Optional.of(named.stream()
+                .filter(llm -> own.endpoint() == null || own.endpoint().equals(llm.endpoint()))
+                .map(llm -> over(own, llm))
+                .filter(this::isNamed)
+                .findFirst()
+                .orElse(inherited));
+    }
+
+    private boolean isNamed(LlmSpec llm) {
+        return named.stream().anyMatch(other -> id(other).equals(id(llm)));
+    }
+
+    /** Why an agent with that setting cannot use a model. */
+    public Optional<String> problem(LlmSpec own) {
+        var llm = resolved(own).orElse(null);
+        if (llm == null) {
+            return Optional.of("its SwarmCluster has no language model; give it spec.agentTemplate.llm");
+        }
+        if (llm.endpoint() == null && !local().map(Local::source).equals(Optional.of(source(llm)))) {
+            return Optional.of(
+                    "a swarm runs one local model, the first that its SwarmCluster names; use that one, or set an endpoint");
+        }
+        if (!isNamed(llm)) {
+            return Optional.of(
+                    "its endpoint, secretRef, headers and ca have to be those of an llm in the SwarmCluster's spec.agentTemplate");
+        }
+        return llm.options() != null && Json.write(llm.options()).length() > LONGEST_OPTIONS
+                ? Optional.of("options: may have at most " + LONGEST_OPTIONS + " characters as JSON")
+                : Optional.empty();
+    }
+
+    /** The first problem of the SwarmCluster's own settings. */
+    public Optional<String> problem() {
+        return named.stream().map(this::problem).flatMap(Optional::stream).findFirst();
+    }
+
+    /** The variable that gives an agent its model; none if it has no usable one. */
+    public List<EnvVar> environment(SwarmAgentSpec agent) {
+        var pattern = agent.cognitivePattern();
+        return resolved(agent.llm()).filter(llm -> problem(llm).isEmpty()).map(llm -> {
+            boolean local = llm.endpoint() == null;
+            var choice = new AgentModel.Choice(id(llm), local ? "local" : llm.model(),
+                    llm.api() == null ? ModelApi.CHAT : ModelApi.valueOf(llm.api().name()),
+                    llm.options() == null ? null : Json.write(llm.options()));
+            return new AgentModel(choice, local ? (Integer) local().orElseThrow().context() : llm.context(),
+                    llm.instructions(),
+                    agent.specialization(), pattern == null ? null : pattern.word());
+        }).map(model -> variable(LlmVariables.AGENT, model)).stream().toList();
+    }
+
+    /** A variable with JSON. Kubernetes would expand {@code $(NAME)} in it. */
+    public static EnvVar variable(String name, Object value) {
+        return PodParts.env(name, Json.write(value).replace("$", "\\u0024"));
+    }
+}

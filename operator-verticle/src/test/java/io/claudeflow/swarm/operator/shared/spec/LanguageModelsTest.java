@@ -1,0 +1,87 @@
+package io.claudeflow.swarm.operator.shared.spec;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.claudeflow.swarm.api.v1alpha1.agent.SwarmAgentSpec;
+import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
+import io.claudeflow.swarm.api.v1alpha1.pod.LlmSpec;
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.kube.KubernetesClients;
+import io.claudeflow.swarm.mesh.llm.AgentModel;
+import io.claudeflow.swarm.mesh.llm.GatewayConfig;
+import io.claudeflow.swarm.mesh.llm.ModelApi;
+import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LanguageModelsTest {
+    private static final LanguageModels MODELS = models(
+            """
+                    topology: mesh
+                    agentTemplate:
+                      llm: {endpoint: 'https://one/v1', model: big, secretRef: {name: one}, instructions: 'Costs $(HOME).', options: {temperature: 0.2}}
+                      types:
+                        coder: {llm: {model: small}}
+                        tester: {llm: {endpoint: 'https://two/v1', api: messages}}
+                    tools: [{name: docs, url: 'http://docs/mcp', secretRef: {name: docs}}]
+                    """);
+
+    private static LanguageModels models(String spec) {
+        return new LanguageModels(KubernetesClients.JSON.unmarshal(spec, SwarmClusterSpec.class));
+    }
+
+    private static LlmSpec llm(String yaml) {
+        return KubernetesClients.JSON.unmarshal("---\n" + yaml, LlmSpec.class);
+    }
+
+    private static AgentModel model(String own) {
+        var variable = MODELS.environment(SwarmAgentSpec.builder("coder").llm(llm(own)).build()).getFirst().getValue();
+        assertFalse(variable.contains("$("), variable);
+        return Json.read(variable, AgentModel.class);
+    }
+
+    private static GatewayConfig.Provider provider(AgentModel model) {
+        return Objects
+                .requireNonNull(MODELS.gateway(new ClusterNames("n", "c")).providers().get(model.choice().provider()));
+    }
+
+    @Test
+    void anAgentInheritsWhatItLeavesOut() {
+        var model = model("model: small");
+        assertEquals(List.of("small", "{\"temperature\":0.2}", "Costs $(HOME)."),
+                Arrays.asList(model.choice().model(), model.choice().options(), model.instructions()));
+        assertEquals(new GatewayConfig.Key("one", "apiKey", "/etc/swarm/keys/one/apiKey"), provider(model).key());
+    }
+
+    @Test
+    void anotherEndpointDoesNotGetTheTemplatesKey() {
+        var model = model("endpoint: https://two/v1");
+        assertEquals(ModelApi.MESSAGES, model.choice().api());
+        assertEquals(new GatewayConfig.Provider("https://two/v1", null, Map.of(), null, false), provider(model));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"endpoint: https://other/v1", "secretRef: {name: docs}",
+        "{endpoint: 'https://two/v1', secretRef: {name: one}}"})
+    void anAgentMayUseOnlyTheEndpointsAndSecretsOfItsCluster(String own) {
+        assertTrue(MODELS.problem(llm(own)).orElseThrow().contains("have to be those of an llm in the SwarmCluster"));
+        assertEquals(List.of(), MODELS.environment(SwarmAgentSpec.builder("coder").llm(llm(own)).build()));
+    }
+
+    @Test
+    void anEmptySettingIsTheLocalModelAndThereIsOnlyOne() {
+        var local = models("topology: mesh\nagentTemplate: {llm: {}}");
+        assertEquals(8_192, local.local().orElseThrow().context());
+        assertEquals(Optional.empty(), local.problem());
+        assertTrue(local.problem(llm("model: hf://a/b/c.gguf")).orElseThrow().contains("one local model"));
+        assertEquals(Optional.empty(), MODELS.local());
+    }
+}

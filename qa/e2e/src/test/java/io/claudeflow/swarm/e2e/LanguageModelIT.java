@@ -1,0 +1,154 @@
+package io.claudeflow.swarm.e2e;
+
+import static io.claudeflow.swarm.e2e.LlmSwarm.result;
+import static io.claudeflow.swarm.e2e.ScriptedProvider.call;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The gateway and the executor llm, with a scripted provider. */
+@OnSharedSwarm
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class LanguageModelIT {
+    private final ScriptedProvider provider = new ScriptedProvider();
+    private final LlmSwarm llm;
+
+    LanguageModelIT(LocalSwarm swarm) throws IOException {
+        llm = new LlmSwarm(swarm, "language-models").apply("""
+                topology: hierarchical
+                replicas: 2
+                hiveMind: {replicas: 1}
+                memory: {replication: 1}
+                agentTemplate:
+                  llm: %s
+                  types: {coder: {llm: {api: messages}}}
+                """.formatted(provider.llm()));
+        llm.create("{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmAgent, metadata: {name: own}, spec: {type: researcher, llm: {api: responses}}}");
+        llm.ready();
+    }
+
+    @AfterAll
+    void end() {
+        llm.close();
+        provider.close();
+    }
+
+    @BeforeEach
+    void followPrompts() {
+        provider.model = ScriptedProvider::followPrompt;
+        provider.served.clear();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"coordinator", "coder", "researcher"})
+    void aConversationUsesItsToolsInEachApi(String type) {
+        var status = llm.run("tools-" + type,
+                "executor: llm, agentType: " + type + ", tools: [shell, memory], answer: {type: integer}",
+                call("shell", Map.of("command", "echo 41 > n; seq 100000")),
+                call("shell", Map.of("command", "echo $(($(cat n) + 1))")),
+                call("write_memory", Map.of("key", "sums/" + type, "text", "LAST")),
+                call("read_memory", Map.of("key", "sums/" + type)), "SAY LAST");
+        assertEquals("42", result(status));
+        assertEquals(List.of(5, 500, 50), Stream.of("calls", "inputTokens", "outputTokens").map(field -> status.path("usage").path(field).asInt()).toList());
+    }
+
+    @Test
+    void aCallWaitsForApprovalWithoutAnAgentAndTheConversationCanBeRead(@TempDir Path folder) {
+        var file = folder.resolve("made");
+        llm.create(LlmSwarm.task("careful", "executor: llm, tools: [shell], approve: [shell]",
+                call("shell", Map.of("command", "echo first >> " + file)) + "\n"
+                        + call("shell",
+                                Map.of("command", "echo second >> " + file + "; cat " + file + "; seq 5000 >&2"))
+                        + "\nSAY LAST"));
+        var first = llm.asks("careful", "");
+        assertTrue(first.contains("echo first") && llm.status("careful").path("phase").asText().equals("Suspended"),
+                first);
+        assertTrue(llm.command("task chat careful").contains("needs approval"));
+        llm.command("task reject careful --reason 'Not that one.'");
+        assertTrue(llm.asks("careful", first).contains("echo second") && !Files.exists(file));
+        llm.command("task approve careful");
+        assertTrue(result(llm.ended("careful")).startsWith("second\n1\n2"));
+        var chat = llm.command("task chat careful --follow");
+        assertTrue(chat.contains("Not that one.") && chat.contains("shell returned:\n  second")
+                && chat.contains("Calls: 3. Tokens: 300 input"), chat);
+    }
+
+    @Test
+    void aCoordinatorDelegatesAndItsBudgetCountsTheOthers() {
+        var status = llm.run("delegates", "executor: llm, agentType: coordinator",
+                call("run_tasks",
+                        Map.of("tasks",
+                                List.of(Map.of("task", "SAY one", "agentType", "coder"), Map.of("task", "SAY two")))),
+                "SAY LAST");
+        assertEquals("Result of task 1:\none\n\nResult of task 2:\ntwo", result(status));
+        assertEquals(4, status.at("/usage/calls").asInt());
+    }
+
+    @Test
+    void aBudgetStopsTwoAgentsThatKeepAskingEachOther() {
+        provider.model = turn -> call("ask_agent", Map.of("agent",
+                turn.request().toString().contains("role is coder") ? "coordinator" : "coder", "question", "And you?"));
+        var status = llm.run("endless", "executor: llm, agentType: coder, tools: [agents], budget: {tokens: 1000}",
+                "Ask.");
+        assertEquals("BudgetSpent", LlmSwarm.condition(status, "Failed").path("reason").asText(), status::toString);
+        assertTrue(status.path("message").asText().startsWith("the task's budget of 1000 tokens is spent (1100"),
+                status::toString);
+        assertEquals(10, provider.served.size());
+    }
+
+    @Test
+    void threeModelsAgreeAndGetOnlyRepeatableTools() {
+        assertEquals("{\"holds\":true}", result(llm.run("agree",
+                "executor: llm, strategy: consensus, consensus: {close: deadline}, tools: [shell, findings], answer: {type: object}",
+                "SAY {\"holds\": true}")));
+        assertEquals(Collections.nCopies(3, List.of("recall_findings")),
+                provider.served.stream().map(turn -> turn.request().path("tools").findValuesAsText("name")).toList());
+    }
+
+    @Test
+    void aScriptSpendsItsBudgetAndNeverSeesTheProvidersKey() throws IOException {
+        var status = llm.run("script", "budget: {tokens: 200}", """
+                ask() { curl -sS "$OPENAI_BASE_URL/chat/completions" -H "Authorization: Bearer $OPENAI_API_KEY" \\
+                  -d '{"messages": [{"role": "user", "content": "SAY hi"}]'"$1}" "${@:2}"; }
+                env >&2; ask ', "echo_key": true' >&2
+                for _ in 1 2 3; do ask '' --fail -o /dev/null || exit; done
+                """);
+        assertEquals(List.of("BudgetSpent", "1", "2"),
+                List.of(LlmSwarm.condition(status, "Failed").path("reason").asText(),
+                        status.path("attempts").asText(), status.at("/usage/calls").asText()));
+        var log = llm.command("task logs script");
+        assertTrue(log.contains("ANTHROPIC_BASE_URL=") && log.contains("Incorrect API key: Bearer ***"), log);
+        // The key may be only in the Secret, as the API server and the neural service's mount have it.
+        var found = llm.swarm()
+                .bash("grep -rlF " + ScriptedProvider.KEY + " " + llm.swarm().dataDirectory())
+                .out()
+                .lines()
+                .toList();
+        assertTrue(
+                !found.isEmpty()
+                        && found.stream().allMatch(file -> file.endsWith("/apiKey") || file.endsWith("/data/journal/journal")),
+                found::toString);
+    }
+
+    @Test
+    void aJobHasTheModelTooAndAMisspeltToolIsNamed() {
+        assertEquals("from a Job", result(llm.run("job", "executor: llm, execution: job", "SAY from a Job")));
+        var status = llm.run("misspelt", "executor: llm, tools: [shel]", "SAY no");
+        assertTrue(status.path("message").asText().startsWith("tools: 'shel' is neither a built-in tool"),
+                status::toString);
+        assertEquals(1, status.path("attempts").asInt());
+    }
+}

@@ -1,0 +1,133 @@
+package io.claudeflow.swarm.e2e;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * A provider with all three APIs, with and without streaming. It keeps no state about a conversation: by default, the lines of the prompt
+ * that begin with {@code CALL tool arguments} or {@code SAY text} are its replies, one for each turn. In them, {@code LAST} is the last
+ * output of a tool.
+ */
+final class ScriptedProvider implements AutoCloseable {
+    static final String KEY = "sk-provider-3f9a71c2";
+    static final int INPUT = 100;
+    static final int OUTPUT = 10;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    final List<Turn> served = new CopyOnWriteArrayList<>();
+    final AtomicInteger refused = new AtomicInteger();
+    volatile Function<Turn, String> model = ScriptedProvider::followPrompt;
+    volatile int perMinute = Integer.MAX_VALUE;
+
+    private final HttpServer server;
+    private final Deque<Long> lastMinute = new ArrayDeque<>();
+
+    /** @param outputs of all tools so far */
+    record Turn(JsonNode request, String prompt, List<String> outputs) {}
+
+    ScriptedProvider() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1_000);
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        server.createContext("/v1/", exchange -> {
+            try (exchange) {
+                serve(exchange);
+            }
+        });
+        server.start();
+    }
+
+    String endpoint() {
+        return "http://127.0.0.1:" + server.getAddress().getPort() + "/v1";
+    }
+
+    /** The setting {@code llm} for this provider, whose key is in the Secret llm-key. */
+    String llm() {
+        return "{endpoint: '" + endpoint() + "', model: scripted, secretRef: {name: llm-key}}";
+    }
+
+    static String followPrompt(Turn turn) {
+        var lines = turn.prompt().lines().filter(line -> line.matches("(CALL|SAY) .*")).toList();
+        var line = lines.get(Math.min(turn.outputs().size(), lines.size() - 1));
+        return turn.outputs().isEmpty() ? line : line.replace("LAST", turn.outputs().getLast());
+    }
+
+    static String call(String tool, Map<String, ?> arguments) {
+        return "CALL " + tool + " " + JSON.valueToTree(arguments);
+    }
+
+    private synchronized boolean overLimit() {
+        long now = System.nanoTime();
+        lastMinute.removeIf(time -> now - time > Duration.ofMinutes(1).toNanos());
+        return lastMinute.size() >= perMinute || !lastMinute.add(now);
+    }
+
+    private void serve(HttpExchange exchange) throws IOException {
+        var request = JSON.readTree(exchange.getRequestBody());
+        var api = exchange.getRequestURI().getPath();
+        var key = exchange.getRequestHeaders().getFirst(api.endsWith("/messages") ? "x-api-key" : "Authorization");
+        if (!String.valueOf(key).endsWith(KEY) || request.has("echo_key")) {
+            send(exchange, 401, "application/json", "{\"error\":{\"message\":\"Incorrect API key: " + key + "\"}}");
+        } else if (overLimit()) {
+            refused.incrementAndGet();
+            exchange.getResponseHeaders().set("retry-after", "2");
+            send(exchange, 429, "application/json", "{\"error\":{\"message\":\"Rate limit reached\"}}");
+        } else {
+            var turn = turn(request);
+            served.add(turn);
+            var reply = ProviderReply.of(model.apply(turn), turn.outputs().size());
+            if (request.path("stream").asBoolean()) {
+                send(exchange, 200, "text/event-stream",
+                        reply.events(api, request.at("/stream_options/include_usage").asBoolean()));
+            } else {
+                send(exchange, 200, "application/json", reply.whole(api));
+            }
+        }
+    }
+
+    private static Turn turn(JsonNode request) {
+        var messages = request.has("input") ? request.path("input") : request.path("messages");
+        var prompt = messages.isTextual()
+                ? messages
+                : messages.valueStream()
+                        .filter(message -> message.path("role").asText().equals("user"))
+                        .findFirst()
+                        .orElseThrow()
+                        .path("content");
+        var outputs = messages.valueStream()
+                .flatMap(message -> Stream.concat(Stream.of(message), message.path("content").valueStream()))
+                .filter(part -> part.path("role").asText().equals("tool")
+                        || part.path("type").asText().matches("function_call_output|tool_result"))
+                .map(part -> part.path(part.has("output") ? "output" : "content").asText())
+                .toList();
+        return new Turn(request,
+                prompt.isTextual() ? prompt.asText() : String.join("\n", prompt.findValuesAsText("text")), outputs);
+    }
+
+    private static void send(HttpExchange exchange, int status, String type, String body) throws IOException {
+        var bytes = body.getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().set("Content-Type", type);
+        exchange.sendResponseHeaders(status, type.endsWith("json") ? bytes.length : 0);
+        exchange.getResponseBody().write(bytes);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

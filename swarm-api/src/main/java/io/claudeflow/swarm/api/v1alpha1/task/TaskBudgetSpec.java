@@ -1,0 +1,17 @@
+package io.claudeflow.swarm.api.v1alpha1.task;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import org.jspecify.annotations.Nullable;
+
+/** The limits of a task's calls of language models. */
+@JsonIgnoreProperties(ignoreUnknown = true)
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record TaskBudgetSpec(
+        @JsonPropertyDescription("Input and output tokens of the task and of the tasks that it submits. Default: no limit.") //
+        @Min(0) @Nullable Long tokens,
+        @JsonPropertyDescription("Answers of the model in each conversation of executor llm. Default 40.") //
+        @Min(1) @Max(1_000) @Nullable Integer turns) {}

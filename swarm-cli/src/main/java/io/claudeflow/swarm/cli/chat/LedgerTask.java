@@ -1,0 +1,155 @@
+package io.claudeflow.swarm.cli.chat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.agent.llm.ConversationPart;
+import io.claudeflow.swarm.agent.llm.Entry;
+import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.service.HivemindClient;
+import io.claudeflow.swarm.cli.service.MemoryClient;
+import io.claudeflow.swarm.cli.service.ServiceClient;
+import io.claudeflow.swarm.cli.task.TaskPaths;
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.agent.AgentVariables;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A SwarmTask or a task from the HTTP API, as the hive-mind and the shared memory know it. */
+public final class LedgerTask implements AutoCloseable {
+    private final KubeApi api;
+    private final String name;
+    private final @Nullable KubeObject resource;
+    private final String uid;
+    private final HivemindClient hivemind;
+    private final @Nullable MemoryClient memory;
+    private final Map<String, String> parts = new HashMap<>();
+
+    /** @param title names the task and the step */
+    public record Conversation(String id, String title, List<Entry> entries) {}
+
+    /** @param task its status, with the fields of the HTTP API */
+    public record State(JsonNode task, List<Conversation> conversations) {
+        public boolean ended() {
+            return task.has("finishedAt");
+        }
+    }
+
+    /**
+     * @param resource null: the name is a UID
+     * @param services opens a client for the service with that name
+     */
+    public LedgerTask(KubeApi api, String name, @Nullable KubeObject resource, Function<String, ServiceClient> services,
+            boolean hasMemory) {
+        this.api = api;
+        this.name = name;
+        this.resource = resource;
+        uid = resource == null ? name : resource.text("metadata.uid");
+        hivemind = new HivemindClient(services.apply("hivemind"));
+        memory = hasMemory ? new MemoryClient(services.apply("memory")) : null;
+    }
+
+    private String path() {
+        return "/v1/tasks/" + PercentEncoding.of(uid);
+    }
+
+    /** Empty if the ledger does not have the task, because it has ended or was not submitted yet. */
+    private Optional<JsonNode> inLedger() throws InterruptedException {
+        try {
+            return Optional.of(hivemind.get(path() + "/conversations"));
+        } catch (SwarmException e) {
+            if (!e.code().equals(ErrorCode.NOT_FOUND)) {
+                throw e;
+            }
+            if (resource == null) {
+                throw new SwarmException(ErrorCode.NOT_FOUND,
+                        "there is no task with the name or UID " + name + "; see: swarm task list", e);
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** The calls that wait for approval. */
+    public List<JsonNode> approvals() throws InterruptedException {
+        return inLedger().stream().flatMap(found -> found.at("/task/approvals").valueStream()).toList();
+    }
+
+    public void decide(String id, boolean approved, String reason) throws InterruptedException {
+        var _ = hivemind.post(path() + "/approvals",
+                JsonNodeFactory.instance.objectNode().put("id", id).put("approved", approved).put("reason", reason));
+    }
+
+    /** Reads the conversations from the ledger, or after the task's end from the shared memory. */
+    public State read() throws InterruptedException {
+        var live = inLedger();
+        if (live.isPresent()) {
+            return new State(live.get().path("task"), live.get()
+                    .path("conversations")
+                    .valueStream()
+                    .map(one -> conversation(one.path("taskUid").asText(), one.path("task").asText(),
+                            one.path("step").asText(), one.path("checkpoint").asText()))
+                    .toList());
+        }
+        var status = api.get(TaskPaths.one(Objects.requireNonNull(resource).text("metadata.namespace"), name))
+                .path("status");
+        return new State(status, status.has("finishedAt") ? archived() : List.of());
+    }
+
+    private List<Conversation> archived() throws InterruptedException {
+        if (memory == null) {
+            return List.of();
+        }
+        var keys = new ArrayList<String>();
+        memory.list(ConversationPart.ARCHIVE, Map.of("prefix", uid + "/"),
+                entry -> keys.add(entry.path("key").asText()));
+        var last = new LinkedHashMap<String, ConversationPart.Archived>();
+        keys.stream()
+                .map(key -> Json.read(text(ConversationPart.ARCHIVE + "/" + key), ConversationPart.Archived.class))
+                .sorted(Comparator.comparing(ConversationPart.Archived::at))
+                .forEach(run -> last.merge(run.taskUid() + "#" + run.step(), run,
+                        (one, other) -> other.attempt() > one.attempt() ? other : one));
+        return last.values()
+                .stream()
+                .map(run -> conversation(run.taskUid(), run.task(), run.step(), run.checkpoint()))
+                .toList();
+    }
+
+    private Conversation conversation(String taskUid, String task, String step, String checkpoint) {
+        return new Conversation(taskUid + "#" + step, (task + " " + step).strip(),
+                ConversationPart.parse(checkpoint)
+                        .all(part -> parts.computeIfAbsent(part, _ -> text(AgentVariables.RESULTS + "/" + part))));
+    }
+
+    private String text(String key) {
+        if (memory == null) {
+            throw new SwarmException(ErrorCode.NOT_FOUND,
+                    "the conversation was in the shared memory, which the swarm no longer has");
+        }
+        try {
+            return new String(memory.get(key), StandardCharsets.UTF_8);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SwarmException(ErrorCode.UNAVAILABLE, "interrupted", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        hivemind.close();
+        if (memory != null) {
+            memory.close();
+        }
+    }
+}

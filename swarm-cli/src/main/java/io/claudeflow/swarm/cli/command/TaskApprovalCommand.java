@@ -1,0 +1,76 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.chat.ChatPrinter;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code swarm task approve} and {@code swarm task reject}. */
+public abstract sealed class TaskApprovalCommand implements Callable<Integer> {
+    private final CommandContext context;
+    private final boolean approves;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+
+    @Parameters(index = "0", paramLabel = "TASK", description = "Its name, or the UID of a task that came over HTTP.")
+    private String name = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "Of the call. Default: the only one that waits.")
+    private @Nullable String id;
+
+    @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "The model is told the reason of a rejection.")
+    private String reason = "";
+
+    private TaskApprovalCommand(CommandContext context, boolean approves) {
+        this.context = context;
+        this.approves = approves;
+    }
+
+    @Command(name = "approve", description = "Run the call of a tool that waits for approval, with exactly its arguments.")
+    public static final class Approve extends TaskApprovalCommand {
+        public Approve(CommandContext context) {
+            super(context, true);
+        }
+    }
+
+    @Command(name = "reject", description = "Drop the call of a tool that waits for approval. The conversation goes on without it.")
+    public static final class Reject extends TaskApprovalCommand {
+        public Reject(CommandContext context) {
+            super(context, false);
+        }
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try (var api = where.api(context); var task = where.task(api, name)) {
+            var calls = task.approvals()
+                    .stream()
+                    .filter(call -> id == null || call.path("id").asText().equals(id))
+                    .toList();
+            if (id == null && calls.size() != 1) {
+                throw calls.isEmpty()
+                        ? new SwarmException(ErrorCode.NOT_FOUND, "no call of " + name + " waits for approval")
+                        : new SwarmException(ErrorCode.INVALID, "several calls wait; add the ID of one:\n"
+                                + calls.stream().map(ChatPrinter::call).collect(Collectors.joining("\n")));
+            }
+            var chosen = id == null ? calls.getFirst().path("id").asText() : id;
+            task.decide(chosen, approves, reason);
+            context.terminal()
+                    .line((approves ? "approved " : "rejected ")
+                            + calls.stream().map(ChatPrinter::call).findFirst().orElse(chosen));
+            return ExitCode.OK;
+        }
+    }
+}

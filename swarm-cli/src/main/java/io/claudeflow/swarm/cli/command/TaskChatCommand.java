@@ -1,0 +1,58 @@
+package io.claudeflow.swarm.cli.command;
+
+import io.claudeflow.swarm.cli.chat.ChatPrinter;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code swarm task chat}. */
+@Command(name = "chat", description = "Print a task's conversations with its language model, and what they have used.")
+public final class TaskChatCommand implements Callable<Integer> {
+    private static final Duration POLL = Duration.ofMillis(500);
+
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+
+    @Parameters(paramLabel = "TASK", description = "Its name, or the UID of a task that came over HTTP.")
+    private String name = "";
+
+    @Option(names = {"-f", "--follow"}, description = "Go on until the task has ended.")
+    private boolean follow;
+
+    public TaskChatCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var printer = new ChatPrinter(context.terminal());
+        try (var api = where.api(context); var task = where.task(api, name)) {
+            while (true) {
+                var state = task.read();
+                state.conversations().forEach(printer::print);
+                if (!follow || state.ended() || context.terminal().closed()) {
+                    if (!printer.printedAny()) {
+                        context.terminal()
+                                .say(state.ended()
+                                        ? "No conversation is stored. Only executor llm has one, and after the task's end only a shared memory keeps it,"
+                                                + " for 7 days. See also: swarm task logs " + name
+                                        : "No conversation has begun. Only executor llm has one.");
+                    }
+                    printer.usage(state.task().path("usage"));
+                    return ExitCode.OK;
+                }
+                Thread.sleep(POLL);
+            }
+        }
+    }
+}
