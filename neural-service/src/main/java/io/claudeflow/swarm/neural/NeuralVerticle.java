@@ -67,7 +67,7 @@ import org.slf4j.LoggerFactory;
 /** The composition root of the neural service. */
 public final class NeuralVerticle extends ServiceVerticle {
     private static final Logger LOG = LoggerFactory.getLogger(NeuralVerticle.class);
- /** Delay of the warm-up, because the pods of a swarm need the processors for their start. */
+    /** Delay of the warm-up, because the pods of a swarm need the processors for their start. */
     private static final long WARMUP_MILLIS = 1_000;
 
     public NeuralVerticle(Environment environment) {
@@ -195,7 +195,8 @@ public final class NeuralVerticle extends ServiceVerticle {
             }
         });
         steps.step("gateway", () -> refresh.get().mapEmpty(), _ -> gateway.close())
-                .every("providers", ModelGateway.REFRESH, () -> refresh.get().onFailure(cause -> LOG.atWarn().setCause(cause).log("the providers were not checked")));
+                .every("providers", ModelGateway.REFRESH, () -> refresh.get()
+                        .onFailure(cause -> LOG.atWarn().setCause(cause).log("the providers were not checked")));
         return gateway;
     }
 }

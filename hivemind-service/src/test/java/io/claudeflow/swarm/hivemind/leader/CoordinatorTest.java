@@ -146,7 +146,7 @@ class CoordinatorTest {
     void whatThisReleaseCannotDoIsRefusedAtTheDoor() {
         var spec = Samples.SPEC;
         var llm = TaskSpec.builder()
-                .executor("llm")
+                .executor("http")
                 .script(spec.script())
                 .matching(spec.matching())
                 .timeouts(spec.timeouts())
@@ -156,7 +156,7 @@ class CoordinatorTest {
                 .workflow(spec.workflow())
                 .build();
         var refused = ask(new HivemindCommand.SubmitTask("u", TaskOrigin.CLIENT, "ns", "u", "", 1, llm, "")).cause();
-        assertEquals("executor: 'llm' is not available in this release; allowed is shell", refused.getMessage());
+        assertEquals("executor: 'http' is not available in this release; allowed is shell, llm", refused.getMessage());
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,8 @@ class LanguageModelIT {
                   llm: %s
                   types: {coder: {llm: {api: messages}}}
                 """.formatted(provider.llm()));
-        llm.create("{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmAgent, metadata: {name: own}, spec: {type: researcher, llm: {api: responses}}}");
+        llm.create(
+                "---\n{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmAgent, metadata: {name: own}, spec: {type: researcher, llm: {api: responses}}}");
         llm.ready();
     }
 
@@ -62,7 +64,10 @@ class LanguageModelIT {
                 call("write_memory", Map.of("key", "sums/" + type, "text", "LAST")),
                 call("read_memory", Map.of("key", "sums/" + type)), "SAY LAST");
         assertEquals("42", result(status));
-        assertEquals(List.of(5, 500, 50), Stream.of("calls", "inputTokens", "outputTokens").map(field -> status.path("usage").path(field).asInt()).toList());
+        assertEquals(List.of(5, 500, 50),
+                Stream.of("calls", "inputTokens", "outputTokens")
+                        .map(field -> status.path("usage").path(field).asInt())
+                        .toList());
     }
 
     @Test
@@ -139,7 +144,8 @@ class LanguageModelIT {
                 .toList();
         assertTrue(
                 !found.isEmpty()
-                        && found.stream().allMatch(file -> file.endsWith("/apiKey") || file.endsWith("/data/journal/journal")),
+                        && found.stream()
+                                .allMatch(file -> file.endsWith("/apiKey") || file.endsWith("/data/journal/journal")),
                 found::toString);
     }
 

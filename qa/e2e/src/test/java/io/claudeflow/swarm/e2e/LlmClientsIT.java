@@ -108,7 +108,8 @@ class LlmClientsIT {
                     .findFirst()
                     .orElseThrow(), Map.of("page", "a"));
             case 2 -> call("read_memory", Map.of("key", "notes/" + server));
-            case 3 -> call("shell", Map.of("command", gateway + "/delete; " + gateway + "/wipe; " + approve));
+            case 3 ->
+                call("shell", Map.of("command", gateway + "/delete; " + gateway + "/wipe; " + approve + "; " + escape));
             case 4 -> call(server + "_delete", Map.of("page", "all"));
             case 5 -> call("shell", Map.of("command", gateway + "/delete"));
             default -> "SAY " + String.join("\n", turn.outputs());
@@ -120,7 +121,7 @@ class LlmClientsIT {
             llm.command("task approve " + server);
             var outputs = result(llm.ended(server));
             assertTrue(outputs.matches("(?s)" + revision
-                    + "\n.*delete all pages.*delete all pages.*ApprovalRequired.*has no tool wipe.*only people may.*deleted all.*ApprovalRequired.*"),
+                    + "\n.*delete all pages.*delete all pages.*ApprovalRequired.*has no tool wipe.*only people may.*an agent may not choose.*deleted all.*ApprovalRequired.*"),
                     outputs);
             assertEquals(List.of("all"), Files.readAllLines(deleted));
         } finally {

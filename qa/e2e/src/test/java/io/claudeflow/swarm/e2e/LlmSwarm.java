@@ -73,7 +73,7 @@ record LlmSwarm(LocalSwarm swarm, String namespace) implements AutoCloseable {
 
     JsonNode ended(String task) {
         return Awaitility.await(task)
-                .atMost(Duration.ofMinutes(4))
+                .atMost(Duration.ofMinutes(2))
                 .until(() -> status(task), status -> status.has("finishedAt"));
     }
 

@@ -28,6 +28,9 @@ import java.util.Map;
  * written, there is no answer, and the agent repeats the request.
  */
 public final class ScriptRequestHandler {
+    /** A UID grows with each level of delegation, by 5 characters or more, and has to fit into a header of the gateway. */
+    private static final int LONGEST_PARENT_UID = 300;
+
     private final LedgerView view;
     private final TaskSubmissions submissions;
     private final ConnectedAgents sessions;
@@ -66,6 +69,11 @@ public final class ScriptRequestHandler {
         var priority = submit.hasPriority() ? submit.getPriority() : parent.spec().priority();
         if (priority < 0 || priority > 100) {
             answer(agentUid, refused(submit, "Invalid", "priority: " + priority + " is not in 0 to 100"));
+            return;
+        }
+        if (!submit.getExecutor().isEmpty() && key.taskUid().length() > LONGEST_PARENT_UID) {
+            answer(agentUid, refused(submit, "Invalid",
+                    "this task is too many levels of delegation deep; do it without another agent"));
             return;
         }
         var uid = key.taskUid() + "/" + key.path() + "/" + key.attempt() + "/" + submit.getNumber();

@@ -61,6 +61,11 @@ public final class TaskService implements TaskRequests {
 
     @Override
     public Future<Submitted> submit(Caller caller, Draft draft, Duration wait) {
+        if (!caller.person() && !draft.spec().llm().tools().isEmpty()) {
+            // A shell has its agent's token, and could otherwise leave the approvals of its task behind.
+            return failed(ErrorCode.FORBIDDEN,
+                    "tools: an agent may not choose them; a task from swarm-agent submit inherits those of its parent");
+        }
         var uid = new ClientTask(draft.requestId(), 1).uid();
         var about = submissions.about(uid, draft.name(), caller.submitter(), submissions.withFullName(draft.spec()),
                 draft.traceparent());
@@ -174,7 +179,8 @@ public final class TaskService implements TaskRequests {
     private static Stream<Conversation> conversations(Task task) {
         return task.steps()
                 .stream()
-                .filter(step -> task.spec().at(step.path()).executor().equals(ExecutorType.LLM.word()))
+                .filter(step -> step.checkpoint() != null
+                        && task.spec().at(step.path()).executor().equals(ExecutorType.LLM.word()))
                 .flatMap(step -> Stream.ofNullable(step.checkpoint())
                         .map(checkpoint -> new Conversation(task.uid(), task.about().name(), step.path(),
                                 new String(checkpoint.data().bytes(), StandardCharsets.UTF_8))));

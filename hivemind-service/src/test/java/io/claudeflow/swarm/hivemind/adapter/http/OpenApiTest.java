@@ -137,7 +137,7 @@ class OpenApiTest {
     @ValueSource(strings = {"{}", "{'task': 'a', 'priority': 100}", "{'task': 'a', 'priority': 101}",
         "{'task': 'a', 'priority': 1.5}", "{'task': 'a', 'priority': 'high'}", "{'task': 'a', 'priority': 'higher'}",
         "{'task': 'a', 'priority': '50'}", "{'task': ''}", "{'task': 1}", "{'task': 'a', 'timeout': '1m30s'}",
-        "{'task': 'a', 'timeout': '1.5s'}", "{'task': 'a', 'timeout': 30}", "{'task': 'a', 'executor': 'llm'}",
+        "{'task': 'a', 'timeout': '1.5s'}", "{'task': 'a', 'timeout': 30}", "{'task': 'a', 'executor': 'http'}",
         "{'task': 'a', 'retries': {'limit': 0, 'backoff': '0s'}}", "{'task': 'a', 'retries': {'limit': 101}}",
         "{'task': 'a', 'retries': {'onLost': 'never'}}", "{'task': 'a', 'retries': 3}",
         "{'task': 'a', 'requestId': '4A2F1F0E-7F0B-4A53-9A0E-0F8F3C9F6A51'}", "{'task': 'a', 'requestId': 'mine'}",

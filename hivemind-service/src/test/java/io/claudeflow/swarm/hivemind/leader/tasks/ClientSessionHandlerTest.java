@@ -149,7 +149,7 @@ class ClientSessionHandlerTest {
     @Test
     void whatCannotBeDoneIsRejectedAndCostsNoCredit() {
         welcome(1, USER, SESSION);
-        rejected("Invalid", say(1, submit(1, Work.newBuilder().setExecutor("llm").build())));
+        rejected("Invalid", say(1, submit(1, Work.newBuilder().setExecutor("http").build())));
         rejected("Invalid", say(1, submit(1, Work.newBuilder().setPriority(101).build())));
         var negative = rejected("Invalid", say(1, submit(1, Work.newBuilder().setTimeoutMillis(-1).build())));
         assertEquals("work.timeout_millis: -1 is below 0", negative.getRejected().getMessage());

@@ -69,7 +69,8 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
         router.route(GatewayProtocol.MODELS + "/*")
                 .handler(bodies.handler(GatewayProtocol.LONGEST_REQUEST, this::callModel));
         router.get(GatewayProtocol.TOOLS + ":server")
-                .handler(routing -> HttpReply.send(routing, tools.list(parameter(routing, "server")).map(listed -> HttpReply.json(200, listed))));
+                .handler(routing -> HttpReply.send(routing,
+                        tools.list(parameter(routing, "server")).map(listed -> HttpReply.json(200, listed))));
         router.post(GatewayProtocol.TOOLS + ":server/:tool")
                 .handler(bodies.handler(LONGEST_ARGUMENTS, this::callTool));
         router.route()
@@ -139,7 +140,9 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
             parts.keys().read();
             return parts.keys()
                     .problem()
-                    .or(() -> providers.values().stream().map(Provider::problem).flatMap(Optional::stream).findFirst()).orElse(""); }, false)
+                    .or(() -> providers.values().stream().map(Provider::problem).flatMap(Optional::stream).findFirst())
+                    .orElse("");
+        }, false)
                 .compose(problem -> problem != null && !problem.isEmpty()
                         ? Future.succeededFuture(
                                 new NeuralReply.ModelStatus(NeuralReply.ModelState.FAILED, problem))
