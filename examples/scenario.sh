@@ -6,6 +6,7 @@ shopt -u patsub_replacement 2>/dev/null || true # bash 5.2 would expand & in rep
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 PATH=$PATH:$root
 folder=$root/examples/${scenario:?}
+replacements=() # pairs of a text in cluster.yaml and its replacement
 
 in_scenario() {
   swarm "$@" -n "$scenario"
@@ -43,7 +44,7 @@ await_condition() { # TYPE: shows its message until the SwarmCluster has it
   done
 }
 
-start() { # [TEXT REPLACEMENT]...: creates the swarm of cluster.yaml, and waits for it and its model
+start() { # creates the swarm of cluster.yaml, and waits for it and its model
   type kubectl >/dev/null 2>&1 || { echo "this example needs kubectl on the PATH" >&2; exit 2; }
   if [ -z "${KUBECONFIG-}" ]; then
     swarm get namespaces >/dev/null 2>&1 || swarm up --detach >&2
@@ -53,7 +54,7 @@ start() { # [TEXT REPLACEMENT]...: creates the swarm of cluster.yaml, and waits 
   if [ -n "${LLM_KEY-}" ]; then
     in_scenario apply -f - >&2 <<<"{apiVersion: v1, kind: Secret, metadata: {name: llm-key}, stringData: {apiKey: $(quoted "$LLM_KEY")}}"
   fi
-  apply cluster.yaml 'llm: {}' "llm: ${LLM:-"{}"}" "$@"
+  apply cluster.yaml 'llm: {}' "llm: ${LLM:-"{}"}" ${replacements[@]+"${replacements[@]}"}
   await_condition Ready
   ! grep -q 'llm: {}' "$folder/cluster.yaml" || await_condition LlmReady
 }

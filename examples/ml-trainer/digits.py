@@ -8,6 +8,7 @@ import os
 import sys
 import warnings
 from pathlib import Path
+from typing import TypeAlias
 
 import numpy as np
 import onnx
@@ -17,8 +18,8 @@ from onnxruntime.quantization import quantize_dynamic
 from sklearn.datasets import load_digits
 from sklearn.neural_network import MLPClassifier
 
-Images = NDArray[np.float32]
-Labels = NDArray[np.int64]
+Images: TypeAlias = NDArray[np.float32]
+Labels: TypeAlias = NDArray[np.int64]
 EPOCHS = 60
 
 
@@ -85,7 +86,7 @@ def images() -> None:
 
 def score() -> None:
     """Reads the served model's answer for those images."""
-    scores = np.reshape(json.load(sys.stdin)["outputs"][0]["data"], (-1, 10))
+    scores: NDArray[np.float64] = np.reshape(json.load(sys.stdin)["outputs"][0]["data"], (-1, 10))
     print(f"Accuracy on held-out data, served model: {(scores.argmax(1) == split()['test'][1]).mean():.3f}")
 
 

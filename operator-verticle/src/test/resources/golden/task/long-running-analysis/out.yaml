@@ -4,7 +4,8 @@ submitted: "TaskSpec[executor=shell, script=echo hi, parameters={}, environment=
   \ selector={}], timeouts=Timeouts[run=null, queue=null, start=PT10M, heartbeat=null,\
   \ deadline=null, grace=PT30S], retries=Retries[limit=3, backoff=PT1S, maxBackoff=PT1M,\
   \ onLost=RETRY], resume=Resume[enabled=true, interval=PT5S, paths=[/checkpoint]],\
-  \ place=JOB, workflow=Workflow[subtasks=[], failFast=true], strategy=PARALLEL, consensus=DecisionSettings[fields={}]]"
+  \ place=JOB, workflow=Workflow[subtasks=[], failFast=true], strategy=PARALLEL, consensus=DecisionSettings[fields={}],\
+  \ llm=LlmSettings[tools=[], approve=[], answer=null, tokens=null, turns=null]]"
 ---
 apiVersion: "v1"
 kind: "PersistentVolumeClaim"

@@ -5,4 +5,5 @@ submitted: "TaskSpec[executor=shell, script=wc -l *, parameters={FILE=a}, enviro
   \ queue=PT1H, start=PT5S, heartbeat=null, deadline=null, grace=PT30S], retries=Retries[limit=0,\
   \ backoff=PT2M, maxBackoff=PT2M, onLost=NEVER], resume=Resume[enabled=false, interval=null,\
   \ paths=[]], place=AGENT, workflow=Workflow[subtasks=[], failFast=true], strategy=PARALLEL,\
-  \ consensus=DecisionSettings[fields={}]]"
+  \ consensus=DecisionSettings[fields={}], llm=LlmSettings[tools=[], approve=[], answer=null,\
+  \ tokens=null, turns=null]]"

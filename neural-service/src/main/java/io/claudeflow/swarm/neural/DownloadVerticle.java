@@ -9,7 +9,7 @@ import io.claudeflow.swarm.kit.http.Servers;
 import io.claudeflow.swarm.kit.retry.Backoff;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
-import io.claudeflow.swarm.mesh.llm.LlmVariables;
+import io.claudeflow.swarm.mesh.gateway.LlmVariables;
 import io.claudeflow.swarm.neural.adapter.download.GgufDownload;
 import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;

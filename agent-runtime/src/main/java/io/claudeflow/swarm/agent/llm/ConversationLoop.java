@@ -2,7 +2,7 @@ package io.claudeflow.swarm.agent.llm;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.v1.Pause;
-import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

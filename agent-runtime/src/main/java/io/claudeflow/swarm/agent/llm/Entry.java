@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.agent.llm;
 
-import io.claudeflow.swarm.mesh.llm.ModelApi;
+import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.agent.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.mesh.llm.ModelApi;
+import io.claudeflow.swarm.mesh.gateway.ModelApi;
 
 /** Port: a language model behind the gateway. */
 public interface Model {

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.agent.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.kit.text.JsonText;
-import io.claudeflow.swarm.mesh.llm.AgentModel;
+import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.v1.Pause;
-import io.claudeflow.swarm.mesh.llm.AgentModel;
-import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
-import io.claudeflow.swarm.mesh.llm.ModelApi;
+import io.claudeflow.swarm.mesh.gateway.AgentModel;
+import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
+import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;

@@ -9,7 +9,7 @@ import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.mesh.agent.v1.Pause;
 import io.claudeflow.swarm.mesh.agent.v1.PauseEnd;
-import io.claudeflow.swarm.mesh.llm.ModelApi;
+import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

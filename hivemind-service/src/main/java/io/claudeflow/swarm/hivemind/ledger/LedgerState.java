@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +25,7 @@ final class LedgerState {
     private final AgentRoster roster = new AgentRoster();
     private final Map<String, Task> tasks = new HashMap<>();
     private final AssignedSteps held = new AssignedSteps();
-    private final TreeSet<Deadline> deadlines = new TreeSet<>(Deadline.ORDER);
+    private final Deadlines deadlines = new Deadlines();
     private final FinishedTasks finished = new FinishedTasks();
     private final TaskChangeLog tail;
     final Clients clients = new Clients();
@@ -66,7 +65,7 @@ final class LedgerState {
         tail = new TaskChangeLog(header.horizon());
         queen = image.decisions().queen();
         decisions = new Decisions(image.decisions());
-        decisions.all().forEach(decision -> Deadline.of(decision).ifPresent(deadlines::add));
+        decisions.all().forEach(deadlines::add);
         histories = new RunHistories(image.histories());
         registers = new Registers(image.registers());
         llm = new LlmLedger(image, changes::add);
@@ -163,15 +162,9 @@ final class LedgerState {
         if (before != null) {
             unindex(before, before.stepsUnlike(after));
         }
-        if (expires(after)) {
-            deadlines.add(new Deadline(after.birth().deadline(), after.uid(), Deadline.WHOLE));
-        }
-        for (var step : after.stepsUnlike(before)) {
-            if (step.deadline() != Step.NEVER) {
-                deadlines.add(new Deadline(step.deadline(), after.uid(), step.path()));
-            }
-            held.add(after, step);
-        }
+        var steps = after.stepsUnlike(before);
+        deadlines.add(after, steps);
+        steps.forEach(step -> held.add(after, step));
         if (after.terminal() && after.about().origin() == TaskOrigin.CLIENT) {
             finished.add(after);
             clients.ended(after);
@@ -179,22 +172,9 @@ final class LedgerState {
         tail.changed(before, after);
     }
 
-    private static boolean expires(Task task) {
-        return task.birth().deadline() != Step.NEVER && !task.terminal() && task.termination() == null;
-    }
-
     private void unindex(Task task, List<Step> steps) {
-        if (expires(task)) {
-            deadlines.remove(new Deadline(task.birth().deadline(), task.uid(), Deadline.WHOLE));
-        }
-        steps.forEach(step -> unindex(task, step));
-    }
-
-    private void unindex(Task task, Step step) {
-        if (step.deadline() != Step.NEVER) {
-            deadlines.remove(new Deadline(step.deadline(), task.uid(), step.path()));
-        }
-        held.remove(task, step);
+        deadlines.remove(task, steps);
+        steps.forEach(step -> held.remove(task, step));
     }
 
     // Agents.
@@ -272,9 +252,9 @@ final class LedgerState {
         var after = changed.at(++seq);
         var before = decisions.put(after);
         if (before != null) {
-            Deadline.of(before).ifPresent(deadlines::remove);
+            deadlines.remove(before);
         }
-        Deadline.of(after).ifPresent(deadlines::add);
+        deadlines.add(after);
         changes.add(new LedgerChange.DecisionChanged(after));
     }
 
@@ -366,7 +346,7 @@ final class LedgerState {
     /** The first deadline, or null; the drain's is not included. */
     @Nullable
     Deadline firstDeadline() {
-        return deadlines.isEmpty() ? null : deadlines.first();
+        return deadlines.first();
     }
 
     /** Removes tasks of clients that are settled, too old or too many, old decisions, tombstones and sessions. */

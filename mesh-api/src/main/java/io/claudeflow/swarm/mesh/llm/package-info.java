@@ -1,4 +1,4 @@
-/** What the operator, the hive-mind, the model gateway and agents tell each other about language models and tools. */
+/** What a task asks of language models, and what it has used. */
 @NullMarked
 package io.claudeflow.swarm.mesh.llm;
 

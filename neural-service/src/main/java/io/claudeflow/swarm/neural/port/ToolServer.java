@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.neural.port;
 
-import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import java.util.List;
 import java.util.Map;
 

@@ -27,6 +27,7 @@ class ImageTableTest {
         var rendered = Set.of(Image.repository(release.operator()), Image.repository(release.hivemind()),
                 Image.repository(release.agent()), Image.repository(release.memoryGateway()),
                 Image.repository(release.neural()), Image.repository(release.autoscaler()),
+                Image.repository(release.llm()),
                 Image.repository(release.memoryServer(MemoryBackend.HAZELCAST)),
                 Image.repository(release.memoryServer(MemoryBackend.REDIS)),
                 Image.repository(release.memoryServer(MemoryBackend.ETCD)));

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.agent.executor.llm;
 
 import io.claudeflow.swarm.agent.llm.Model;
 import io.claudeflow.swarm.agent.script.GatewayRun;
-import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.vertx.core.Future;
 import org.jspecify.annotations.Nullable;
 

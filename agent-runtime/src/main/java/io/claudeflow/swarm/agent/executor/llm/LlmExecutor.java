@@ -8,7 +8,7 @@ import io.claudeflow.swarm.agent.executor.StepRun;
 import io.claudeflow.swarm.agent.executor.shell.ShellConfig;
 import io.claudeflow.swarm.agent.llm.Schemas;
 import io.claudeflow.swarm.agent.result.ResultStore;
-import io.claudeflow.swarm.mesh.llm.AgentModel;
+import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;

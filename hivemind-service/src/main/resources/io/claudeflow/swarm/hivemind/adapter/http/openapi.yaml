@@ -34,6 +34,14 @@ paths:
             schema: {$ref: '#/components/schemas/NewTask'}
             examples:
               least: {value: {task: "echo hello"}}
+              prompt:
+                value:
+                  task: How many percent of the root file system are used?
+                  executor: llm
+                  tools: [shell]
+                  approve: [shell]
+                  answer: {type: object, required: [percent]}
+                  budget: {tokens: 200000, turns: 40}
               much:
                 value:
                   requestId: 4a2f1f0e-7f0b-4a53-9a0e-0f8f3c9f6a51

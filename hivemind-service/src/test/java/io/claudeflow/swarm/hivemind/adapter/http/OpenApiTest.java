@@ -106,6 +106,7 @@ class OpenApiTest {
                 case "NewTask" -> TaskBody.read(body, ID, "");
                 case "Change" -> TaskChangeBody.change(body);
                 case "Cancellation" -> TaskChangeBody.reason(body);
+                case "ApprovalDecision" -> TaskChangeBody.approval(body);
                 case "Proposal" -> DecisionBody.draft(body, ID);
                 case "Vote" -> DecisionBody.vote(body);
                 case "Extension" -> DecisionBody.more(body);

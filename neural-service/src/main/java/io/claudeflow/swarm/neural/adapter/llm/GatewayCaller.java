@@ -4,7 +4,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.kit.trace.TraceContext;
-import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import org.slf4j.Logger;

@@ -2,9 +2,9 @@ package io.claudeflow.swarm.neural.adapter.llm;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
-import io.claudeflow.swarm.mesh.llm.GatewayConfig;
-import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
-import io.claudeflow.swarm.mesh.llm.ModelApi;
+import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
+import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
+import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.neural.adapter.llm;
 
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.retry.Backoff;
-import io.claudeflow.swarm.mesh.llm.GatewayProtocol;
+import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.vertx.core.MultiMap;
 import java.time.Duration;
 import java.util.Optional;

@@ -113,9 +113,9 @@ class SwarmTaskReconcilerTest {
     }
 
     @Test
-    void whatThisReleaseCannotDoIsSaidAndNotSubmitted() {
+    void aPromptInASwarmWithoutAModelIsNotSubmitted() {
         apply("{task: echo, executor: llm}");
-        assertEquals("False/NotAvailable", accepted());
+        assertEquals("False/Invalid", accepted());
         assertEquals(List.of(), submitted());
     }
 

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.mesh.llm;
+package io.claudeflow.swarm.mesh.gateway;
 
 /** The APIs of language models that the gateway passes through. */
 public enum ModelApi {

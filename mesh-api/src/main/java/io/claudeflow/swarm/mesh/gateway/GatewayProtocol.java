@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.mesh.llm;
+package io.claudeflow.swarm.mesh.gateway;
 
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;

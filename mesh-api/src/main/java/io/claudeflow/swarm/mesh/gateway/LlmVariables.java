@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.mesh.llm;
+package io.claudeflow.swarm.mesh.gateway;
 
 /** The environment variables for language models. */
 public final class LlmVariables {

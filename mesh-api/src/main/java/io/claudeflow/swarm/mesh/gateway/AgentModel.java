@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.mesh.llm;
+package io.claudeflow.swarm.mesh.gateway;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
-package io.claudeflow.swarm.mesh.llm;
+package io.claudeflow.swarm.mesh.gateway;
 
+import io.claudeflow.swarm.mesh.llm.SwarmBudget;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
