@@ -103,14 +103,15 @@ class PagesIT {
     void aVoteOfTheAgentsConfirmsAFinding() {
         var shown = swarm
                 .bash("""
-                                id=$(swarm knowledge add 'Tabs are better than spaces')
-                                swarm knowledge vote $id > /dev/null
-                                decision=$(swarm knowledge show $id | awk '$1 == "decision" { print $2 }')
-                                for agent in $(kubectl get swarmagents -o 'jsonpath={.items[*].metadata.name}'); do
-                          swarm decision vote $decision for --agent $agent > /dev/null || break
+                        id=$(swarm knowledge add 'Tabs are better than spaces')
+                        decision=$(swarm knowledge vote $id)
+                        # The autoscaler adds agents, and those that are not among the voters are refused.
+                        for agent in $(kubectl get swarmagents -o 'jsonpath={.items[*].metadata.name}'); do
+                          swarm decision vote $decision for --agent $agent 2>&1 || true
                         done
-                                swarm knowledge show $id
-                                """)
+                        swarm decision explain $decision
+                        swarm knowledge show $id
+                        """)
                 .ok()
                 .out();
         assertTrue(shown.contains("confirmed by vote"), shown);
