@@ -6,6 +6,7 @@ import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Applies what agents report about the steps that they hold. A report about an attempt that the agent no longer holds changes nothing. */
@@ -124,6 +125,9 @@ final class ReportRules {
 
     /** An agent's message usually begins with the exit code already. */
     private static String exited(LedgerCommand.StepFinished report) {
+        if (Objects.equals(report.exitCode(), 0) && !report.message().isEmpty()) {
+            return "failed: " + report.message();
+        }
         var code = "exit code " + report.exitCode();
         return "ended with " + (report.message().startsWith(code)
                 ? report.message()

@@ -124,6 +124,16 @@ class SchedulerTest extends TestScheduler {
         assertEquals(List.of(">spoke"), place());
     }
 
+    @Test
+    void theItemsOfTheLastSubtaskGoToOrdinaryAgents() {
+        join("hub", "coordinator", 9, 50, List.of(), List.of(), Map.of(), true);
+        join("spoke", "executor", 9, 50, List.of(), List.of(), Map.of());
+        var workflow = new Workflow(List.of(subtask("list", null), subtask("each", null, "list").each(List.of("a"))),
+                true);
+        add("item", TaskSpec.builder().script("").workflow(workflow).build(), "sub/each/0");
+        assertEquals(List.of("sub/each/0>spoke"), place());
+    }
+
     private static Subtask subtask(String name, @Nullable String type, String... needs) {
         return new Subtask(name, "run", List.of(needs), type, null, List.of(), 0, false);
     }

@@ -75,10 +75,10 @@ public record Workflow(List<Subtask> subtasks, boolean failFast) {
         return subtasks.stream().filter(other -> subtask.dependsOn().contains(other.name())).toList();
     }
 
-    /** Whether the step combines results of other subtasks and passes its own result to none: the end of a graph. */
+    /** Whether the step combines results of other subtasks and passes its own result to none: the end of a graph, unless that has items. */
     public boolean gathers(String path) {
         var subtask = of(path);
-        return subtask == null ? !none() : !subtask.dependsOn().isEmpty() && last(subtask);
+        return subtask == null ? !none() : !subtask.dependsOn().isEmpty() && !subtask.listed() && last(subtask);
     }
 
     /** The item of a step's path; null when it has none. */

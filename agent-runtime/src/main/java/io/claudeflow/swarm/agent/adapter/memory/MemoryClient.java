@@ -43,7 +43,7 @@ public final class MemoryClient {
         <T> Future<T> refused() {
             boolean passes = status == TOO_MANY_REQUESTS || status >= 500 && status != FULL;
             return Future.failedFuture(new SwarmException(passes ? ErrorCode.UNAVAILABLE : ErrorCode.INVALID,
-                    "it answered " + status + " " + detail()));
+                    detail() + " (status " + status + ")"));
         }
 
         private String detail() {

@@ -77,11 +77,22 @@ public record SwarmTaskStatus(
         conditions = Absent.list(conditions);
     }
 
-    /**
-     * Leaves {@code usage} unset.
-     *
-     * @deprecated use {@link #builder()}
-     */
+    /** @deprecated leaves {@code rerun} and {@code schedule} unset; use {@link #builder()} */
+    @Deprecated
+    public SwarmTaskStatus(@Nullable Phase phase, @Nullable Long observedGeneration, @Nullable String clusterUid,
+            @Nullable Integer attempts, List<String> assignedAgents, @Nullable String placedBy,
+            @Nullable Integer progress, @Nullable String message, @Nullable Integer exitCode, @Nullable String result,
+            @Nullable Boolean resultTruncated, @Nullable String startedAt, @Nullable String finishedAt,
+            @Nullable String duration, @Nullable Integer resumeCount, @Nullable CheckpointStatus checkpoint,
+            @Nullable String lostWork, @Nullable String decisionId, @Nullable DecisionStatus decision,
+            @Nullable StrategyStatus strategy, @Nullable String traceId, @Nullable String jobName,
+            List<SubtaskStatus> subtasks, List<Condition> conditions, @Nullable UsageStatus usage) {
+        this(phase, observedGeneration, clusterUid, attempts, assignedAgents, placedBy, progress, message, exitCode,
+                result, resultTruncated, startedAt, finishedAt, duration, resumeCount, checkpoint, lostWork, decisionId,
+                decision, strategy, traceId, jobName, subtasks, conditions, usage, null, null);
+    }
+
+    /** @deprecated leaves {@code usage} unset; use {@link #builder()} */
     @Deprecated
     public SwarmTaskStatus(@Nullable Phase phase, @Nullable Long observedGeneration, @Nullable String clusterUid,
             @Nullable Integer attempts, List<String> assignedAgents, @Nullable String placedBy,
@@ -96,11 +107,7 @@ public record SwarmTaskStatus(
                 decision, strategy, traceId, jobName, subtasks, conditions, null, null, null);
     }
 
-    /**
-     * Leaves {@code placedBy} unset.
-     *
-     * @deprecated use {@link #builder()}
-     */
+    /** @deprecated leaves {@code placedBy} unset; use {@link #builder()} */
     @Deprecated
     public SwarmTaskStatus(@Nullable Phase phase, @Nullable Long observedGeneration, @Nullable String clusterUid,
             @Nullable Integer attempts, List<String> assignedAgents, @Nullable Integer progress,
@@ -115,12 +122,10 @@ public record SwarmTaskStatus(
                 decision, strategy, traceId, jobName, subtasks, conditions, null, null, null);
     }
 
-    /** An empty builder. */
     public static Builder builder() {
         return new Builder();
     }
 
-    /** A builder with these values. */
     public Builder toBuilder() {
         return new Builder(this);
     }
