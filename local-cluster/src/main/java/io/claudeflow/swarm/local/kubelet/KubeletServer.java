@@ -104,9 +104,9 @@ final class KubeletServer {
             end(request, 405, "only GET is supported here\n");
         } else if (whole.equals("/healthz")) {
             end(request, 200, "ok");
-        } else if (path.length == 4 && path[1].equals("usage")) {
+        } else if (path.length == 5 && path[1].equals("usage")) {
             var selector = request.getParam("labelSelector", "");
-            readers.execute(() -> usage(request, path[2], path[3], selector));
+            readers.execute(() -> usage(request, path[2], path[3], path[4], selector));
         } else if (path.length == 5 && path[1].equals("containerLogs")) {
             containerLogs(request, path[2], path[3], path[4]);
         } else {
@@ -114,13 +114,16 @@ final class KubeletServer {
         }
     }
 
-    private void usage(HttpServerRequest request, String namespace, String name, String selector) {
+    private void usage(HttpServerRequest request, String resource, String namespace, String name, String selector) {
         try {
-            usage.read(namespace, name, selector)
+            var measured = resource.equals("nodes")
+                    ? new NodeUsage(usage.client()).read(name, selector)
+                    : usage.read(namespace, name, selector);
+            measured
                     .ifPresentOrElse(metrics -> end(request, 200, metrics.encode()),
-                            () -> end(request, 404, "pod \"" + name + "\" does not run"));
+                            () -> end(request, 404, "none of the running " + resource + " is named \"" + name + "\""));
         } catch (IOException | RuntimeException e) {
-            end(request, 500, "the usage of pods cannot be measured: " + e);
+            end(request, 500, "the usage of " + resource + " cannot be measured: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

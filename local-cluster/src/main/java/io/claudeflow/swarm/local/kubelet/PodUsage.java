@@ -27,10 +27,10 @@ import java.util.stream.Stream;
  */
 record PodUsage(KubernetesClient client, Path podFolder) {
     private static final Path PROC = Path.of("/proc");
-    private static final Duration WINDOW = Duration.ofSeconds(1);
+    static final Duration WINDOW = Duration.ofSeconds(1);
     private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+([0-9]+)");
     /** Linux counts in hundredths of a second. */
-    private static final int TICK_MILLIS = 10;
+    static final int TICK_MILLIS = 10;
 
     private record Used(long ticks, long kibibytes) {
         static final Used NOTHING = new Used(0, 0);
@@ -77,7 +77,7 @@ record PodUsage(KubernetesClient client, Path podFolder) {
                         List.of(Map.of("name", pod.getSpec().getContainers().getFirst().getName(), "usage", usage)));
     }
 
-    private static JsonObject object(String kind) {
+    static JsonObject object(String kind) {
         return JsonObject.of("apiVersion", "metrics.k8s.io/v1beta1", "kind", kind);
     }
 

@@ -18,12 +18,9 @@ import java.util.stream.Stream;
 
 /** The discovery documents: groups, versions and resources, both as separate documents and in the aggregated form. */
 public final class Discovery {
-    /** Not in the catalog, because nothing of it is stored. */
-    private static final ResourceType POD_METRICS = new ResourceType(new GroupResource("metrics.k8s.io", "pods"),
-            "metrics.k8s.io", "v1beta1", "PodMetrics", "", true,
-            List.of(), List.of(), Set.of(), Set.of("get", "list"), Set.of(), "", () -> {
-                throw new IllegalStateException("PodMetrics has no schema");
-            }, null);
+    /** Not in the catalog, because nothing of them is stored. */
+    private static final List<ResourceType> METRICS = List.of(metrics("pods", "PodMetrics", true),
+            metrics("nodes", "NodeMetrics", false));
 
     private final Catalog catalog;
 
@@ -31,8 +28,16 @@ public final class Discovery {
         this.catalog = catalog;
     }
 
+    private static ResourceType metrics(String plural, String kind, boolean namespaced) {
+        return new ResourceType(new GroupResource("metrics.k8s.io", plural), "metrics.k8s.io", "v1beta1", kind, "",
+                namespaced,
+                List.of(), List.of(), Set.of(), Set.of("get", "list"), Set.of(), "", () -> {
+                    throw new IllegalStateException(kind + " has no schema");
+                }, null);
+    }
+
     private List<ResourceType> types() {
-        return Stream.concat(catalog.all().stream(), Stream.of(POD_METRICS)).toList();
+        return Stream.concat(catalog.all().stream(), METRICS.stream()).toList();
     }
 
     /** /version: the Kubernetes release whose behaviour this server follows. */

@@ -28,6 +28,6 @@ sealed interface Answer {
     /** A connection to a container, through its node's kubelet. */
     record Connection(Call call) implements Answer {}
 
-    /** Pods of metrics.k8s.io, from the kubelet. An empty value selects all. */
-    record Usage(String namespace, String pod, String selector) implements Answer {}
+    /** Pods or nodes of metrics.k8s.io, from the kubelet. An empty value selects all. */
+    record Usage(String resource, String namespace, String name, String selector) implements Answer {}
 }

@@ -160,9 +160,9 @@ final class KubeletProxy {
         return stream(found.get(), call.namespace() + "/" + call.name(), "text/plain", response);
     }
 
-    /** Like {@link #stream}, for the usage of pods. A local cluster has one node. */
+    /** Like {@link #stream}, for the usage of pods and nodes. A local cluster has one node. */
     Future<Void> usage(Answer.Usage usage, HttpServerResponse response) {
-        var uri = "/usage/" + usage.namespace() + "/" + usage.pod() + "?labelSelector="
+        var uri = "/usage/" + usage.resource() + "/" + usage.namespace() + "/" + usage.name() + "?labelSelector="
                 + URLEncoder.encode(usage.selector(), StandardCharsets.UTF_8);
         var node = store.list(BuiltInKinds.NODES, "")
                 .stream()

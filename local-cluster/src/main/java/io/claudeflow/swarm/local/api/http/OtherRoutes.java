@@ -11,12 +11,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Serves everything except stored resources: the usage of pods, health, version, discovery, OpenAPI, and the keys for verifying tokens. */
+/** Serves everything except stored resources: the usage of pods and nodes, health, version, discovery, OpenAPI, and the keys for verifying tokens. */
 final class OtherRoutes {
     private static final String AGGREGATED = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
     private static final Pattern USAGE = Pattern
-            .compile("/apis/metrics\\.k8s\\.io/v1beta1(?:/namespaces/([-a-z0-9]+))?/pods(?:/([-.a-z0-9]+))?");
+            .compile("/apis/metrics\\.k8s\\.io/v1beta1(?:/namespaces/([-a-z0-9]+))?/(pods|nodes)(?:/([-.a-z0-9]+))?");
 
     private final Discovery discovery;
     private final OpenApi openApi;
@@ -53,8 +53,8 @@ final class OtherRoutes {
         }
         var usage = USAGE.matcher(path);
         if (usage.matches()) {
-            return Optional.of(new Answer.Usage(Objects.toString(usage.group(1), ""),
-                    Objects.toString(usage.group(2), ""), request.query().getOrDefault("labelSelector", "")));
+            return Optional.of(new Answer.Usage(usage.group(2), Objects.toString(usage.group(1), ""),
+                    Objects.toString(usage.group(3), ""), request.query().getOrDefault("labelSelector", "")));
         }
         boolean aggregated = request.accept().contains("g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList");
         return switch (path) {
