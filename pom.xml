@@ -77,8 +77,9 @@
     <tests.jvm.seconds>1800</tests.jvm.seconds>
     <!-- A test's JVM lives for seconds: what it compiles late it never earns back. Classes are verified in the end-to-end tests' swarms. -->
     <jvm.short>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${jvm.tls}</jvm.short>
-    <!-- What C1 compiles knows no AES instructions, and ChaCha20 needs none. The password of a key that only memory holds need not be slow to try. -->
-    <jvm.tls>-Dkeystore.pkcs12.keyPbeIterationCount=1 -Djdk.tls.client.cipherSuites=${tls.suites} -Djdk.tls.server.cipherSuites=${tls.suites}</jvm.tls>
+    <!-- What C1 compiles knows no AES instructions, and ChaCha20 needs none. The password of a key that only memory holds need not be slow to try.
+         A proxy may ask for a password, also for HTTPS. -->
+    <jvm.tls>-Djdk.http.auth.tunneling.disabledSchemes= -Dkeystore.pkcs12.keyPbeIterationCount=1 -Djdk.tls.client.cipherSuites=${tls.suites} -Djdk.tls.server.cipherSuites=${tls.suites}</jvm.tls>
     <tls.suites>TLS_CHACHA20_POLY1305_SHA256,TLS_AES_256_GCM_SHA384,TLS_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256,TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256</tls.suites>
     <!-- Failsafe and Surefire JVMs: what Hazelcast, Ratis and Netty ask for on JDK 25. -->
     <jvm.opens>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-modules java.se --add-exports java.base/jdk.internal.ref=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-opens java.management/sun.management=ALL-UNNAMED --add-opens jdk.management/com.sun.management.internal=ALL-UNNAMED</jvm.opens>
@@ -153,6 +154,7 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-api</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId><version>1.1.0</version></dependency>
+      <dependency><groupId>org.luaj</groupId><artifactId>luaj-jse</artifactId><version>3.0.1</version></dependency>
       <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId><version>${cel.version}</version></dependency>
       <dependency><groupId>dev.cel</groupId><artifactId>common</artifactId><version>${cel.version}</version></dependency>
       <dependency><groupId>dev.cel</groupId><artifactId>compiler</artifactId><version>${cel.version}</version></dependency>

@@ -6,6 +6,8 @@
 #   --namespace NAME   serve this namespace alone, with rights in it alone; by default the operator serves all, from swarm-system
 #   --ha               three operators, of which one works and another takes over within seconds, with the requests of production
 #   --with-monitoring  also a small Prometheus and Grafana in the namespace monitoring, with the alerts and dashboards of all swarms
+#   --registry PREFIX  take all images from there, as push-images.sh stores them; for example registry.example.com/ai
+#   --pull-secret NAME a Secret in the operator's namespace for its own image; swarms have theirs in spec.pods.imagePullSecrets
 #   --image IMAGE      the operator's own image; the release's by default
 #   --set NAME=VALUE   a variable of the operator, for example OPERATOR_REDIS_IMAGE=registry.example.com/redis:7.2; may be repeated
 #   --dry-run          let the cluster check every object, and change nothing
@@ -17,7 +19,7 @@ set -eo pipefail # and no -u: the bash of macOS takes an empty array for none
 
 manifests=$(cd "$(dirname "${BASH_SOURCE[0]}")/../k8s" && pwd -P)
 namespace=swarm-system deployment=deployment/swarm-operator
-dry=() variables=() components=() image='' timeout=120s action=install purge='' alone='' monitoring=''
+dry=() variables=() components=() image='' registry='' pull_secret='' timeout=120s action=install purge='' alone='' monitoring=''
 
 die() {
   printf 'deploy: %s\n' "$*" >&2
@@ -29,6 +31,8 @@ while [ $# -gt 0 ]; do
     --namespace) value "$@"; namespace=$2 alone=yes; shift ;;
     --ha) components+=(high-availability) ;;
     --with-monitoring) monitoring=yes ;;
+    --registry) value "$@"; registry=${2%/}; variables+=("OPERATOR_REGISTRY=$registry"); shift ;;
+    --pull-secret) value "$@"; pull_secret=$2; shift ;;
     --image) value "$@"; image=$2; shift ;;
     --set) value "$@"; [[ $2 == OPERATOR_*=* ]] || die "--set: '$2' has to be OPERATOR_<NAME>=VALUE"; variables+=("$2"); shift ;;
     --dry-run) dry=(--dry-run=server) ;;
@@ -42,6 +46,8 @@ while [ $# -gt 0 ]; do
 done
 [ -z "$purge" ] || [ $action = uninstall ] || die "--purge goes with --uninstall"
 [ $action = install ] || components=(high-availability) # it has objects of its own
+
+[ -z "$registry" ] || image=${image:-$registry/$(grep -o 'swarm-operator:[^ ]*$' "$manifests/kustomize/base/20-operator.yaml")}
 
 command -v kubectl >/dev/null || die "kubectl is not on the PATH: install it, https://kubernetes.io/docs/tasks/tools/"
 version=$(kubectl get --raw /version 2>&1) || die "no cluster answers: $version"
@@ -73,6 +79,7 @@ $kept
     spec:
       template:
         spec:
+          ${pull_secret:+imagePullSecrets: [{name: $(quoted "$pull_secret")\}]}
           containers:
           - name: operator
 END

@@ -35,6 +35,10 @@
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-params</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.gaul</groupId><artifactId>s3proxy</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.luaj</groupId><artifactId>luaj-jse</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.cel</groupId><artifactId>common</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.cel</groupId><artifactId>compiler</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.cel</groupId><artifactId>runtime</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>

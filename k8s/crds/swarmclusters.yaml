@@ -627,7 +627,9 @@ spec:
                         maxLength: 63
                         type: string
                       secretRef:
-                        description: Secret with keys accessKey and secretKey.
+                        description: Secret with the keys accessKey, secretKey and
+                          optionally sessionToken. Without it, the pod's web identity
+                          is used if it has one.
                         properties:
                           key:
                             description: 'Key in the Secret; default: the one that
@@ -936,6 +938,294 @@ spec:
                     minimum: 0.0
                     type: integer
                 type: object
+              componentPods:
+                additionalProperties:
+                  properties:
+                    affinity:
+                      description: Affinity as in a Pod. It is added to the operator's
+                        own rules.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    annotations:
+                      additionalProperties:
+                        type: string
+                      description: Further annotations of the pods.
+                      type: object
+                    env:
+                      description: Further environment variables of all containers.
+                        They cannot replace the operator's.
+                      items:
+                        properties:
+                          name:
+                            type: string
+                          value:
+                            type: string
+                          valueFrom:
+                            properties:
+                              configMapKeyRef:
+                                properties:
+                                  key:
+                                    type: string
+                                  name:
+                                    type: string
+                                  optional:
+                                    type: boolean
+                                type: object
+                              fieldRef:
+                                properties:
+                                  apiVersion:
+                                    type: string
+                                  fieldPath:
+                                    type: string
+                                type: object
+                              fileKeyRef:
+                                properties:
+                                  key:
+                                    type: string
+                                  optional:
+                                    type: boolean
+                                  path:
+                                    type: string
+                                  volumeName:
+                                    type: string
+                                type: object
+                              resourceFieldRef:
+                                properties:
+                                  containerName:
+                                    type: string
+                                  divisor:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
+                                    x-kubernetes-int-or-string: true
+                                  resource:
+                                    type: string
+                                type: object
+                              secretKeyRef:
+                                properties:
+                                  key:
+                                    type: string
+                                  name:
+                                    type: string
+                                  optional:
+                                    type: boolean
+                                type: object
+                            type: object
+                        required:
+                        - name
+                        type: object
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - name
+                      x-kubernetes-list-type: map
+                    imagePullSecrets:
+                      description: Secrets with the credentials for image registries.
+                      items:
+                        properties:
+                          name:
+                            type: string
+                        type: object
+                      maxItems: 16
+                      type: array
+                    labels:
+                      additionalProperties:
+                        type: string
+                      description: Further labels of the pods. They cannot replace
+                        the operator's.
+                      type: object
+                    nodeSelector:
+                      additionalProperties:
+                        type: string
+                      description: Labels that a node must have.
+                      type: object
+                    priorityClassName:
+                      description: Name of a PriorityClass.
+                      maxLength: 253
+                      type: string
+                    resources:
+                      description: Requests and limits of each pod's main container.
+                        Other containers get the limits that they lack.
+                      properties:
+                        limits:
+                          additionalProperties:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
+                            x-kubernetes-int-or-string: true
+                          description: 'What it may use, for example {cpu: 2, memory:
+                            1Gi}. A limit below the request is raised to it.'
+                          type: object
+                        requests:
+                          additionalProperties:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
+                            x-kubernetes-int-or-string: true
+                          description: 'What the container is guaranteed, for example
+                            {cpu: 100m, memory: 256Mi}.'
+                          type: object
+                      type: object
+                    runtimeClassName:
+                      description: Name of a RuntimeClass.
+                      maxLength: 253
+                      type: string
+                    securityContext:
+                      description: Security context of the pods, in place of user,
+                        group and fsGroup 1000. With {} the cluster chooses the ids,
+                        as OpenShift does. runAsNonRoot and seccompProfile keep their
+                        defaults.
+                      properties:
+                        appArmorProfile:
+                          properties:
+                            localhostProfile:
+                              type: string
+                            type:
+                              type: string
+                          type: object
+                        fsGroup:
+                          type: integer
+                        fsGroupChangePolicy:
+                          type: string
+                        runAsGroup:
+                          type: integer
+                        runAsNonRoot:
+                          type: boolean
+                        runAsUser:
+                          type: integer
+                        seLinuxChangePolicy:
+                          type: string
+                        seLinuxOptions:
+                          properties:
+                            level:
+                              type: string
+                            role:
+                              type: string
+                            type:
+                              type: string
+                            user:
+                              type: string
+                          type: object
+                        seccompProfile:
+                          properties:
+                            localhostProfile:
+                              type: string
+                            type:
+                              type: string
+                          type: object
+                        supplementalGroups:
+                          items:
+                            type: integer
+                          type: array
+                        supplementalGroupsPolicy:
+                          type: string
+                        sysctls:
+                          items:
+                            properties:
+                              name:
+                                type: string
+                              value:
+                                type: string
+                            type: object
+                          type: array
+                        windowsOptions:
+                          properties:
+                            gmsaCredentialSpec:
+                              type: string
+                            gmsaCredentialSpecName:
+                              type: string
+                            hostProcess:
+                              type: boolean
+                            runAsUserName:
+                              type: string
+                          type: object
+                      type: object
+                    serviceAccountAnnotations:
+                      additionalProperties:
+                        type: string
+                      description: Annotations of the pods' ServiceAccounts, for example
+                        a cloud's role.
+                      type: object
+                    storageClass:
+                      description: 'Storage class of volumes that name none. A component
+                        keeps the class with which it was created. Default: the cluster''s.'
+                      maxLength: 253
+                      type: string
+                    tolerations:
+                      description: Taints of nodes that the pods tolerate.
+                      items:
+                        properties:
+                          effect:
+                            type: string
+                          key:
+                            type: string
+                          operator:
+                            type: string
+                          tolerationSeconds:
+                            type: integer
+                          value:
+                            type: string
+                        type: object
+                      maxItems: 32
+                      type: array
+                    topologySpreadConstraints:
+                      description: As in a Pod. A constraint without a labelSelector
+                        selects the pods of the same component.
+                      items:
+                        properties:
+                          labelSelector:
+                            properties:
+                              matchExpressions:
+                                items:
+                                  properties:
+                                    key:
+                                      type: string
+                                    operator:
+                                      type: string
+                                    values:
+                                      items:
+                                        type: string
+                                      type: array
+                                  type: object
+                                type: array
+                              matchLabels:
+                                additionalProperties:
+                                  type: string
+                                type: object
+                            type: object
+                          matchLabelKeys:
+                            items:
+                              type: string
+                            type: array
+                          maxSkew:
+                            type: integer
+                          minDomains:
+                            type: integer
+                          nodeAffinityPolicy:
+                            type: string
+                          nodeTaintsPolicy:
+                            type: string
+                          topologyKey:
+                            type: string
+                          whenUnsatisfiable:
+                            type: string
+                        type: object
+                      maxItems: 8
+                      type: array
+                  type: object
+                description: The same settings for the pods of one component, by their
+                  label component. They win over spec.pods.
+                maxProperties: 10
+                type: object
+                x-kubernetes-validations:
+                - message: the components are hivemind, operator, memory, memory-gateway,
+                    neural, llm, autoscaler, backup, agent and job
+                  rule: self.all(name, name in ['hivemind', 'operator', 'memory',
+                    'memory-gateway', 'neural', 'llm', 'autoscaler', 'backup', 'agent',
+                    'job'])
               consensus:
                 description: What a vote is; a task may override each field.
                 properties:
@@ -1399,7 +1689,9 @@ spec:
                             maxLength: 63
                             type: string
                           secretRef:
-                            description: Secret with keys accessKey and secretKey.
+                            description: Secret with the keys accessKey, secretKey
+                              and optionally sessionToken. Without it, the pod's web
+                              identity is used if it has one.
                             properties:
                               key:
                                 description: 'Key in the Secret; default: the one
@@ -1757,10 +2049,46 @@ spec:
                         maxItems: 64
                         type: array
                     type: object
+                  proxy:
+                    description: The HTTP proxy through which models, S3, providers,
+                      MCP servers and Prometheus are reached.
+                    properties:
+                      noProxy:
+                        description: Hosts, domains and address ranges that are reached
+                          directly, as in NO_PROXY. Names that end with .svc or .cluster.local
+                          always are.
+                        items:
+                          type: string
+                        maxItems: 256
+                        type: array
+                      url:
+                        description: Its address without a password, for example http://proxy.example.com:3128.
+                        maxLength: 512
+                        pattern: ^http://[^\s/@]+/?$
+                        type: string
+                    required:
+                    - url
+                    type: object
                   tcpBridge:
                     description: Whether event-bus clients may also connect over TCP,
                       on port 7449 of the hive-mind. Default false.
                     type: boolean
+                  trustedCa:
+                    description: Certificate authorities that these connections trust
+                      in addition to the public ones.
+                    properties:
+                      configMap:
+                        description: Name of the ConfigMap.
+                        maxLength: 253
+                        type: string
+                      key:
+                        description: Its key with the certificates in PEM. Default
+                          ca.crt.
+                        maxLength: 253
+                        type: string
+                    required:
+                    - configMap
+                    type: object
                 type: object
               neural:
                 description: Inference and training of models.
@@ -1833,7 +2161,9 @@ spec:
                         maxLength: 63
                         type: string
                       secretRef:
-                        description: Secret with keys accessKey and secretKey.
+                        description: Secret with the keys accessKey, secretKey and
+                          optionally sessionToken. Without it, the pod's web identity
+                          is used if it has one.
                         properties:
                           key:
                             description: 'Key in the Secret; default: the one that
@@ -1899,6 +2229,284 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              pods:
+                description: 'Settings for all pods of the swarm: its services, agents
+                  and Jobs.'
+                properties:
+                  affinity:
+                    description: Affinity as in a Pod. It is added to the operator's
+                      own rules.
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                  annotations:
+                    additionalProperties:
+                      type: string
+                    description: Further annotations of the pods.
+                    type: object
+                  env:
+                    description: Further environment variables of all containers.
+                      They cannot replace the operator's.
+                    items:
+                      properties:
+                        name:
+                          type: string
+                        value:
+                          type: string
+                        valueFrom:
+                          properties:
+                            configMapKeyRef:
+                              properties:
+                                key:
+                                  type: string
+                                name:
+                                  type: string
+                                optional:
+                                  type: boolean
+                              type: object
+                            fieldRef:
+                              properties:
+                                apiVersion:
+                                  type: string
+                                fieldPath:
+                                  type: string
+                              type: object
+                            fileKeyRef:
+                              properties:
+                                key:
+                                  type: string
+                                optional:
+                                  type: boolean
+                                path:
+                                  type: string
+                                volumeName:
+                                  type: string
+                              type: object
+                            resourceFieldRef:
+                              properties:
+                                containerName:
+                                  type: string
+                                divisor:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
+                                  x-kubernetes-int-or-string: true
+                                resource:
+                                  type: string
+                              type: object
+                            secretKeyRef:
+                              properties:
+                                key:
+                                  type: string
+                                name:
+                                  type: string
+                                optional:
+                                  type: boolean
+                              type: object
+                          type: object
+                      required:
+                      - name
+                      type: object
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  imagePullSecrets:
+                    description: Secrets with the credentials for image registries.
+                    items:
+                      properties:
+                        name:
+                          type: string
+                      type: object
+                    maxItems: 16
+                    type: array
+                  labels:
+                    additionalProperties:
+                      type: string
+                    description: Further labels of the pods. They cannot replace the
+                      operator's.
+                    type: object
+                  nodeSelector:
+                    additionalProperties:
+                      type: string
+                    description: Labels that a node must have.
+                    type: object
+                  priorityClassName:
+                    description: Name of a PriorityClass.
+                    maxLength: 253
+                    type: string
+                  resources:
+                    description: Requests and limits of each pod's main container.
+                      Other containers get the limits that they lack.
+                    properties:
+                      limits:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
+                          x-kubernetes-int-or-string: true
+                        description: 'What it may use, for example {cpu: 2, memory:
+                          1Gi}. A limit below the request is raised to it.'
+                        type: object
+                      requests:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
+                          x-kubernetes-int-or-string: true
+                        description: 'What the container is guaranteed, for example
+                          {cpu: 100m, memory: 256Mi}.'
+                        type: object
+                    type: object
+                  runtimeClassName:
+                    description: Name of a RuntimeClass.
+                    maxLength: 253
+                    type: string
+                  securityContext:
+                    description: Security context of the pods, in place of user, group
+                      and fsGroup 1000. With {} the cluster chooses the ids, as OpenShift
+                      does. runAsNonRoot and seccompProfile keep their defaults.
+                    properties:
+                      appArmorProfile:
+                        properties:
+                          localhostProfile:
+                            type: string
+                          type:
+                            type: string
+                        type: object
+                      fsGroup:
+                        type: integer
+                      fsGroupChangePolicy:
+                        type: string
+                      runAsGroup:
+                        type: integer
+                      runAsNonRoot:
+                        type: boolean
+                      runAsUser:
+                        type: integer
+                      seLinuxChangePolicy:
+                        type: string
+                      seLinuxOptions:
+                        properties:
+                          level:
+                            type: string
+                          role:
+                            type: string
+                          type:
+                            type: string
+                          user:
+                            type: string
+                        type: object
+                      seccompProfile:
+                        properties:
+                          localhostProfile:
+                            type: string
+                          type:
+                            type: string
+                        type: object
+                      supplementalGroups:
+                        items:
+                          type: integer
+                        type: array
+                      supplementalGroupsPolicy:
+                        type: string
+                      sysctls:
+                        items:
+                          properties:
+                            name:
+                              type: string
+                            value:
+                              type: string
+                          type: object
+                        type: array
+                      windowsOptions:
+                        properties:
+                          gmsaCredentialSpec:
+                            type: string
+                          gmsaCredentialSpecName:
+                            type: string
+                          hostProcess:
+                            type: boolean
+                          runAsUserName:
+                            type: string
+                        type: object
+                    type: object
+                  serviceAccountAnnotations:
+                    additionalProperties:
+                      type: string
+                    description: Annotations of the pods' ServiceAccounts, for example
+                      a cloud's role.
+                    type: object
+                  storageClass:
+                    description: 'Storage class of volumes that name none. A component
+                      keeps the class with which it was created. Default: the cluster''s.'
+                    maxLength: 253
+                    type: string
+                  tolerations:
+                    description: Taints of nodes that the pods tolerate.
+                    items:
+                      properties:
+                        effect:
+                          type: string
+                        key:
+                          type: string
+                        operator:
+                          type: string
+                        tolerationSeconds:
+                          type: integer
+                        value:
+                          type: string
+                      type: object
+                    maxItems: 32
+                    type: array
+                  topologySpreadConstraints:
+                    description: As in a Pod. A constraint without a labelSelector
+                      selects the pods of the same component.
+                    items:
+                      properties:
+                        labelSelector:
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                  values:
+                                    items:
+                                      type: string
+                                    type: array
+                                type: object
+                              type: array
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              type: object
+                          type: object
+                        matchLabelKeys:
+                          items:
+                            type: string
+                          type: array
+                        maxSkew:
+                          type: integer
+                        minDomains:
+                          type: integer
+                        nodeAffinityPolicy:
+                          type: string
+                        nodeTaintsPolicy:
+                          type: string
+                        topologyKey:
+                          type: string
+                        whenUnsatisfiable:
+                          type: string
+                      type: object
+                    maxItems: 8
+                    type: array
+                type: object
               queenMode:
                 default: distributed
                 description: 'Who decides: the queen alone (centralized) or all voters

@@ -1,5 +1,6 @@
 # README.md says what each value means.
 image: ""
+registry: ""
 pullPolicy: IfNotPresent
 images: {}
 env: {}
@@ -10,6 +11,15 @@ resources:
   requests: {cpu: 50m, memory: 192Mi}
 nodeSelector: {}
 tolerations: []
+affinity: {}
+topologySpreadConstraints: []
+priorityClassName: ""
+runtimeClassName: ""
+imagePullSecrets: []
+securityContext: null
+podLabels: {}
+podAnnotations: {}
+serviceAccountAnnotations: {}
 podMonitor: true
 monitoring:
   install: false

@@ -4,6 +4,9 @@ metadata:
   name: swarm-operator
   namespace: {{ .Release.Namespace }}
   labels: {app.kubernetes.io/name: swarm-operator, app.kubernetes.io/part-of: swarm}
+  {{- with .Values.serviceAccountAnnotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 ---
 # What the cluster operator does itself, and what it hands on to mesh operators: the API server lets nobody grant more than
 # they have. What only is handed on says so.

@@ -21,24 +21,27 @@ spec:
     matchLabels: {app.kubernetes.io/name: swarm-operator}
   template:
     metadata:
-      labels: {app.kubernetes.io/name: swarm-operator, app.kubernetes.io/part-of: swarm, component: operator}
+      {{- $own := dict "app.kubernetes.io/name" "swarm-operator" "app.kubernetes.io/part-of" "swarm" "component" "operator" }}
+      labels: {{- toYaml (merge $own (.Values.podLabels | default dict)) | nindent 8 }}
+      {{- with .Values.podAnnotations }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
     spec:
       serviceAccountName: swarm-operator
       enableServiceLinks: false
       terminationGracePeriodSeconds: 30
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
-        seccompProfile: {type: RuntimeDefault}
-      {{- with .Values.nodeSelector }}
-      nodeSelector: {{- toYaml . | nindent 8 }}
+      {{- $security := dict "runAsNonRoot" true "seccompProfile" (dict "type" "RuntimeDefault") }}
+      {{- $ids := dict "runAsUser" 1000 "runAsGroup" 1000 "fsGroup" 1000 }}
+      {{- range $name, $value := ternary .Values.securityContext $ids (kindIs "map" .Values.securityContext) }}
+      {{- $_ := set $security $name $value }}
       {{- end }}
-      {{- with .Values.tolerations }}
-      tolerations: {{- toYaml . | nindent 6 }}
+      securityContext: {{- toYaml $security | nindent 8 }}
+      {{- range $field := list "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "priorityClassName" "runtimeClassName" "imagePullSecrets" }}
+      {{- with index $.Values $field }}
+      {{ $field }}: {{ toJson . }}
       {{- end }}
-      {{- if gt (int .Values.replicas) 1 }}
+      {{- end }}
+      {{- if and (gt (int .Values.replicas) 1) (not .Values.affinity) }}
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -49,7 +52,7 @@ spec:
       {{- end }}
       containers:
       - name: operator
-        image: {{ .Values.image | default (printf "claudeflow/swarm-operator:%s" .Chart.AppVersion) }}
+        image: {{ .Values.image | default (printf "%s/swarm-operator:%s" (.Values.registry | default "claudeflow" | trimSuffix "/") .Chart.AppVersion) }}
         imagePullPolicy: {{ .Values.pullPolicy }}
         env:
         - {name: OPERATOR_ROLE, value: cluster}
@@ -77,6 +80,9 @@ spec:
         {{- $pairs := list }}
         {{- range $name, $value := . }}{{ $pairs = append $pairs (printf "%s=%s" $name $value) }}{{ end }}
         - {name: OPERATOR_MONITORING_LABELS, value: {{ join "," $pairs | quote }}}
+        {{- end }}
+        {{- with .Values.registry }}
+        - {name: OPERATOR_REGISTRY, value: {{ . | quote }}}
         {{- end }}
         {{- range $name, $image := .Values.images }}
         - name: OPERATOR_{{ if ne $name "operator" }}{{ $name | snakecase | upper }}_{{ end }}IMAGE

@@ -409,9 +409,11 @@ spec:
           name: "metrics"
           protocol: "TCP"
         resources:
+          limits:
+            memory: "2Gi"
           requests:
             cpu: "100m"
-            memory: "192Mi"
+            memory: "256Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -617,6 +619,13 @@ spec:
                   swarm.claudeflow.io/cluster: "research-swarm"
               topologyKey: "kubernetes.io/hostname"
             weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  component: "hivemind"
+                  swarm.claudeflow.io/cluster: "research-swarm"
+              topologyKey: "topology.kubernetes.io/zone"
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - env:
@@ -692,6 +701,8 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 2
         resources:
+          limits:
+            memory: "2Gi"
           requests:
             cpu: "100m"
             memory: "384Mi"
@@ -868,6 +879,13 @@ spec:
                   swarm.claudeflow.io/cluster: "research-swarm"
               topologyKey: "kubernetes.io/hostname"
             weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  component: "memory"
+                  swarm.claudeflow.io/cluster: "research-swarm"
+              topologyKey: "topology.kubernetes.io/zone"
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - args:
@@ -1016,9 +1034,11 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 2
         resources:
+          limits:
+            memory: "512Mi"
           requests:
             cpu: "20m"
-            memory: "128Mi"
+            memory: "192Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -1118,6 +1138,13 @@ spec:
                   swarm.claudeflow.io/cluster: "research-swarm"
               topologyKey: "kubernetes.io/hostname"
             weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  component: "memory-gateway"
+                  swarm.claudeflow.io/cluster: "research-swarm"
+              topologyKey: "topology.kubernetes.io/zone"
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - env:
@@ -1189,9 +1216,11 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 2
         resources:
+          limits:
+            memory: "1Gi"
           requests:
             cpu: "50m"
-            memory: "128Mi"
+            memory: "256Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -1335,6 +1364,13 @@ spec:
                   swarm.claudeflow.io/cluster: "research-swarm"
               topologyKey: "kubernetes.io/hostname"
             weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  component: "neural"
+                  swarm.claudeflow.io/cluster: "research-swarm"
+              topologyKey: "topology.kubernetes.io/zone"
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - env:
@@ -1400,9 +1436,11 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 2
         resources:
+          limits:
+            memory: "4Gi"
           requests:
             cpu: "50m"
-            memory: "256Mi"
+            memory: "384Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -1572,9 +1610,11 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 2
         resources:
+          limits:
+            memory: "512Mi"
           requests:
             cpu: "50m"
-            memory: "128Mi"
+            memory: "192Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -1695,9 +1735,11 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 2
         resources:
+          limits:
+            memory: "1Gi"
           requests:
             cpu: "20m"
-            memory: "128Mi"
+            memory: "192Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

@@ -16,6 +16,7 @@ import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.mesh.autoscaler.AutoscalerVariables;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -44,6 +45,7 @@ public final class AutoscalerVerticle extends ServiceVerticle {
         var certificates = Certificates.from(settings, environment);
         int monitoringPort = settings.port(MeshVariables.MONITORING_PORT, MeshPorts.MONITORING);
         var secret = environment.variables().get(AutoscalerVariables.PROMETHEUS_SECRET);
+        var outbound = Outbound.from(settings, environment);
         settings.check();
 
         var clock = InstantSource.system();
@@ -56,7 +58,7 @@ public final class AutoscalerVerticle extends ServiceVerticle {
         var busApi = new BusApiServer(vertx, clusterUid, autoscaler,
                 sample -> trace.observe(seconds.getAsDouble(), sample));
         var prometheus = new PrometheusQueries(
-                vertx, secret == null
+                vertx, outbound, secret == null
                         ? null
                         : new PrometheusCredentials(environment.path(secret),
                                 environment.variables()

@@ -6,11 +6,13 @@ import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.Servers;
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.kit.retry.Backoff;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.gateway.LlmVariables;
 import io.claudeflow.swarm.neural.adapter.download.GgufDownload;
+import io.claudeflow.swarm.neural.adapter.download.ModelHub;
 import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import java.nio.file.Path;
@@ -37,7 +39,8 @@ final class DownloadVerticle extends ServiceVerticle {
         var settings = Settings.of(environment.variables());
         var host = settings.text(MeshVariables.POD_IP);
         var download = new GgufDownload(settings.text(LlmVariables.SOURCE),
-                settings.required(LlmVariables.FILE, Path.of(""), environment::path));
+                settings.required(LlmVariables.FILE, Path.of(""), environment::path),
+                Outbound.from(settings, environment), ModelHub.from(settings));
         settings.check();
         var worker = new WorkerPool("download", 1, 1);
         var server = vertx.createHttpServer()

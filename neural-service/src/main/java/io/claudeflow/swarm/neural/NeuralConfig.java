@@ -5,6 +5,7 @@ import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.kit.download.S3Storage;
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.OtlpTracer;
 import io.claudeflow.swarm.kit.trace.Tracer;
@@ -13,6 +14,7 @@ import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
 import io.claudeflow.swarm.mesh.gateway.LlmVariables;
 import io.claudeflow.swarm.mesh.neural.NeuralVariables;
+import io.claudeflow.swarm.neural.adapter.download.ModelHub;
 import io.claudeflow.swarm.neural.replication.Replicas;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 record NeuralConfig(String cluster, String clusterUid, String host, int monitoringPort, Path data, String acceleration,
         boolean training, int ordinal, Duration syncInterval, @Nullable S3Storage storage, Certificates certificates,
-        Tracer tracer, TimeoutScale timeoutScale, @Nullable GatewayConfig gateway) {
+        Tracer tracer, TimeoutScale timeoutScale, @Nullable GatewayConfig gateway, Outbound outbound, ModelHub hub) {
     /** Throws ConfigException, which names every problem at once. */
     static NeuralConfig from(Environment environment) {
         var settings = Settings.of(environment.variables(), NeuralVariables.PREFIX);
@@ -46,7 +48,8 @@ record NeuralConfig(String cluster, String clusterUid, String host, int monitori
                 OtlpTracer.from(settings, "swarm-neural"), TimeoutScale.from(settings), settings
                         .optional(LlmVariables.GATEWAY, Optional.<GatewayConfig>empty(),
                                 json -> Optional.of(Json.read(json, GatewayConfig.class)))
-                        .orElse(null));
+                        .orElse(null),
+                Outbound.from(settings, environment), ModelHub.from(settings));
         settings.check();
         return config;
     }

@@ -101,7 +101,8 @@ public final class NeuralVerticle extends ServiceVerticle {
         var versions = new StoredVersions(store);
         var replicas = new BusReplicas(bus, config.clusterUid());
         var mirror = config.primary() ? null : new Mirror(replicas, versions, store);
-        var downloader = new ModelDownloader(config.data().resolve("s3"), config.storage());
+        var downloader = new ModelDownloader(config.data().resolve("s3"), config.storage(), config.outbound(),
+                config.hub());
         var models = new ModelRegistry(versions, new ModelImporter(downloader, store, engine, clock),
                 mirror == null ? null : mirror::fetch, loaders, clock,
                 () -> bus.publish(NeuralChannels.EVENTS, new NeuralEvent.ModelsChanged(config.clusterUid())));
@@ -136,7 +137,8 @@ public final class NeuralVerticle extends ServiceVerticle {
                 .routes());
         routes.putAll(config.browser() ? new BrowserRoutes(models, store, workers).routes() : Map.of());
         var gateway = gateway(config, environment,
-                new ModelGateway.Service(vertx, hivemind, callers, metrics, config.tracer(), clock), bus, steps);
+                new ModelGateway.Service(vertx, hivemind, callers, metrics, config.tracer(), clock, config.outbound()),
+                bus, steps);
         var http = new HttpApiServer(vertx, routes, new GrpcApiServer(vertx, commands, models, callers, calls), gateway,
                 callers,
                 workers, calls, config.tracer());
@@ -188,7 +190,7 @@ public final class NeuralVerticle extends ServiceVerticle {
         }
         var keys = new Keys(environment, config.gateway());
         var gateway = new ModelGateway(service, config.gateway(), keys,
-                server -> new McpToolServer(server, () -> keys.of(server.key()), keys::masked));
+                server -> new McpToolServer(server, config.outbound(), () -> keys.of(server.key()), keys::masked));
         Supplier<Future<?>> refresh = () -> gateway.refresh().onSuccess(status -> {
             if (config.primary()) {
                 bus.publish(NeuralChannels.EVENTS, new NeuralEvent.ProviderStatus(config.clusterUid(), status));

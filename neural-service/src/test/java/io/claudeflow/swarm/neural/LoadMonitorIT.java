@@ -3,12 +3,15 @@ package io.claudeflow.swarm.neural;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.kit.config.Settings;
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.mesh.neural.NeuralChannels;
 import io.claudeflow.swarm.mesh.neural.NeuralEvent;
 import io.claudeflow.swarm.neural.adapter.bus.BusReplicas;
 import io.claudeflow.swarm.neural.adapter.bus.LoadMonitor;
 import io.claudeflow.swarm.neural.adapter.download.ModelDownloader;
+import io.claudeflow.swarm.neural.adapter.download.ModelHub;
 import io.claudeflow.swarm.neural.adapter.onnx.OnnxEngine;
 import io.claudeflow.swarm.neural.adapter.onnx.ResidualNetwork;
 import io.claudeflow.swarm.neural.adapter.volume.VolumeStore;
@@ -27,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -45,7 +49,10 @@ class LoadMonitorIT {
                 var runners = new WorkerPool("inference", 2, 256);
                 var inference = new InferenceService(engine, store, runners, new NeuralMetrics("cpu"))) {
             var models = new ModelRegistry(new StoredVersions(store),
-                    new ModelImporter(new ModelDownloader(folder, null), store, engine, clock), null, runners, clock,
+                    new ModelImporter(
+                            new ModelDownloader(folder, null, Outbound.DIRECT, ModelHub.from(Settings.of(Map.of()))),
+                            store, engine, clock),
+                    null, runners, clock,
                     () -> {});
             models.declare(List.of());
             // The only attempt to train would wait for a slow import no longer than a few seconds.

@@ -17,6 +17,7 @@ import io.claudeflow.swarm.operator.shared.identity.OperatorVariables;
 import io.claudeflow.swarm.operator.shared.lease.LeaseTimes;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,16 +58,7 @@ record OperatorSettings(String podName, String podNamespace, String address, int
         var podNamespace = settings.text(MeshVariables.POD_NAMESPACE);
         var address = settings.text(MeshVariables.POD_IP, ANY_ADDRESS);
         int port = settings.port(MeshVariables.MONITORING_PORT, MeshPorts.OPERATOR_MONITORING);
-        var images = new Images(settings.text(OperatorVariables.IMAGE, Images.tagged(Images.OPERATOR)),
-                settings.text(OperatorVariables.HIVEMIND_IMAGE, Images.tagged(Images.HIVEMIND)),
-                settings.text(OperatorVariables.AGENT_IMAGE, Images.tagged(Images.AGENT)),
-                settings.text(OperatorVariables.MEMORY_GATEWAY_IMAGE, Images.tagged(Images.MEMORY_GATEWAY)),
-                settings.text(OperatorVariables.NEURAL_IMAGE, Images.tagged(Images.NEURAL)),
-                settings.text(OperatorVariables.NEURAL_GPU_IMAGE, Images.tagged(Images.NEURAL_GPU)),
-                settings.text(OperatorVariables.AUTOSCALER_IMAGE, Images.tagged(Images.AUTOSCALER)),
-                settings.text(OperatorVariables.LLM_IMAGE, Images.LLAMA_SERVER),
-                Images.memoryServers(settings::text),
-                settings.text(OperatorVariables.PULL_POLICY, Images.PULL_POLICY));
+        var images = images(settings);
         var namespace = settings.text(OperatorVariables.NAMESPACE, "");
         var leaseRole = settings.text(OperatorVariables.MESH_LEASE_ROLE, "");
         var meshOperators = new MeshOperators(settings.number(OperatorVariables.MESH_REPLICAS, 1, 1, 5),
@@ -90,6 +82,21 @@ record OperatorSettings(String podName, String podNamespace, String address, int
         return new OperatorSettings(pod, podNamespace, address, port, lease, images,
                 namespace.isEmpty() ? null : namespace, meshOperators, issuance, swarm, leaseTimes,
                 tracer, monitoring, restores);
+    }
+
+    private static Images images(Settings settings) {
+        var registry = settings.text(OperatorVariables.REGISTRY, "");
+        BinaryOperator<String> image = (variable, released) -> settings.text(variable, Images.in(registry, released));
+        var release = Images.ofRelease();
+        return new Images(image.apply(OperatorVariables.IMAGE, release.operator()),
+                image.apply(OperatorVariables.HIVEMIND_IMAGE, release.hivemind()),
+                image.apply(OperatorVariables.AGENT_IMAGE, release.agent()),
+                image.apply(OperatorVariables.MEMORY_GATEWAY_IMAGE, release.memoryGateway()),
+                image.apply(OperatorVariables.NEURAL_IMAGE, release.neural()),
+                image.apply(OperatorVariables.NEURAL_GPU_IMAGE, release.neuralGpu()),
+                image.apply(OperatorVariables.AUTOSCALER_IMAGE, release.autoscaler()),
+                image.apply(OperatorVariables.LLM_IMAGE, release.llm()), Images.memoryServers(image),
+                settings.text(OperatorVariables.PULL_POLICY, release.pullPolicy()));
     }
 
     private static Role role(String word) {

@@ -1,7 +1,10 @@
 package io.claudeflow.swarm.operator;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import java.util.List;
@@ -36,7 +39,8 @@ record ApiReader<T extends HasMetadata>(KubernetesClient client, Class<T> kind) 
 
     @Override
     public List<T> byIndex(String index, String key) {
-        throw new UnsupportedOperationException(index);
+        assertEquals(Cache.NAMESPACE_INDEX, index);
+        return list(key, _ -> true).toList();
     }
 
     @Override

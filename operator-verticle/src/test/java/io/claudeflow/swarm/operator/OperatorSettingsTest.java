@@ -6,8 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.config.ConfigException;
 import io.claudeflow.swarm.kit.config.Environment;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.operator.cluster.certificate.Issuer;
+import io.claudeflow.swarm.operator.shared.identity.Images;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +47,22 @@ class OperatorSettingsTest {
         for (var name : new String[]{"POD_NAME", "POD_NAMESPACE", "SWARM_CLUSTER", "SWARM_CLUSTER_UID",
             "OPERATOR_LAESE", "OPERATOR_MESH_REPLICAS", "OPERATOR_CERTIFICATE_ISSUER"}) {
             assertTrue(text.contains(name), name + " in " + text);
+        }
+    }
+
+    @Test
+    void aRegistryHasAllImagesThatNoVariableNames() throws IOException {
+        var images = read(Map.of("OPERATOR_ROLE", "cluster", "POD_NAME", "p", "POD_NAMESPACE", "n", "OPERATOR_REGISTRY",
+                "example.com:5000/ai/", "OPERATOR_AGENT_IMAGE", "own/agent:1")).images();
+
+        assertEquals("example.com:5000/ai/swarm-hivemind:" + Images.release(), images.hivemind());
+        assertEquals("example.com:5000/ai/etcd:v3.6.8", images.memoryServer(MemoryBackend.ETCD));
+        assertEquals("own/agent:1", images.agent());
+        var release = Images.ofRelease();
+        var script = Files.readString(Path.of("../deploy/push-images.sh"));
+        for (var image : List.of(release.llm(), release.memoryServer(MemoryBackend.REDIS),
+                release.memoryServer(MemoryBackend.ETCD))) {
+            assertTrue(script.contains(image), image + " is not pushed");
         }
     }
 }

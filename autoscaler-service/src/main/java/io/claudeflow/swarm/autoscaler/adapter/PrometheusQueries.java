@@ -2,12 +2,12 @@ package io.claudeflow.swarm.autoscaler.adapter;
 
 import io.claudeflow.swarm.autoscaler.metric.Reading;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -23,15 +23,17 @@ public final class PrometheusQueries {
     private static final int LONGEST_ANSWER = 64 << 10;
 
     private final Vertx vertx;
+    private final Outbound outbound;
     private final BiConsumer<String, Reading> report;
     private final @Nullable PrometheusCredentials credentials;
     private @Nullable HttpClient client;
 
     /** @param report may block */
-    public PrometheusQueries(Vertx vertx, @Nullable PrometheusCredentials credentials,
+    public PrometheusQueries(Vertx vertx, Outbound outbound, @Nullable PrometheusCredentials credentials,
             BiConsumer<String, Reading> report) {
         this.credentials = credentials;
         this.vertx = vertx;
+        this.outbound = outbound;
         this.report = report;
     }
 
@@ -61,17 +63,17 @@ public final class PrometheusQueries {
     }
 
     private Future<Reading> query(String url, String query, @Nullable String authorization) {
-        var options = new RequestOptions().setTimeout(TIMEOUT_MILLIS);
-        if (authorization != null) {
-            options.putHeader("Authorization", authorization);
-        }
-        var http = Objects.requireNonNullElseGet(client, vertx::createHttpClient);
+
+        var http = Objects.requireNonNullElseGet(client, () -> vertx.createHttpClient(outbound.clientOptions()));
         client = http;
         return Future
                 .succeededFuture(url.replaceFirst("/$", "") + "/api/v1/query?limit=2&query="
                         + URLEncoder.encode(query, StandardCharsets.UTF_8))
-                .compose(address -> http
-                        .request(options.setAbsoluteURI(address)))
+                .compose(address -> {
+                    var options = outbound.request(address).setTimeout(TIMEOUT_MILLIS);
+                    return http.request(
+                            authorization == null ? options : options.putHeader("Authorization", authorization));
+                })
                 .compose(request -> request.send().compose(response -> {
                     var body = Buffer.buffer();
                     response.handler(chunk -> body.appendBuffer(chunk, 0,

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.autoscaler.metric.Reading;
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
@@ -25,7 +26,8 @@ class PrometheusCredentialsIT {
                     ? request.response().end("{\"data\": {\"resultType\": \"scalar\", \"result\": [0, \"7\"]}}")
                     : request.response().setStatusCode(401).end("Unauthorized");
         }).listen(0, "127.0.0.1").await();
-        var queries = new PrometheusQueries(vertx, new PrometheusCredentials(secret, "token"), (_, _) -> {});
+        var queries = new PrometheusQueries(vertx, Outbound.DIRECT, new PrometheusCredentials(secret, "token"),
+                (_, _) -> {});
         Supplier<Reading> read = () -> queries.read("http://127.0.0.1:" + server.actualPort(), "up").await();
 
         assertTrue(read.get() instanceof Reading.Missing(var why) && why.contains("has neither the key token"));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.claudeflow.swarm.autoscaler.metric.Reading;
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ class PrometheusQueriesIT {
                 .directory(folder.toFile())
                 .redirectError(folder.resolve("log").toFile())
                 .start();
-        var queries = new PrometheusQueries(vertx, null, (_, _) -> {});
+        var queries = new PrometheusQueries(vertx, Outbound.DIRECT, null, (_, _) -> {});
         Function<String, Reading> read = query -> queries.read("http://" + ADDRESS, query).await();
         try {
             Awaitility.await().until(() -> read.apply("vector(1 + 1.5)"), new Reading.Value(2.5)::equals);

@@ -1,16 +1,18 @@
 package io.claudeflow.swarm.kit.download;
 
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /** A blocking HTTP request for a large file. Unlike the JDK's HttpClient, it notices a response that stalls. */
@@ -22,43 +24,95 @@ public final class HttpTransfer {
     private static final int CONNECT_MS = 10_000;
     private static final int SILENCE_MS = 60_000;
 
-    private HttpTransfer() {}
+    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+    private static final int MOST_REDIRECTS = 20;
 
-    /** Follows redirects, but none from HTTPS to HTTP. Throws FileNotFoundException if the file is missing or forbidden. */
-    public static InputStream get(URI uri) throws IOException {
-        return send("GET", uri, Map.of(), null).getInputStream();
+    private final Outbound outbound;
+
+    public HttpTransfer(Outbound outbound) {
+        this.outbound = outbound;
+    }
+
+    /**
+     * Follows redirects, but none from HTTPS to HTTP. Throws FileNotFoundException if the file is missing or forbidden.
+     *
+     * @param headers sent only to the server of {@code uri}, because they may be credentials
+     */
+    public InputStream get(URI uri, Map<String, String> headers) throws IOException {
+        return follow("GET", uri, headers).getInputStream();
     }
 
     /** The length of the file at that address, or -1 if the server does not tell it. */
-    public static long length(URI uri) {
+    public long length(URI uri, Map<String, String> headers) {
         try {
-            return send("HEAD", uri, Map.of(), null).getContentLengthLong();
+            return follow("HEAD", uri, headers).getContentLengthLong();
         } catch (IOException e) {
             return -1;
         }
     }
 
-    /** Returns the connection of a successful response. A signed request follows no redirect. */
-    static HttpURLConnection send(String method, URI uri, Map<String, List<String>> signature, byte @Nullable [] body)
-            throws IOException {
-        if (!(uri.toURL().openConnection() instanceof HttpURLConnection connection)) {
-            throw new IOException(uri + " is neither HTTP nor HTTPS");
+    private HttpURLConnection follow(String method, URI first, Map<String, String> headers) throws IOException {
+        var uri = first;
+        for (int redirects = 0;; redirects++) {
+            boolean sameServer = uri.getScheme().equals(first.getScheme())
+                    && Objects.equals(uri.getAuthority(), first.getAuthority());
+            var connection = request(method, uri, sameServer ? headers : Map.of(), null);
+            var next = redirects < MOST_REDIRECTS ? redirect(connection, uri) : null;
+            if (next == null) {
+                return successful(connection, uri);
+            }
+            connection.disconnect();
+            uri = next;
         }
+    }
+
+    private static @Nullable URI redirect(HttpURLConnection connection, URI from) throws IOException {
+        var location = connection.getHeaderField("Location");
+        if (location == null || !REDIRECTS.contains(connection.getResponseCode())) {
+            return null;
+        }
+        try {
+            var to = from.resolve(new URI(location.replace(" ", "%20")));
+            return "https".equals(to.getScheme()) || from.getScheme().equals(to.getScheme()) ? to : null;
+        } catch (URISyntaxException e) {
+            throw new IOException(from.getHost() + " redirects to an invalid address", e);
+        }
+    }
+
+    /** Returns the connection of a successful response. It follows no redirect. */
+    HttpURLConnection send(String method, URI uri, Map<String, String> headers, byte @Nullable [] body)
+            throws IOException {
+        return successful(request(method, uri, headers, body), uri);
+    }
+
+    private HttpURLConnection request(String method, URI uri, Map<String, String> headers, byte @Nullable [] body)
+            throws IOException {
+        var connection = outbound.open(uri);
         connection.setRequestMethod(method);
         connection.setConnectTimeout(CONNECT_MS);
         connection.setReadTimeout(SILENCE_MS);
-        connection.setInstanceFollowRedirects(signature.isEmpty() && body == null);
-        signature.forEach((name, values) -> connection.setRequestProperty(name, values.getFirst()));
-        int status;
+        connection.setInstanceFollowRedirects(false);
+        if (body != null) {
+            connection.setRequestProperty("Content-Type", "application/octet-stream");
+        }
+        headers.forEach(connection::setRequestProperty);
         try {
             if (body != null) {
                 write(body, connection);
             }
-            status = connection.getResponseCode();
+            var _ = connection.getResponseCode();
+            return connection;
         } catch (IOException e) {
-            throw new IOException(uri.getHost() + " cannot be reached: " + e, e);
+            var advice = e instanceof SSLHandshakeException
+                    ? "; a private CA has to be named in spec.network.trustedCa"
+                    : "";
+            throw new IOException(outbound.describe(uri) + " cannot be reached: " + e + advice, e);
         }
-        boolean deleted = method.equals("DELETE") && status == HttpURLConnection.HTTP_NO_CONTENT;
+    }
+
+    private static HttpURLConnection successful(HttpURLConnection connection, URI uri) throws IOException {
+        int status = connection.getResponseCode();
+        boolean deleted = connection.getRequestMethod().equals("DELETE") && status == HttpURLConnection.HTTP_NO_CONTENT;
         if (status != HttpURLConnection.HTTP_OK && !deleted) {
             var answer = status + " " + Objects.requireNonNullElse(connection.getResponseMessage(), "");
             var code = s3ErrorCode(connection);
@@ -70,7 +124,6 @@ public final class HttpTransfer {
     }
 
     private static void write(byte[] body, HttpURLConnection connection) throws IOException {
-        connection.setRequestProperty("Content-Type", "application/octet-stream");
         connection.setDoOutput(true);
         connection.setFixedLengthStreamingMode(body.length);
         try (var out = connection.getOutputStream()) {

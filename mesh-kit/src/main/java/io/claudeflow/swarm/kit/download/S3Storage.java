@@ -2,6 +2,7 @@ package io.claudeflow.swarm.kit.download;
 
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -10,28 +11,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Element;
-import org.xml.sax.SAXException;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
-import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 import software.amazon.awssdk.utils.http.SdkHttpUtils;
 
 /**
  * An S3 service, addressed in path style. Objects are named {@code bucket/key}. It uses no other credentials than those given, in
  * particular not those of the node.
- *
- * @param field       of the SwarmCluster that describes it, for error messages
- * @param credentials a mounted Secret, which is read for each request; null: anonymous
  */
-public record S3Storage(String field, String endpoint, String region, @Nullable Path credentials) {
+public final class S3Storage {
     /** The ends of the names of a service's variables for it. */
     public static final String REGION = "S3_REGION";
     public static final String ENDPOINT = "S3_ENDPOINT";
@@ -40,14 +34,35 @@ public record S3Storage(String field, String endpoint, String region, @Nullable 
     /** A part is held in memory while it is signed and sent. S3 takes 10,000 parts, so a file may have 156 GiB. */
     private static final int PART_BYTES = 16 << 20;
 
-    /** Reads the variables with that prefix; null: there is no region among them. */
+    private final HttpTransfer http;
+    private final String endpoint;
+    private final String region;
+    /** Null: requests are anonymous. */
+    private final @Nullable S3Credentials credentials;
+
+    private S3Storage(HttpTransfer http, String endpoint, String region, @Nullable S3Credentials credentials) {
+        this.http = http;
+        this.endpoint = endpoint;
+        this.region = region;
+        this.credentials = credentials;
+    }
+
+    /**
+     * Reads the variables with that prefix; null: there is no region among them.
+     *
+     * @param field of the SwarmCluster that describes the storage, for error messages
+     */
     public static @Nullable S3Storage from(Settings settings, Environment environment, String prefix, String field) {
         var region = settings.text(prefix + REGION, "");
         var endpoint = settings.text(prefix + ENDPOINT, "https://s3." + region + ".amazonaws.com");
-        var credentials = settings.text(prefix + CREDENTIALS, "");
-        return region.isEmpty()
-                ? null
-                : new S3Storage(field, endpoint, region, credentials.isEmpty() ? null : environment.path(credentials));
+        var secret = settings.text(prefix + CREDENTIALS, "");
+        if (region.isEmpty()) {
+            return null;
+        }
+        var http = new HttpTransfer(Outbound.from(settings, environment));
+        return new S3Storage(http, endpoint, region, secret.isEmpty()
+                ? WebIdentity.from(settings, environment, region, http)
+                : new SecretCredentials(field, environment.path(secret)));
     }
 
     /** Throws FileNotFoundException if the object is missing or forbidden. */
@@ -61,14 +76,16 @@ public record S3Storage(String field, String endpoint, String region, @Nullable 
         var sizes = new HashMap<String, Long>();
         var next = "";
         do {
-            var page = xml(send(SdkHttpMethod.GET, parts[0], "?list-type=2&prefix=" + SdkHttpUtils.urlEncode(parts[1])
-                    + (next.isEmpty() ? "" : "&continuation-token=" + SdkHttpUtils.urlEncode(next)), null));
+            var page = AwsXml
+                    .read(send(SdkHttpMethod.GET, parts[0], "?list-type=2&prefix=" + SdkHttpUtils.urlEncode(parts[1])
+                            + (next.isEmpty() ? "" : "&continuation-token=" + SdkHttpUtils.urlEncode(next)), null));
             var objects = page.getElementsByTagName("Contents");
             for (int at = 0; at < objects.getLength(); at++) {
                 var object = (Element) objects.item(at);
-                sizes.put(text(object, "Key").substring(parts[1].length()), Long.valueOf(text(object, "Size")));
+                sizes.put(AwsXml.text(object, "Key").substring(parts[1].length()),
+                        Long.valueOf(AwsXml.text(object, "Size")));
             }
-            next = text(page, "NextContinuationToken");
+            next = AwsXml.text(page, "NextContinuationToken");
         } while (!next.isEmpty());
         return sizes;
     }
@@ -89,7 +106,8 @@ public record S3Storage(String field, String endpoint, String region, @Nullable 
         }
         var upload = "uploadId="
                 + SdkHttpUtils
-                        .urlEncode(text(xml(send(SdkHttpMethod.POST, object, "?uploads=", new byte[0])), "UploadId"));
+                        .urlEncode(AwsXml.text(AwsXml.read(send(SdkHttpMethod.POST, object, "?uploads=", new byte[0])),
+                                "UploadId"));
         try (var in = Files.newInputStream(file)) {
             var parts = new StringBuilder("<CompleteMultipartUpload>");
             for (long number = 1; (number - 1) * PART_BYTES < Files.size(file); number++) {
@@ -101,7 +119,7 @@ public record S3Storage(String field, String endpoint, String region, @Nullable 
             }
             parts.append("</CompleteMultipartUpload>");
             // S3 may answer 200 first, and report an error in the body.
-            var error = text(xml(send(SdkHttpMethod.POST, object, "?" + upload,
+            var error = AwsXml.text(AwsXml.read(send(SdkHttpMethod.POST, object, "?" + upload,
                     parts.toString().getBytes(StandardCharsets.UTF_8))), "Code");
             if (!error.isEmpty()) {
                 throw new IOException("S3 does not join the parts of " + object + " (" + error + ")");
@@ -125,15 +143,15 @@ public record S3Storage(String field, String endpoint, String region, @Nullable 
             throws IOException {
         var uri = URI.create((endpoint.contains("://") ? "" : "https://") + endpoint.replaceFirst("/+$", "") + "/"
                 + SdkHttpUtils.urlEncodeIgnoreSlashes(object) + query);
-        return HttpTransfer.send(method.name(), uri, signature(method, uri, body), body);
+        return http.send(method.name(), uri, signature(method, uri, body), body);
     }
 
-    private Map<String, List<String>> signature(SdkHttpMethod method, URI uri, byte @Nullable [] body)
+    private Map<String, String> signature(SdkHttpMethod method, URI uri, byte @Nullable [] body)
             throws IOException {
         if (credentials == null) {
             return Map.of();
         }
-        var identity = AwsCredentialsIdentity.create(read(credentials, "accessKey"), read(credentials, "secretKey"));
+        var identity = credentials.current();
         return AwsV4HttpSigner.create()
                 .sign(request -> request.identity(identity)
                         .request(SdkHttpRequest.builder().method(method).uri(uri).build())
@@ -143,29 +161,9 @@ public record S3Storage(String field, String endpoint, String region, @Nullable 
                         .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false)
                         .putProperty(AwsV4HttpSigner.NORMALIZE_PATH, false))
                 .request()
-                .headers();
-    }
-
-    private String read(Path secret, String key) throws IOException {
-        if (!Files.exists(secret.resolve(key))) {
-            throw new IOException("the Secret of " + field + ".secretRef is missing, or has no key " + key);
-        }
-        return Files.readString(secret.resolve(key)).strip();
-    }
-
-    private static Element xml(HttpURLConnection response) throws IOException {
-        try (var in = response.getInputStream()) {
-            var parsers = DocumentBuilderFactory.newDefaultInstance();
-            parsers.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-            return parsers.newDocumentBuilder().parse(in).getDocumentElement();
-        } catch (ParserConfigurationException | SAXException e) {
-            throw new IOException(response.getURL().getHost() + " does not answer as S3 does: " + e.getMessage(), e);
-        }
-    }
-
-    /** The text of the first element with that name; empty: there is none. */
-    private static String text(Element parent, String name) {
-        var found = parent.getElementsByTagName(name);
-        return found.getLength() == 0 ? "" : found.item(0).getTextContent();
+                .headers()
+                .entrySet()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, header -> header.getValue().getFirst()));
     }
 }

@@ -50,6 +50,8 @@ final class ClusterCaches {
                 NetworkPolicy.class, Pod.class)) {
             caches.put(kind, informer(kind, context));
         }
+        Objects.requireNonNull(caches.get(Pod.class))
+                .addIndexer(Labels.CLUSTER, pod -> cluster(pod).stream().map(ResourceID::toString).toList());
     }
 
     private static <R extends HasMetadata> InformerEventSource<R, SwarmCluster> informer(Class<R> kind,
@@ -98,10 +100,9 @@ final class ClusterCaches {
 
     /** Pods of the swarm's own services; the mesh operator watches those of agents and Jobs. */
     List<Pod> pods(SwarmCluster cluster) {
-        var name = cluster.getMetadata().getName();
         return Objects.requireNonNull(caches.get(Pod.class))
-                .list(cluster.getMetadata().getNamespace(),
-                        pod -> name.equals(pod.getMetadata().getLabels().get(Labels.CLUSTER)))
+                .byIndex(Labels.CLUSTER, ResourceID.fromResource(cluster).toString())
+                .stream()
                 .map(Pod.class::cast)
                 .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
                 .toList();

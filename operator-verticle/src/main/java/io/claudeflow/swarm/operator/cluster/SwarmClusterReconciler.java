@@ -82,9 +82,16 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
     private final RetryDelay pauses = new RetryDelay(System::nanoTime);
     private final StatusWriter<SwarmCluster, SwarmClusterStatus> status = new StatusWriter<>(SwarmCluster::new,
             Labels.CLUSTER_OPERATOR, latest);
-    /** UIDs of agents that were deleted and are still in the cache. */
-    private final Set<String> leaving = ConcurrentHashMap.newKeySet();
+    /** Agents that were deleted and are still in the cache. */
+    private final Set<AgentId> leaving = ConcurrentHashMap.newKeySet();
     private @Nullable ClusterCaches caches;
+
+    private record AgentId(String namespace, String name, String uid) {
+        static AgentId of(SwarmAgent agent) {
+            return new AgentId(agent.getMetadata().getNamespace(), agent.getMetadata().getName(),
+                    agent.getMetadata().getUid());
+        }
+    }
 
     /**
      * Creates the reconciler.
@@ -212,14 +219,16 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
         }
         pauses.end(uid);
         return control.rescheduleAfter(
-                awaitsPods(held, after, cache) || claims.pending(held) ? PODS : MonitoringSync.INTERVAL);
+                awaitsPods(held, after, cache) || claims.pending(held)
+                        ? PODS
+                        : MonitoringSync.interval(clusters.size()));
     }
 
     private ObservedResources observe(SwarmCluster cluster, @Nullable PodCertificate certificate, ClusterCaches cache,
             Context<SwarmCluster> context) {
         var all = agents.list(cluster.getMetadata().getNamespace());
         var observed = cache.observe(cluster, certificate, all.stream()
-                .filter(agent -> !leaving.contains(agent.getMetadata().getUid()))
+                .filter(agent -> !leaving.contains(AgentId.of(agent)))
                 .toList(), context.getClient());
         return observed.with(claims.sync(cluster, observed, context.getClient()));
     }
@@ -238,13 +247,11 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
     private void dismiss(SwarmCluster cluster, ClusterObjects objects, int made, Context<SwarmCluster> context) {
         var namespace = cluster.getMetadata().getNamespace();
         objects.agentsToGo().forEach(name -> agents.get(namespace, name).ifPresent(agent -> {
-            leaving.add(agent.getMetadata().getUid());
+            leaving.add(AgentId.of(agent));
             context.getClient().resource(agent).delete();
         }));
-        leaving.retainAll(agents.list()
-                .stream()
-                .map(agent -> agent.getMetadata().getUid())
-                .collect(Collectors.toUnmodifiableSet()));
+        leaving.removeIf(
+                gone -> agents.get(gone.namespace(), gone.name()).map(AgentId::of).filter(gone::equals).isEmpty());
         if (made > 0 || !objects.agentsToGo().isEmpty()) {
             eventRecorder.normal(cluster, "Scaled", made + " agents were made and " + objects.agentsToGo().size()
                     + " removed; " + objects.agentsWanted() + " are wanted.");

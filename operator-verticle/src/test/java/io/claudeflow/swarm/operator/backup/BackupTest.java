@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.kit.config.Environment;
+import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.download.S3Storage;
 import io.claudeflow.swarm.mesh.backup.BackupOrder;
 import io.claudeflow.swarm.mesh.backup.BackupPart;
@@ -197,8 +199,10 @@ class BackupTest {
                     .build();
             s3.start();
             try {
-                var storage = new S3Storage("spec.hiveMind.backup.storage", "http://127.0.0.1:" + s3.getPort(),
-                        "us-east-1", secret);
+                var variables = Map.of(S3Storage.ENDPOINT, "http://127.0.0.1:" + s3.getPort(), S3Storage.REGION,
+                        "us-east-1", S3Storage.CREDENTIALS, secret.toString());
+                var storage = Objects.requireNonNull(S3Storage.from(Settings.of(variables), Environment.of(variables),
+                        "", "spec.hiveMind.backup.storage"));
                 var store = new BackupStore(volume, new BackupStore.Bucket(storage, "bucket/größe+1", "team/demo"));
                 backUp(store, 0);
                 assertTrue(store.list().firstEntry().getValue() > 16 << 20, "it takes several parts");

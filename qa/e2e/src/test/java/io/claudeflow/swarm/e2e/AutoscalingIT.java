@@ -30,6 +30,7 @@ class AutoscalingIT {
             wave.standIn();
             wave.measure();
             wave.await("kubectl top pods", "research-swarm-memory-0 +[0-9]+m +[1-9][0-9]*Mi");
+            wave.await("kubectl top nodes", " [0-9]+m +[0-9]+% +[1-9][0-9]*Mi +[0-9]+%");
             swarm.bash(
                     "kubectl -n swarm-system set env deployment/swarm-operator OPERATOR_AUTOSCALER_IMAGE=claudeflow/missing:0")
                     .ok();

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.neural.adapter.download;
 
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import java.io.FileOutputStream;
@@ -20,10 +21,10 @@ public final class GgufDownload {
     private final ModelDownloader downloader;
     private volatile String progress;
 
-    public GgufDownload(String source, Path file) {
+    public GgufDownload(String source, Path file, Outbound outbound, ModelHub hub) {
         this.source = source;
         this.file = file;
-        downloader = new ModelDownloader(file.resolveSibling("s3"), null);
+        downloader = new ModelDownloader(file.resolveSibling("s3"), null, outbound, hub);
         progress = "Downloading " + shown();
     }
 

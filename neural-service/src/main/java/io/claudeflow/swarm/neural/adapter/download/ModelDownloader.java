@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.download.HttpTransfer;
 import io.claudeflow.swarm.kit.download.S3Storage;
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.neural.port.ModelSource;
 import java.io.FileNotFoundException;
@@ -18,22 +19,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.utils.http.SdkHttpUtils;
 
 /** Opens the path of a model by its scheme. */
 public final class ModelDownloader implements ModelSource {
-    private static final Pattern HUB = Pattern.compile("([\\w.-]+/[\\w.-]+)(?:@([\\w.-]+))?/(.+)");
+
     private static final Set<String> BUNDLED = Set.of("pattern-v1", "task-predictor-v2", "resource-opt-v1");
     private static final String BUNDLED_BUCKET = "models/";
     private static final int LARGEST_JSON = 64 << 10;
 
     private final Path buckets;
     private final @Nullable S3Storage storage;
+    private final HttpTransfer http;
+    private final ModelHub hub;
 
     /** @param buckets the folder that stands in for S3 if there is no {@code storage} */
-    public ModelDownloader(Path buckets, @Nullable S3Storage storage) {
+    public ModelDownloader(Path buckets, @Nullable S3Storage storage, Outbound outbound, ModelHub hub) {
+        this.http = new HttpTransfer(outbound);
+        this.hub = hub;
         this.buckets = buckets;
         this.storage = storage;
     }
@@ -46,8 +49,8 @@ public final class ModelDownloader implements ModelSource {
         var parts = path.split("://", 2);
         return switch (parts.length == 2 ? parts[0] : "") {
             case "s3" -> s3(parts[1]);
-            case "https" -> HttpTransfer.get(URI.create(path));
-            case "hf" -> HttpTransfer.get(hub(parts[1]));
+            case "https" -> http.get(URI.create(path), Map.of());
+            case "hf" -> http.get(hub.file(parts[1]), hub.headers());
             case "bundled" -> bundled(parts[1]);
             default -> throw new IOException("a path has to begin with s3://, https://, hf:// or /");
         };
@@ -67,21 +70,13 @@ public final class ModelDownloader implements ModelSource {
 
     /** The length of a file in bytes, or -1 if it is unknown. */
     long length(String path) throws IOException {
-        if (path.startsWith("hf://") || path.startsWith("https://")) {
-            return HttpTransfer
-                    .length(path.startsWith("hf") ? hub(path.substring("hf://".length())) : URI.create(path));
+        if (path.startsWith("hf://")) {
+            return http.length(hub.file(path.substring("hf://".length())), hub.headers());
+        }
+        if (path.startsWith("https://")) {
+            return http.length(URI.create(path), Map.of());
         }
         return path.startsWith("/") && Files.exists(Path.of(path)) ? Files.size(Path.of(path)) : -1;
-    }
-
-    static URI hub(String path) throws IOException {
-        var parts = HUB.matcher(path);
-        if (!parts.matches()) {
-            throw new IOException("a path on the hub has the form hf://owner/name[@revision]/file");
-        }
-        return URI.create("https://huggingface.co/" + parts.group(1) + "/resolve/"
-                + Objects.requireNonNullElse(parts.group(2), "main") + "/"
-                + SdkHttpUtils.urlEncodeIgnoreSlashes(parts.group(3)));
     }
 
     private InputStream s3(String object) throws IOException {

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.kit.http.BodyReader;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.ProblemHandler;
 import io.claudeflow.swarm.kit.http.TokenHandler;
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
@@ -51,7 +52,7 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
     /** The parts of the neural service that the gateway uses. */
     public record Service(Vertx vertx, HivemindLeader leader, CallerAuthenticator callers, GatewayMetrics metrics,
             Tracer tracer,
-            InstantSource clock) {}
+            InstantSource clock, Outbound outbound) {}
 
     public ModelGateway(Service service, GatewayConfig config, Keys keys,
             Function<GatewayConfig.ToolServer, ToolServer> toolServers) {
@@ -59,7 +60,8 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
         parts = new ModelCall.Parts(vertx, new Admissions(vertx, service.leader(), config.budget(), service.clock()),
                 keys,
                 service.metrics(), service.tracer());
-        config.providers().forEach((id, provider) -> providers.put(id, new Provider(vertx, provider, keys)));
+        config.providers()
+                .forEach((id, provider) -> providers.put(id, new Provider(vertx, provider, keys, service.outbound())));
         tools = new ToolCalls(parts, config.tools(), toolServers);
         token = TokenHandler.of(service.callers()::of);
         var bodies = new BodyReader(vertx, ALL_BODIES, Duration.ofMinutes(1));

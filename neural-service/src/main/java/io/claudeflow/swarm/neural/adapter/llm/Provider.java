@@ -2,6 +2,7 @@ package io.claudeflow.swarm.neural.adapter.llm;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
@@ -10,7 +11,6 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
@@ -31,12 +31,15 @@ final class Provider {
 
     private final GatewayConfig.Provider config;
     private final Keys keys;
+    private final Outbound outbound;
     private final HttpClient client;
 
-    Provider(Vertx vertx, GatewayConfig.Provider config, Keys keys) {
+    Provider(Vertx vertx, GatewayConfig.Provider config, Keys keys, Outbound outbound) {
+        this.outbound = outbound;
         this.config = config;
         this.keys = keys;
-        var options = new HttpClientOptions().setConnectTimeout((int) CONNECT.toMillis())
+        var options = outbound.clientOptions()
+                .setConnectTimeout((int) CONNECT.toMillis())
                 .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
                 .setDecompressionSupported(true);
         if (config.ca() != null) {
@@ -66,8 +69,8 @@ final class Provider {
         problem().ifPresent(problem -> {
             throw new SwarmException(GatewayProtocol.UPSTREAM_FAILED, problem);
         });
-        var options = new RequestOptions().setMethod(request.method())
-                .setAbsoluteURI(url(config.endpoint(), request.path()))
+        var options = outbound.request(url(config.endpoint(), request.path()))
+                .setMethod(request.method())
                 .setIdleTimeout(SILENCE.toMillis())
                 .putHeader(HttpReply.CONTENT_TYPE, "application/json");
         var key = keys.of(config.key());

@@ -1,11 +1,13 @@
 package io.claudeflow.swarm.neural.adapter.mcp;
 
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.neural.port.ToolServer;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
 import io.modelcontextprotocol.client.transport.HttpClientStreamableHttpTransport;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.spec.McpSchema;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,10 +20,11 @@ final class InitializedSession implements McpSession {
     private final McpSyncClient client;
 
     /** @param token returns the bearer token, or null */
-    InitializedSession(String url, McpJsonMapper json, Supplier<@Nullable String> token) {
+    InitializedSession(String url, Outbound outbound, McpJsonMapper json, Supplier<@Nullable String> token) {
         var transport = HttpClientStreamableHttpTransport.builder(url)
                 .endpoint(url)
                 .jsonMapper(json)
+                .customizeClient(client -> outbound.configure(client, URI.create(url)))
                 .connectTimeout(CONNECT)
                 .httpRequestCustomizer((request, _, _, _, _) -> Optional.ofNullable(token.get())
                         .ifPresent(value -> request.header("Authorization", "Bearer " + value)))

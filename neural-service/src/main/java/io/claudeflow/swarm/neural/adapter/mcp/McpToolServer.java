@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.neural.port.ToolServer;
@@ -25,6 +26,7 @@ public final class McpToolServer implements ToolServer {
     private static final Duration LISTED = Duration.ofSeconds(10);
 
     private final GatewayConfig.ToolServer config;
+    private final Outbound outbound;
     private final Supplier<@Nullable String> token;
     private final UnaryOperator<String> mask;
     private @Nullable Connection connection;
@@ -35,9 +37,10 @@ public final class McpToolServer implements ToolServer {
      * @param token returns the bearer token, or null
      * @param mask hides keys in a text
      */
-    public McpToolServer(GatewayConfig.ToolServer config, Supplier<@Nullable String> token,
+    public McpToolServer(GatewayConfig.ToolServer config, Outbound outbound, Supplier<@Nullable String> token,
             UnaryOperator<String> mask) {
         this.config = config;
+        this.outbound = outbound;
         this.token = token;
         this.mask = mask;
     }
@@ -56,8 +59,8 @@ public final class McpToolServer implements ToolServer {
         var _ = token.get();
         var json = new JacksonMcpJsonMapper(new ObjectMapper());
         var candidates = new ArrayList<Supplier<McpSession>>(
-                List.of(() -> new StatelessSession(config.url(), json, token),
-                        () -> new InitializedSession(config.url(), json, token)));
+                List.of(() -> new StatelessSession(config.url(), outbound, json, token),
+                        () -> new InitializedSession(config.url(), outbound, json, token)));
         if (known != null) {
             candidates.addFirst(known::session);
         }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.neural.adapter.mcp;
 
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.neural.port.ToolServer;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.modern.McpSchema;
@@ -7,6 +8,7 @@ import io.modelcontextprotocol.modern.client.McpClient;
 import io.modelcontextprotocol.modern.client.McpSyncClient;
 import io.modelcontextprotocol.modern.client.transport.HttpClientMcpTransport;
 import io.modelcontextprotocol.modern.client.transport.McpHttpRequestCustomizer;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,9 +21,10 @@ final class StatelessSession implements McpSession {
     private final McpSyncClient client;
 
     /** @param token returns the bearer token, or null */
-    StatelessSession(String url, McpJsonMapper json, Supplier<@Nullable String> token) {
+    StatelessSession(String url, Outbound outbound, McpJsonMapper json, Supplier<@Nullable String> token) {
         var transport = HttpClientMcpTransport.builder(url)
                 .jsonMapper(json)
+                .customizeClient(client -> outbound.configure(client, URI.create(url)))
                 .connectTimeout(CONNECT)
                 .requestCustomizer(McpHttpRequestCustomizer.fromSync((_, headers, _) -> Optional.ofNullable(token.get())
                         .ifPresent(value -> headers.set("Authorization", "Bearer " + value))))

@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.kit.config.Environment;
+import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.download.S3Storage;
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.gaul.s3proxy.AuthenticationType;
 import org.gaul.s3proxy.S3Proxy;
 import org.jclouds.ContextBuilder;
@@ -32,9 +36,12 @@ class ModelDownloaderIT {
                     .build();
             s3.start();
             try {
+                var variables = Map.of(S3Storage.ENDPOINT, "http://127.0.0.1:" + s3.getPort() + "/", S3Storage.REGION,
+                        "us-east-1", S3Storage.CREDENTIALS, folder.toString());
+                var settings = Settings.of(variables);
                 var downloader = new ModelDownloader(folder,
-                        new S3Storage("spec.neural.storage", "http://127.0.0.1:" + s3.getPort() + "/", "us-east-1",
-                                folder));
+                        S3Storage.from(settings, Environment.of(variables), "", "spec.neural.storage"), Outbound.DIRECT,
+                        ModelHub.from(settings));
                 assertFails(downloader, key, "spec.neural.storage.secretRef is missing, or has no key accessKey");
                 Files.writeString(folder.resolve("accessKey"), "me\n");
                 Files.writeString(folder.resolve("secretKey"), "wrong");
@@ -59,6 +66,7 @@ class ModelDownloaderIT {
 
     @Test
     void aPathOnTheHubMayNameARevision() throws IOException {
-        assertEquals("/a/b/resolve/v1.0/onnx/m%20n.onnx", ModelDownloader.hub("a/b@v1.0/onnx/m n.onnx").getRawPath());
+        assertEquals("/a/b/resolve/v1.0/onnx/m%20n.onnx",
+                ModelHub.from(Settings.of(Map.of())).file("a/b@v1.0/onnx/m n.onnx").getRawPath());
     }
 }

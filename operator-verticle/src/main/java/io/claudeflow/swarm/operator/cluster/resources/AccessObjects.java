@@ -4,6 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmApi;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.operator.shared.spec.PodSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
@@ -12,6 +13,7 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,9 @@ public final class AccessObjects {
                 account(names.agentAccount(), Labels.AGENT), account(names.jobAccount(), Labels.JOB),
                 account(names.userAccount(), Labels.SWARM), role(),
                 binding(names.operatorAccount(), "Role", names.operatorAccount())));
+        Stream.of(Labels.MEMORY, Labels.MEMORY_GATEWAY, Labels.NEURAL, Labels.LLM, Labels.AUTOSCALER, Labels.BACKUP)
+                .filter(component -> !PodSettings.of(cluster, component).serviceAccountAnnotations().isEmpty())
+                .forEach(component -> desired.add(account(names.account(component), component)));
         if (leaseRole != null) {
             desired.add(binding(names.operatorLease(), CLUSTER_ROLE, leaseRole));
         }
@@ -49,7 +54,11 @@ public final class AccessObjects {
     }
 
     private HasMetadata account(String name, String component) {
-        return new ServiceAccountBuilder().withMetadata(ClusterObjects.meta(cluster, name, component)).build();
+        var meta = ClusterObjects.meta(cluster, name, component);
+        if (!component.equals(Labels.SWARM)) {
+            meta.setAnnotations(PodSettings.of(cluster, component).serviceAccountAnnotations());
+        }
+        return new ServiceAccountBuilder().withMetadata(meta).build();
     }
 
     private HasMetadata role() {

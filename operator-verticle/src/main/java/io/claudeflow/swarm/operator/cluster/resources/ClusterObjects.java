@@ -14,6 +14,7 @@ import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.spec.AgentPlan;
 import io.claudeflow.swarm.operator.shared.spec.AgentTypeAllocation;
+import io.claudeflow.swarm.operator.shared.spec.PodSettings;
 import io.claudeflow.swarm.operator.shared.spec.WarmAgents;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -35,6 +36,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -98,10 +100,34 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
         var pool = WarmAgents.of(cluster);
         var warm = AgentPlan.of(names, Map.of(WarmLabels.TYPE, pool.count()), made(AgentKind.WARM, cluster, observed),
                 taken);
-        return new ClusterObjects(certificate == null ? mesh : certificate.givenTo(mesh, cluster, names),
+        var secured = certificate == null ? mesh : certificate.givenTo(mesh, cluster, names);
+        secured.forEach(object -> customize(object, cluster, observed));
+        return new ClusterObjects(secured,
                 Stream.concat(counted.keep().stream().map(agent -> AgentObjects.desired(cluster, agent)),
                         warm.keep().stream().map(agent -> AgentObjects.warm(cluster, agent, pool.types()))).toList(),
                 Stream.concat(counted.remove().stream(), warm.remove().stream()).toList(), wanted);
+    }
+
+    /** Applies the user's settings for pods. The claim template of a StatefulSet cannot change, so it keeps its storage class. */
+    private static void customize(HasMetadata object, SwarmCluster cluster, ObservedResources observed) {
+        template(object).forEach(template -> {
+            var settings = PodSettings.of(cluster,
+                    Objects.requireNonNull(template.getMetadata().getLabels().get(Labels.COMPONENT)));
+            settings.applyTo(template.getMetadata(), template.getSpec(), null);
+            if (object instanceof StatefulSet set) {
+                var existing = observed.statefulSets()
+                        .filter(made -> made.getSpec() != null
+                                && made.getMetadata().getName().equals(set.getMetadata().getName()))
+                        .flatMap(made -> made.getSpec().getVolumeClaimTemplates().stream())
+                        .findFirst();
+                var storageClass = existing.isPresent()
+                        ? existing.get().getSpec().getStorageClassName()
+                        : settings.storageClass();
+                set.getSpec()
+                        .getVolumeClaimTemplates()
+                        .forEach(claim -> claim.getSpec().setStorageClassName(storageClass));
+            }
+        });
     }
 
     private static Stream<PodTemplateSpec> template(HasMetadata object) {

@@ -15,6 +15,7 @@ import io.claudeflow.swarm.operator.shared.reference.ClusterResolution;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
@@ -74,7 +75,8 @@ public abstract class UnresolvedReconciler<T extends CustomResource<?, S>, S> im
 
     private static <T extends CustomResource<?, ?>> Set<ResourceID> neighbours(IndexerResourceCache<T> primaries,
             SwarmCluster cluster) {
-        return primaries.list(cluster.getMetadata().getNamespace(), _ -> true)
+        return primaries.byIndex(Cache.NAMESPACE_INDEX, cluster.getMetadata().getNamespace())
+                .stream()
                 .map(ResourceID::fromResource)
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.mesh.agent;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
+import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -12,6 +13,8 @@ import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
+import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
+import io.claudeflow.swarm.operator.shared.spec.PodSettings;
 import io.claudeflow.swarm.operator.shared.spec.SharedVolumes;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -32,10 +35,11 @@ import java.util.stream.Collectors;
 final class AgentPod {
     private AgentPod() {}
 
-    /** @param shared the variables of {@link AgentPodParts#shared} */
-    static Pod desired(SwarmAgent agent, SwarmId swarm, Images images, List<EnvVar> shared, MetricsPort metrics,
-            SharedVolumes volumes) {
-        var plain = volumes.mountedIn(metrics.on(pod(agent, swarm, images, shared)));
+    static Pod desired(SwarmAgent agent, SwarmId swarm, Images images, SwarmClusterSpec cluster) {
+        var shared = AgentPodParts.shared(swarm.names(), cluster, swarm.secured());
+        shared.addAll(new LanguageModels(cluster).environment(agent.getSpec()));
+        var volumes = SharedVolumes.of(swarm.names(), cluster);
+        var plain = volumes.mountedIn(MetricsPort.of(cluster).on(pod(agent, swarm, images, shared)));
         var spec = swarm.secured() ? AgentPodParts.trusting(plain, swarm.names()) : plain;
         var labels = Labels.of(swarm.cluster(), Labels.AGENT, Labels.MESH_OPERATOR);
         labels.putAll(volumes.labels());
@@ -43,15 +47,19 @@ final class AgentPod {
         if (AgentKind.of(agent) == AgentKind.COUNTED) {
             labels.put(Labels.COUNTED, "true");
         }
-        return new PodBuilder().withNewMetadata()
+        var pod = new PodBuilder().withNewMetadata()
                 .withName(agent.getMetadata().getName())
                 .withNamespace(swarm.namespace())
                 .withLabels(labels)
-                .addToAnnotations(Labels.POD_DIGEST, digest(spec, swarm.authorities()))
+
                 .withOwnerReferences(Owner.controlledBy(agent))
                 .endMetadata()
                 .withSpec(spec)
                 .build();
+        var settings = new PodSettings(swarm.names(), cluster, Labels.AGENT);
+        settings.applyTo(pod.getMetadata(), pod.getSpec(), agent.getSpec().resources());
+        pod.getMetadata().getAnnotations().put(Labels.POD_DIGEST, digest(pod.getSpec(), settings, swarm.authorities()));
+        return pod;
     }
 
     private static PodSpec pod(SwarmAgent agent, SwarmId swarm, Images images, List<EnvVar> shared) {
@@ -102,7 +110,10 @@ final class AgentPod {
     }
 
     /** @param authorities of the swarm, which agents read only at their start */
-    private static String digest(PodSpec spec, String authorities) {
-        return Sha256.hex(KubernetesClients.JSON.asJson(spec) + authorities).substring(0, 16);
+    private static String digest(PodSpec spec, PodSettings settings, String authorities) {
+        var metadata = settings.labels().isEmpty() && settings.annotations().isEmpty()
+                ? ""
+                : KubernetesClients.JSON.asJson(List.of(settings.labels(), settings.annotations()));
+        return Sha256.hex(KubernetesClients.JSON.asJson(spec) + metadata + authorities).substring(0, 16);
     }
 }

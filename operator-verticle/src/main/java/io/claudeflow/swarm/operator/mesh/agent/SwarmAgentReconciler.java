@@ -20,17 +20,14 @@ import io.claudeflow.swarm.operator.shared.adapter.kube.ReadAfterWriteCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ReconcileTriggers;
 import io.claudeflow.swarm.operator.shared.adapter.kube.StatusWriter;
 import io.claudeflow.swarm.operator.shared.identity.AgentKind;
-import io.claudeflow.swarm.operator.shared.identity.AgentPodParts;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
-import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.reference.AgentBinding;
 import io.claudeflow.swarm.operator.shared.reference.ClusterIdentity;
 import io.claudeflow.swarm.operator.shared.reference.ClusterResolution;
 import io.claudeflow.swarm.operator.shared.retry.RetryDelay;
 import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
-import io.claudeflow.swarm.operator.shared.spec.SharedVolumes;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -128,11 +125,7 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
         if (cluster.isEmpty() || cluster.get().isMarkedForDeletion()) {
             return UpdateControl.noUpdate();
         }
-        var variables = AgentPodParts.shared(parts.swarm().names(), cluster.get().getSpec(), parts.swarm().secured());
-        variables.addAll(new LanguageModels(cluster.get().getSpec()).environment(agent.getSpec()));
-        var desired = AgentPod.desired(agent, parts.swarm(), parts.images(), variables,
-                MetricsPort.of(cluster.get().getSpec()),
-                SharedVolumes.of(parts.swarm().names(), cluster.get().getSpec()));
+        var desired = AgentPod.desired(agent, parts.swarm(), parts.images(), cluster.get().getSpec());
         var step = PodAction.of(agent, desired, pod(agent));
         String refusal = null;
         boolean held = false;

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class TaskClaims {
     private TaskClaims() {}
 
-    static List<PersistentVolumeClaim> desired(SwarmTask task, String cluster, @Nullable ExecutorSpec executor) {
+    /** @param storageClass for volumes that name none; null: the default of the cluster */
+    static List<PersistentVolumeClaim> desired(SwarmTask task, String cluster, @Nullable ExecutorSpec executor,
+            @Nullable String storageClass) {
         var claims = new ArrayList<PersistentVolumeClaim>();
         for (var volume : task.getSpec().persistentVolumes()) {
             claims.add(claim(task, cluster, JobNames.claim(task, volume.name()), volume,
@@ -33,6 +35,10 @@ final class TaskClaims {
                         PersistentVolumeSpec.AccessMode.READ_WRITE_MANY).build());
             }
         }
+        claims.stream()
+                .map(PersistentVolumeClaim::getSpec)
+                .filter(claim -> claim.getStorageClassName() == null)
+                .forEach(claim -> claim.setStorageClassName(storageClass));
         return claims;
     }
 

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.operator.mesh.job;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.agent.SwarmAgentSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
+import io.claudeflow.swarm.api.v1alpha1.pod.ResourcesSpec;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -15,6 +16,7 @@ import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
 import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
+import io.claudeflow.swarm.operator.shared.spec.PodSettings;
 import io.claudeflow.swarm.operator.shared.spec.SharedVolumes;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -27,6 +29,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Job of one attempt. With the agent's image it runs an agent for this one step. A foreign image runs the script by a
@@ -43,7 +46,7 @@ final class TaskJob {
         labels.put(Labels.TASK, task.getMetadata().getUid());
         var volumes = SharedVolumes.of(swarm.names(), cluster);
         labels.putAll(volumes.labels());
-        return new JobBuilder().withNewMetadata()
+        var job = new JobBuilder().withNewMetadata()
                 .withName(JobNames.job(task.getMetadata().getName(), step))
                 .withNamespace(swarm.namespace())
                 .withLabels(labels)
@@ -61,6 +64,17 @@ final class TaskJob {
                 .endTemplate()
                 .endSpec()
                 .build();
+        var template = job.getSpec().getTemplate();
+        new PodSettings(swarm.names(), cluster, Labels.JOB).applyTo(template.getMetadata(), template.getSpec(),
+                resources(task, cluster));
+        return job;
+    }
+
+    private static @Nullable ResourcesSpec resources(SwarmTask task, SwarmClusterSpec cluster) {
+        var executor = cluster.executor();
+        return task.getSpec().resources() != null || executor == null
+                ? task.getSpec().resources()
+                : executor.resources();
     }
 
     private static Map<String, String> about(SwarmTask task, StepKey step) {
@@ -76,15 +90,13 @@ final class TaskJob {
         var executor = cluster.executor();
         var image = JobImage.of(task.getSpec(), executor, images);
         var mounts = Mounts.of(task, swarm.cluster(), executor);
-        var resources = task.getSpec().resources() != null
-                ? task.getSpec().resources()
-                : executor == null ? null : executor.resources();
+
         var container = new ContainerBuilder().withName(Labels.JOB)
                 .withImage(image.name())
                 .withImagePullPolicy(images.pullPolicy())
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
                 .withVolumeMounts(mounts.mounts())
-                .withResources(AgentPodParts.requirements(resources))
+                .withResources(AgentPodParts.requirements(resources(task, cluster)))
                 .withSecurityContext(image.foreign() ? PodParts.foreignSecurity() : PodParts.containerSecurity())
                 .build();
         var pod = new PodSpecBuilder().withEnableServiceLinks(false)

@@ -24,6 +24,7 @@ import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.pod.PodProblem;
+import io.claudeflow.swarm.operator.shared.spec.PodSettings;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -157,7 +158,8 @@ public final class TaskJobs {
     public static List<HasMetadata> desired(SwarmTask task, TaskSpec spec, StepKey step, SwarmCluster cluster,
             SwarmId swarm, Images images) {
         var objects = new ArrayList<HasMetadata>(
-                TaskClaims.desired(task, swarm.cluster(), cluster.getSpec().executor()));
+                TaskClaims.desired(task, swarm.cluster(), cluster.getSpec().executor(),
+                        PodSettings.of(cluster, Labels.JOB).storageClass()));
         objects.add(TaskJob.desired(task, spec.at(step.path()), step, cluster.getSpec(), swarm, images));
         return objects;
     }

@@ -136,6 +136,11 @@ public record ClusterNames(String namespace, String cluster) {
         return cluster + "-job";
     }
 
+    /** The ServiceAccount of a component that has one only for its annotations. */
+    public String account(String component) {
+        return cluster + "-" + component;
+    }
+
     /** The ServiceAccount whose tokens people use. */
     public String userAccount() {
         return cluster + "-user";

@@ -48,6 +48,13 @@ public record Images(String operator, String hivemind, String agent, String memo
         return Objects.requireNonNull(memoryServers.get(backend));
     }
 
+    /** The image under its last name in another registry, as deploy/push-images.sh stores it. An empty registry changes nothing. */
+    public static String in(String registry, String image) {
+        return registry.isEmpty()
+                ? image
+                : registry.replaceFirst("/*$", "/") + image.substring(image.lastIndexOf('/') + 1);
+    }
+
     /** The repository with the release as its tag. */
     public static String tagged(String repository) {
         return repository + ":" + release();

@@ -15,6 +15,8 @@ public final class OperatorVariables {
     public static final String NEURAL_GPU_IMAGE = "OPERATOR_NEURAL_GPU_IMAGE";
     public static final String LLM_IMAGE = "OPERATOR_LLM_IMAGE";
     public static final String AUTOSCALER_IMAGE = "OPERATOR_AUTOSCALER_IMAGE";
+    /** A registry, with or without a path, that has all images which no variable names. */
+    public static final String REGISTRY = "OPERATOR_REGISTRY";
     public static final String PULL_POLICY = "OPERATOR_IMAGE_PULL_POLICY";
     /** {@code true} for the mesh operator of a swarm that was founded from a backup. */
     public static final String RESTORES = "OPERATOR_RESTORES";

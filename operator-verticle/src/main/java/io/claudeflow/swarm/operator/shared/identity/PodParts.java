@@ -142,20 +142,21 @@ public final class PodParts {
                 new VolumeMountBuilder().withName(volume).withMountPath(path).withReadOnly(true).build());
     }
 
-    /** Prefers different nodes for these pods. */
+    /** Prefers different nodes and zones for these pods. */
     public static Affinity apart(Map<String, String> selector) {
-        return new AffinityBuilder().withNewPodAntiAffinity()
-                .addNewPreferredDuringSchedulingIgnoredDuringExecution()
-                .withWeight(100)
-                .withNewPodAffinityTerm()
-                .withTopologyKey("kubernetes.io/hostname")
-                .withNewLabelSelector()
-                .withMatchLabels(selector)
-                .endLabelSelector()
-                .endPodAffinityTerm()
-                .endPreferredDuringSchedulingIgnoredDuringExecution()
-                .endPodAntiAffinity()
-                .build();
+        var apart = new AffinityBuilder().withNewPodAntiAffinity();
+        for (var topology : List.of("kubernetes.io/hostname", "topology.kubernetes.io/zone")) {
+            apart.addNewPreferredDuringSchedulingIgnoredDuringExecution()
+                    .withWeight(100)
+                    .withNewPodAffinityTerm()
+                    .withTopologyKey(topology)
+                    .withNewLabelSelector()
+                    .withMatchLabels(selector)
+                    .endLabelSelector()
+                    .endPodAffinityTerm()
+                    .endPreferredDuringSchedulingIgnoredDuringExecution();
+        }
+        return apart.endPodAntiAffinity().build();
     }
 
     /** The volume of {@link #scratchMount}. */

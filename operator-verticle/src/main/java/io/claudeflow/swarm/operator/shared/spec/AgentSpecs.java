@@ -7,6 +7,7 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.AgentTypeSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
 import io.claudeflow.swarm.api.v1alpha1.pod.ResourcesSpec;
 import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
+import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.LinkedHashMap;
@@ -27,7 +28,8 @@ public final class AgentSpecs {
     /** @param like the type whose settings it gets */
     private static SwarmAgentSpec spec(SwarmCluster cluster, String type, String like) {
         var builder = SwarmAgentSpec.builder(type).clusterRef(cluster.getMetadata().getName());
-        var standard = ResourceRequests.agent(cluster.getSpec(), like);
+        var standard = ResourceRequests.agent(cluster.getSpec(), like)
+                .replacedBy(PodSettings.of(cluster, Labels.AGENT).requests());
         var template = cluster.getSpec().agentTemplate();
         if (template == null) {
             return builder.resources(standard.spec()).storage(quantity(standard.storage())).build();

@@ -1,9 +1,10 @@
 package io.claudeflow.swarm.operator.mesh.agent;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
+import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
+import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.operator.Golden;
-import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
-import io.claudeflow.swarm.operator.shared.spec.SharedVolumes;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.List;
@@ -16,14 +17,16 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Golden tests for a SwarmAgent: its desired Pod, the next action and its status, with and without an existing Pod and connection. */
 class AgentPodTest {
+    private static final SwarmClusterSpec PLAIN = KubernetesClients.JSON.unmarshal("{\"topology\": \"mesh\"}",
+            SwarmClusterSpec.class);
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
     @TestFactory
     Stream<DynamicTest> desired() {
         return Golden.cases("agent", in -> {
             var agent = Golden.one(in, SwarmAgent.class);
-            var desired = AgentPod.desired(agent, Golden.SWARM, Golden.IMAGES, List.of(), MetricsPort.DEFAULT,
-                    new SharedVolumes(Golden.SWARM.names(), List.of()));
+            var desired = AgentPod.desired(agent, Golden.SWARM, Golden.IMAGES,
+                    Golden.all(in, SwarmCluster.class).stream().findFirst().map(SwarmCluster::getSpec).orElse(PLAIN));
             var step = PodAction.of(agent, desired, Golden.all(in, Pod.class).stream().findFirst().orElse(null));
             boolean connected = "yes".equals(agent.getMetadata().getAnnotations().get("connected"));
             var status = AgentStatus.of(agent, Golden.SWARM, step, null,

@@ -3,8 +3,11 @@ package io.claudeflow.swarm.api.v1alpha1.cluster;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.claudeflow.swarm.api.v1alpha1.schema.Absent;
 import io.claudeflow.swarm.api.v1alpha1.schema.PropertyValues;
 import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import java.util.List;
@@ -23,7 +26,17 @@ public record NetworkSpec(
         @Nullable IngressSpec ingress,
         @JsonPropertyDescription("Whether event-bus clients may also connect over TCP, on port 7449 of the hive-mind."
                 + " Default false.") //
-        @Nullable Boolean tcpBridge) {
+        @Nullable Boolean tcpBridge,
+        @JsonPropertyDescription("The HTTP proxy through which models, S3, providers, MCP servers and Prometheus are reached.") //
+        @Nullable ProxySpec proxy,
+        @JsonPropertyDescription("Certificate authorities that these connections trust in addition to the public ones.") //
+        @Nullable TrustedCaSpec trustedCa) {
+
+    /** Without a proxy and further authorities. */
+    public NetworkSpec(@Nullable EgressSpec egress, @Nullable IngressSpec ingress, @Nullable Boolean tcpBridge) {
+        this(egress, ingress, tcpBridge, null, null);
+    }
+
     /** Without the TCP bridge. */
     public NetworkSpec(@Nullable EgressSpec egress, @Nullable IngressSpec ingress) {
         this(egress, ingress, null);
@@ -39,4 +52,28 @@ public record NetworkSpec(
             from = from == null ? null : List.copyOf(from);
         }
     }
+
+    /** An HTTP proxy. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record ProxySpec(
+            @JsonPropertyDescription("Its address without a password, for example http://proxy.example.com:3128.") //
+            @Required @Size(max = 512) @Pattern("^http://[^\\s/@]+/?$") String url,
+            @JsonPropertyDescription("Hosts, domains and address ranges that are reached directly, as in NO_PROXY. Names that"
+                    + " end with .svc or .cluster.local always are.") //
+            @Size(max = 256) List<String> noProxy) {
+
+        public ProxySpec {
+            noProxy = Absent.list(noProxy);
+        }
+    }
+
+    /** Certificates in PEM, in a ConfigMap of the swarm's namespace. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record TrustedCaSpec(
+            @JsonPropertyDescription("Name of the ConfigMap.") //
+            @Required @Size(max = 253) String configMap,
+            @JsonPropertyDescription("Its key with the certificates in PEM. Default ca.crt.") //
+            @Size(max = 253) @Nullable String key) {}
 }

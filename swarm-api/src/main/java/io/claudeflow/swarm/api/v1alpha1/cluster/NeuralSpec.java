@@ -102,6 +102,7 @@ public record NeuralSpec(
             @Size(max = 1024) @Nullable String endpoint,
             @JsonPropertyDescription("Region. Default us-east-1.") //
             @Size(max = 63) @Nullable String region,
-            @JsonPropertyDescription("Secret with keys accessKey and secretKey.") //
+            @JsonPropertyDescription("Secret with the keys accessKey, secretKey and optionally sessionToken. Without it, the pod's web identity"
+                    + " is used if it has one.") //
             @Nullable SecretRef secretRef) {}
 }

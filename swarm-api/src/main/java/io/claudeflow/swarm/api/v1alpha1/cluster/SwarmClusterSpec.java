@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.claudeflow.swarm.api.v1alpha1.consensus.ConsensusSpec;
 import io.claudeflow.swarm.api.v1alpha1.pod.PersistentVolumeSpec;
+import io.claudeflow.swarm.api.v1alpha1.pod.PodsSpec;
 import io.claudeflow.swarm.api.v1alpha1.schema.Absent;
 import io.claudeflow.swarm.api.v1alpha1.schema.EnumWords;
 import io.claudeflow.swarm.api.v1alpha1.schema.Patterns;
@@ -20,6 +21,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.model.annotation.SpecReplicas;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The desired state of a swarm. An absent section is disabled; a present one is enabled, unless it has {@code enabled: false}. */
@@ -74,15 +76,24 @@ public record SwarmClusterSpec(
         @JsonPropertyDescription("Limits of all calls of language models.") //
         @Nullable BudgetSpec budget,
         @JsonPropertyDescription("Where the files that tasks produce are kept. Default: in the shared memory, up to 64 MiB for each task.") //
-        @Nullable ArtifactsSpec artifacts) {
+        @Nullable ArtifactsSpec artifacts,
+        @JsonPropertyDescription("Settings for all pods of the swarm: its services, agents and Jobs.") //
+        @Nullable PodsSpec pods,
+        @JsonPropertyDescription("The same settings for the pods of one component, by their label component. They win over spec.pods.") //
+        @Size(max = 10) //
+        @ValidationRule(value = "self.all(name, name in ['hivemind', 'operator', 'memory', 'memory-gateway', 'neural', 'llm',"
+                + " 'autoscaler', 'backup', 'agent', 'job'])", //
+                message = "the components are hivemind, operator, memory, memory-gateway, neural, llm, autoscaler, backup, agent and job") //
+        Map<String, PodsSpec> componentPods) {
     public SwarmClusterSpec {
         ringOrder = Absent.list(ringOrder);
         tools = Absent.list(tools);
+        componentPods = Absent.map(componentPods);
         persistentVolumes = Absent.list(persistentVolumes);
     }
 
     /**
-     * Leaves {@code artifacts} unset.
+     * Leaves {@code artifacts}, {@code pods} and {@code componentPods} unset.
      *
      * @deprecated use the constructor with all components
      */
@@ -96,7 +107,7 @@ public record SwarmClusterSpec(
             List<PersistentVolumeSpec> persistentVolumes, List<ToolServerSpec> tools, @Nullable BudgetSpec budget) {
         this(topology, queenMode, strategy, consensusThreshold, consensus, replicas, ringOrder, drainTimeout,
                 resourceProfile, hiveMind, autoscaling, memory, neural, monitoring, network, agentTemplate, executor,
-                persistentVolumes, tools, budget, null);
+                persistentVolumes, tools, budget, null, null, Map.of());
     }
 
     /**
@@ -114,7 +125,7 @@ public record SwarmClusterSpec(
             List<PersistentVolumeSpec> persistentVolumes) {
         this(topology, queenMode, strategy, consensusThreshold, consensus, replicas, ringOrder, drainTimeout,
                 resourceProfile, hiveMind, autoscaling, memory, neural, monitoring, network, agentTemplate, executor,
-                persistentVolumes, List.of(), null, null);
+                persistentVolumes, List.of(), null, null, null, Map.of());
     }
 
     /** The shared memory; null: there is none. An explicit {@code hiveMind.enabled: true} brings a persistent Redis, for findings. */

@@ -26,6 +26,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,10 +41,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a swarm's alert rules and dashboards wherever a Prometheus or a Grafana looks for them. Nothing announces that one of these was
- * installed, so each swarm is looked at again after {@link #INTERVAL}. Blocks; one thread for each swarm.
+ * installed, so each swarm is looked at again after {@link #interval}. Blocks; one thread for each swarm.
  */
 public final class MonitoringSync {
-    public static final Duration INTERVAL = Duration.ofMinutes(1);
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+    private static final Duration PER_SWARM = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(MonitoringSync.class);
     private static final String TYPE = ConditionCatalog.MONITORING_READY;
@@ -70,6 +72,11 @@ public final class MonitoringSync {
     public MonitoringSync(MonitoringSettings settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
+    }
+
+    /** The time between two looks at a swarm that has not changed. It grows with their number, so that an idle operator's work does not. */
+    public static Duration interval(long swarms) {
+        return Collections.max(List.of(INTERVAL, PER_SWARM.multipliedBy(swarms)));
     }
 
     /** Brings the objects up to date if that is due, and returns MonitoringReady; empty: the spec asks for no monitoring. */
@@ -115,7 +122,7 @@ public final class MonitoringSync {
             LOG.atDebug().setCause(e).log("monitoring objects not written");
             var said = e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage();
             return Optional.of(ConditionState.no(TYPE, ConditionCatalog.NOT_WRITTEN,
-                    "The alert rules or dashboards could not be written, and are tried again in a minute: " + said))
+                    "The alert rules or dashboards could not be written, and are tried again later:  " + said))
                     .filter(_ -> asked);
         }
         return rules == null || !asked ? Optional.empty() : Optional.of(condition(cluster, rules, readers, dashboards));

@@ -14,6 +14,7 @@ import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.spec.BackupSettings;
+import io.claudeflow.swarm.operator.shared.spec.PodSettings;
 import io.claudeflow.swarm.operator.shared.spec.SharedVolumes;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -241,7 +242,9 @@ public final class VolumeClaims {
                     .endMetadata()
                     .withNewSpec()
                     .withAccessModes(SharedVolumes.mode(volume).word())
-                    .withStorageClassName(volume.storageClass())
+                    .withStorageClassName(volume.storageClass() == null
+                            ? PodSettings.of(cluster, Labels.AGENT).storageClass()
+                            : volume.storageClass())
                     .withNewResources()
                     .addToRequests(STORAGE, volume.size())
                     .endResources()

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.shared.adapter.kube;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.javaoperatorsdk.operator.OperatorException;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.Event;
@@ -64,7 +65,7 @@ public final class PrimaryResourceCache<T extends HasMetadata> {
 
     /** All resources of a namespace in the cache. Only after start. */
     public List<T> list(String namespace) {
-        return cache().list(namespace, _ -> true).toList();
+        return cache().byIndex(Cache.NAMESPACE_INDEX, namespace);
     }
 
     /** All resources in the cache. Only after start. */
@@ -74,6 +75,10 @@ public final class PrimaryResourceCache<T extends HasMetadata> {
 
     public Optional<T> get(String namespace, String name) {
         return cache().get(new ResourceID(name, namespace));
+    }
+
+    public long size() {
+        return cache().keys().count();
     }
 
     /** Whether the first list is complete. */
