@@ -83,6 +83,8 @@ def swarms(count: int) -> None:
         report_rest(cluster, operator, "swarms", count)
     with fake_cluster() as cluster:
         cluster.create(namespaces)
+        # The API server delays each new resource by two seconds while its definition is less than five seconds old.
+        time.sleep(6)
         begun = time.monotonic()
         cluster.create(clusters + objects)
         by_client = time.monotonic() - begun
