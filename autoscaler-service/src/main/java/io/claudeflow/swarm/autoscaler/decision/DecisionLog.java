@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,13 @@ public final class DecisionLog {
 
     public synchronized Optional<Entry> latest() {
         return Optional.ofNullable(latest);
+    }
+
+    /** The decisions from that time on and the latest one, the oldest first. */
+    public synchronized List<Entry> since(Instant time) {
+        return Stream.concat(entries.stream().filter(entry -> !entry.time().isBefore(time)), latest().stream())
+                .distinct()
+                .toList();
     }
 
     /** The decision that held at that time. Throws NotFound. */
