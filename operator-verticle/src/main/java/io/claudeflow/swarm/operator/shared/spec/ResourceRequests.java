@@ -26,7 +26,7 @@ public record ResourceRequests(String cpu, String memory, @Nullable String limit
     /** A model may have 1 GiB, which ONNX Runtime holds twice while it loads it. */
     public static final ResourceRequests NEURAL = new ResourceRequests("50m", "384Mi", "4Gi", null);
     /** The default model takes 1.8 GB, and its context about 1 GB. */
-    public static final ResourceRequests LLM = new ResourceRequests("250m", "3Gi", "8Gi", null);
+    public static final ResourceRequests LLM = new ResourceRequests("250m", "3Gi", "16Gi", null);
     public static final ResourceRequests MEMORY_GATEWAY = new ResourceRequests("50m", "256Mi", "1Gi", null);
     private static final ResourceRequests SMALL_AGENT = new ResourceRequests("50m", "128Mi", null, null);
     private static final ResourceRequests OPERATOR = new ResourceRequests("500m", "512Mi", "4Gi", null);
