@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code swarm apply}. */
-@Command(name = "apply", description = "Create or change what files say (server-side apply).")
+@Command(name = "apply", description = "Create or update the resources in the given files (server-side apply).")
 public final class ApplyCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin

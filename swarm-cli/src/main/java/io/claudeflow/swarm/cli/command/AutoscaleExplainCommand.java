@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code swarm autoscale explain}. */
-@Command(name = "explain", description = "Show what each metric asks for, and what limits the size.")
+@Command(name = "explain", description = "Show how many agents each metric asks for, and what limits the swarm's size.")
 public final class AutoscaleExplainCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -18,7 +18,7 @@ public final class AutoscaleExplainCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Option(names = "--at", paramLabel = "TIME", description = "An earlier decision: 10m ago, or at 2030-01-31T14:05:00Z.")
+    @Option(names = "--at", paramLabel = "TIME", description = "Explain an earlier decision: 10m for ten minutes ago, or a time such as 2030-01-31T14:05:00Z.")
     private @Nullable String at;
 
     public AutoscaleExplainCommand(CommandContext context) {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code swarm autoscale simulate}. */
-@Command(name = "simulate", description = "Replay a trace under a spec, under HPA, KEDA and KPA, and at the best fixed size. Needs no swarm.")
+@Command(name = "simulate", description = "Replay a load trace and compare a spec's autoscaling with HPA, KEDA, KPA and the best fixed size. Needs no running swarm.")
 public final class AutoscaleSimulateCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -32,14 +32,14 @@ public final class AutoscaleSimulateCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Option(names = "--trace", required = true, paramLabel = "FILE", description = "CSV with the arrival and duration of each step, up to 16 MiB; - for standard input.")
     private String trace = "";
-    @Option(names = "--arrival", paramLabel = "COLUMN", description = "The column with the arrivals, by name or number.")
+    @Option(names = "--arrival", paramLabel = "COLUMN", description = "The column with the arrival times, by name or number.")
     private @Nullable String arrival;
     @Option(names = "--duration", paramLabel = "COLUMN", description = "The column with the durations, by name or number.")
     private @Nullable String duration;
     @Mixin
     private FileOptions files = new FileOptions();
     @Option(names = {"-f",
-        "--filename"}, paramLabel = "FILE", description = "A SwarmCluster. Default: one with prediction and 3 to 100 agents.")
+        "--filename"}, paramLabel = "FILE", description = "File with the SwarmCluster to simulate. Default: one with prediction and 3 to 100 agents.")
     private @Nullable String file;
     @Option(names = "--delay", paramLabel = "DURATION", description = "How long an agent takes to start. Default: 20s.")
     private String delay = "20s";

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code swarm autoscale trace}. */
-@Command(name = "trace", description = "Print the arrival and duration of the last steps, as CSV.")
+@Command(name = "trace", description = "Print the arrival time and duration of the most recent steps, as CSV.")
 public final class AutoscaleTraceCommand implements Callable<Integer> {
     private final CommandContext context;
 

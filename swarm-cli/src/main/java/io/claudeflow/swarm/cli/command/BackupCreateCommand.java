@@ -18,8 +18,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code swarm backup create}. */
-@Command(name = "create", description = {"Make a backup now, wait until it is stored and checked, and print its id.",
-    "It is never pruned. The exit code is 1 if it has failed or lacks a part."})
+@Command(name = "create", description = {"Create a backup, wait until it is stored and verified, and print its id.",
+    "This backup is never pruned. The exit code is 1 if the backup fails or is incomplete."})
 public final class BackupCreateCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -70,7 +70,7 @@ public final class BackupCreateCommand implements Callable<Integer> {
             }
         }
         throw new SwarmException(ErrorCode.INDETERMINATE, "there is no backup after " + Durations.format(timeout)
-                + "; it is still wanted, see: swarm backup list");
+                + "; it is still pending, see: swarm backup list");
     }
 
     private static String obstacle(KubeObject cluster) {

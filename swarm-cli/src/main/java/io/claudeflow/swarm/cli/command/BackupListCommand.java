@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 
 /** {@code swarm backup list}. */
 @Command(name = "list", description = {
-    "List the newest backups of this namespace and name, also those of earlier SwarmClusters.",
+    "List the newest backups for this namespace and cluster name, including those of earlier SwarmClusters.",
     "To start a new swarm from one, put its id into spec.hiveMind.restoreFrom."})
 public final class BackupListCommand implements Callable<Integer> {
     private final CommandContext context;

@@ -3,5 +3,5 @@ package io.claudeflow.swarm.cli.command;
 import picocli.CommandLine.Command;
 
 /** {@code swarm decision}, the parent of the decision commands. */
-@Command(name = "decision", description = "Let the agents of a swarm decide, and see how and why they did.")
+@Command(name = "decision", description = "Put questions to a vote of the agents, and inspect the votes and outcomes.")
 public final class DecisionCommand extends CommandGroup {}

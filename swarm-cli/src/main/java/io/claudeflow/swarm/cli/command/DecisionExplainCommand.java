@@ -10,14 +10,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm decision explain}. */
-@Command(name = "explain", description = "Say why a decision came out as it did: the rules, the count, and who voted how and why.")
+@Command(name = "explain", description = "Explain the outcome of a decision: the rules, the tally, and each agent's vote and reason.")
 public final class DecisionExplainCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Parameters(paramLabel = "ID", description = "Of the decision.")
+    @Parameters(paramLabel = "ID", description = "The id of the decision.")
     private String id = "";
 
     public DecisionExplainCommand(CommandContext context) {

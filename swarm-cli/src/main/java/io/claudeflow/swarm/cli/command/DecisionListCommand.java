@@ -15,14 +15,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code swarm decision list}. */
-@Command(name = "list", aliases = "ls", description = "List decisions, the last ones first.")
+@Command(name = "list", aliases = "ls", description = "List decisions, newest first.")
 public final class DecisionListCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Option(names = "--state", paramLabel = "STATE", description = "Only those that are Scheduled, Open, Provisional or Closed.")
+    @Option(names = "--state", paramLabel = "STATE", description = "List only decisions in this state: Scheduled, Open, Provisional or Closed.")
     private @Nullable String state;
 
     public DecisionListCommand(CommandContext context) {

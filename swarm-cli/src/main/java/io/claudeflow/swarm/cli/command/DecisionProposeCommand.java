@@ -13,9 +13,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm decision propose}. */
-@Command(name = "propose", description = {"Ask the agents of a swarm something, and print the decision's id.",
-    "With --wait it shows who has voted on standard error and prints what was decided on standard output; it exits with 0 "
-            + "when something was approved or selected, with 1 when not.",
+@Command(name = "propose", description = {"Put a question to a vote of the agents, and print the decision's id.",
+    "With --wait it prints who has voted to standard error and the outcome to standard output. It exits with 0 "
+            + "if the proposal was approved or an option was selected, and with 1 otherwise.",
     "For example: swarm decision propose 'Deploy?' --set mode=unanimous --wait"})
 public final class DecisionProposeCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -23,14 +23,14 @@ public final class DecisionProposeCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Parameters(paramLabel = "QUESTION", description = "What is to be decided.")
+    @Parameters(paramLabel = "QUESTION", description = "The question to decide.")
     private String question = "";
-    @Option(names = "--option", paramLabel = "NAME", description = "What may be chosen; at least two. Without any it is yes ('for') or no ('against').")
+    @Option(names = "--option", paramLabel = "NAME", description = "An option to vote for; give at least two. Without options, the vote is yes ('for') or no ('against').")
     private List<String> options = List.of();
-    @Option(names = "--set", paramLabel = "FIELD=VALUE", description = "How to decide: a field of the cluster's spec.consensus, for example mode=queen, threshold=0.75, "
-            + "deadline=30s or voters.max=5; may be repeated. Default: as the cluster says.")
+    @Option(names = "--set", paramLabel = "FIELD=VALUE", description = "Override a field of the cluster's spec.consensus, for example mode=queen, threshold=0.75, "
+            + "deadline=30s or voters.max=5; may be repeated. Default: the cluster's settings.")
     private Map<String, String> rules = Map.of();
-    @Option(names = {"-w", "--wait"}, description = "Wait until it is decided.")
+    @Option(names = {"-w", "--wait"}, description = "Wait for the outcome.")
     private boolean wait;
 
     public DecisionProposeCommand(CommandContext context) {

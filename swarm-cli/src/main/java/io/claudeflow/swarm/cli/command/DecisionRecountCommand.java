@@ -18,9 +18,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm decision recount}. */
-@Command(name = "recount", description = {"Count a decision's ballots again, here, and compare.",
-    "It exits with 1 when a ballot is missing or was changed, or when the count is another one.",
-    "For example, with nobody to ask: swarm decision recount ID --export > vote.json, and later swarm decision recount -f "
+@Command(name = "recount", description = {"Recount a decision's ballots locally, and compare with the recorded tally.",
+    "Exits with 1 if a ballot is missing or was changed, or if the tally differs.",
+    "For example, to recount offline: swarm decision recount ID --export > vote.json, and later swarm decision recount -f "
             + "vote.json"})
 public final class DecisionRecountCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -28,9 +28,9 @@ public final class DecisionRecountCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Parameters(arity = "0..1", paramLabel = "ID", description = "Of the decision.")
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "The id of the decision.")
     private @Nullable String id;
-    @Option(names = {"-f", "--filename"}, paramLabel = "FILE", description = "What --export printed.")
+    @Option(names = {"-f", "--filename"}, paramLabel = "FILE", description = "Recount from a file with the output of --export.")
     private @Nullable Path file;
     @Option(names = "--export", description = "Print everything that a recount needs, instead of counting.")
     private boolean export;

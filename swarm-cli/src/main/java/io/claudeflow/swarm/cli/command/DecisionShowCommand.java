@@ -11,14 +11,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm decision show}. */
-@Command(name = "show", description = "Show a decision as it stands: who may vote, who has, and what it came to.")
+@Command(name = "show", description = "Show the current state of a decision: who may vote, who has voted, and the outcome.")
 public final class DecisionShowCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Parameters(paramLabel = "ID", description = "Of the decision.")
+    @Parameters(paramLabel = "ID", description = "The id of the decision.")
     private String id = "";
     @Option(names = {"-o",
         "--output"}, paramLabel = "FORMAT", defaultValue = "text", description = "text or json. Default: text.")

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code swarm decision vote}. */
 @Command(name = "vote", description = {
-    "Vote in the name of an agent, and print the ballot's receipt: its place among all and its hash.",
+    "Vote on behalf of an agent, and print the ballot's receipt: its position among the ballots and its hash.",
     "For example: swarm decision vote ID for --agent researcher-0 --reason 'the tests are green'"})
 public final class DecisionVoteCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -20,13 +20,13 @@ public final class DecisionVoteCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Parameters(index = "0", paramLabel = "ID", description = "Of the decision.")
+    @Parameters(index = "0", paramLabel = "ID", description = "The id of the decision.")
     private String id = "";
-    @Parameters(index = "1", paramLabel = "CHOICE", description = "for, against, an option's name, abstain, or several in order: 'b > a > c'.")
+    @Parameters(index = "1", paramLabel = "CHOICE", description = "The vote: for, against, an option's name, abstain, or a ranking such as 'b > a > c'.")
     private String choice = "";
-    @Option(names = "--agent", paramLabel = "NAME", required = true, description = "Who votes.")
+    @Option(names = "--agent", paramLabel = "NAME", required = true, description = "The agent that casts the vote.")
     private String agent = "";
-    @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Why; others read it once it is decided.")
+    @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "The reason for the vote. Others can read it once the decision is made.")
     private String reason = "";
 
     public DecisionVoteCommand(CommandContext context) {

@@ -8,15 +8,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm decision watch}. */
-@Command(name = "watch", description = {"Follow a decision to its end, and print what was decided.",
-    "Exits with 0 when something was approved or selected, with 1 when not."})
+@Command(name = "watch", description = {"Follow a decision until it ends, and print the outcome.",
+    "Exits with 0 if the proposal was approved or an option was selected, and with 1 otherwise."})
 public final class DecisionWatchCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Parameters(paramLabel = "ID", description = "Of the decision.")
+    @Parameters(paramLabel = "ID", description = "The id of the decision.")
     private String id = "";
 
     public DecisionWatchCommand(CommandContext context) {

@@ -28,18 +28,18 @@ public final class DeleteCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
-    @Parameters(arity = "0..*", paramLabel = "WHAT", description = "type name…, or type/name….")
+    @Parameters(arity = "0..*", paramLabel = "WHAT", description = "The resources to delete, as 'type name…' or 'type/name…'.")
     private List<String> words = List.of();
     @Option(names = {"-f",
-        "--filename"}, arity = "1..*", paramLabel = "FILE", description = "Delete what these files name instead.")
+        "--filename"}, arity = "1..*", paramLabel = "FILE", description = "Delete the resources defined in these files instead.")
     private List<String> files = List.of();
-    @Option(names = {"-l", "--selector"}, paramLabel = "LABELS", description = "Delete those with these labels.")
+    @Option(names = {"-l", "--selector"}, paramLabel = "LABELS", description = "Delete the resources with these labels.")
     private @Nullable String selector;
-    @Option(names = "--all", description = "Delete all of the type in the namespace.")
+    @Option(names = "--all", description = "Delete all resources of the given type in the namespace.")
     private boolean all;
-    @Option(names = "--no-wait", description = "Do not wait until they are gone.")
+    @Option(names = "--no-wait", description = "Do not wait until the resources are gone.")
     private boolean noWait;
-    @Option(names = "--ignore-not-found", description = "What is not there is no failure.")
+    @Option(names = "--ignore-not-found", description = "Do not fail if a resource does not exist.")
     private boolean ignoreMissing;
     @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "2m", description = "How long to wait. Default: 2m.", converter = DurationConverter.class)
     private Duration timeout = Duration.ofMinutes(2);

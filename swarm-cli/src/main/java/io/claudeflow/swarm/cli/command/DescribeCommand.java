@@ -11,14 +11,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm describe}. */
-@Command(name = "describe", description = "Show one object whole: spec, status, conditions and Events.")
+@Command(name = "describe", description = "Show the details of a resource: spec, status, conditions and Events.")
 public final class DescribeCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
-    @Parameters(arity = "1..*", paramLabel = "WHAT", description = "type/name, or type name….")
+    @Parameters(arity = "1..*", paramLabel = "WHAT", description = "The resources to show, as 'type/name' or 'type name…'.")
     private List<String> words = List.of();
 
     public DescribeCommand(CommandContext context) {

@@ -10,14 +10,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code swarm down}. */
-@Command(name = "down", description = "End a local swarm that runs; its state is kept for the next 'swarm up'.")
+@Command(name = "down", description = "Stop a running local swarm. Its state is kept for the next 'swarm up'.")
 public final class DownCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
     private SwarmOptions swarm = new SwarmOptions();
-    @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "30s", description = "How long it may take before it is killed. Default: 30s.", converter = DurationConverter.class)
+    @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "30s", description = "How long to wait for the swarm to stop before killing it. Default: 30s.", converter = DurationConverter.class)
     private Duration timeout = Duration.ofSeconds(30);
 
     public DownCommand(CommandContext context) {

@@ -9,15 +9,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm endpoint}. */
-@Command(name = "endpoint", description = {"Print the URL of one of the swarm's HTTP APIs, as it is reached from here.",
-    "On a cluster it is a Service's name, which pods can reach. Other commands of swarm reach it from everywhere."})
+@Command(name = "endpoint", description = {"Print the URL at which this machine reaches one of the swarm's HTTP APIs.",
+    "On a cluster the URL has the name of a Service, which pods can reach. The other swarm commands reach the API from anywhere."})
 public final class EndpointCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Parameters(index = "0", arity = "0..1", paramLabel = "SERVICE", defaultValue = "hivemind", description = "Which one: hivemind, which serves /v1/tasks, memory, neural or autoscaler. Default: hivemind.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "SERVICE", defaultValue = "hivemind", description = "The service: hivemind (which serves /v1/tasks), memory, neural or autoscaler. Default: hivemind.")
     private String service = "hivemind";
 
     public EndpointCommand(CommandContext context) {

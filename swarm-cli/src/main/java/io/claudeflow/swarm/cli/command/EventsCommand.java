@@ -39,23 +39,23 @@ public final class EventsCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Option(names = {"-f", "--follow"}, description = "Go on printing new events.")
+    @Option(names = {"-f", "--follow"}, description = "Keep printing new events.")
     private boolean follow;
 
     @Option(names = "--since", paramLabel = "TIME", converter = DurationConverter.class, description = "How far to go back, up to 1h. Default: 1h, and 0s with --follow.")
     private @Nullable Duration since;
 
-    @Option(names = "--type", paramLabel = "TYPES", description = "Only these, for example task or task.failed,agent.")
+    @Option(names = "--type", paramLabel = "TYPES", description = "Show only events of these types, for example task or task.failed,agent.")
     private @Nullable String types;
 
-    @Option(names = "--subject", paramLabel = "NAME", description = "Only those of the task, agent or decision with this name or UID.")
+    @Option(names = "--subject", paramLabel = "NAME", description = "Show only events of the task, agent or decision with this name or UID.")
     private @Nullable String subject;
 
     @Option(names = {"-o",
         "--output"}, paramLabel = "FORMAT", description = "text, or json for a CloudEvent on each line. Default: text.")
     private Format output = Format.text;
 
-    @Option(names = "--agent", paramLabel = "NAME", description = "Show what this agent may see. Default: what a person may see.")
+    @Option(names = "--agent", paramLabel = "NAME", description = "Show the events that this agent may see. Default: those that a human user may see.")
     private @Nullable String agent;
 
     /** Output formats, spelled as on the command line. */

@@ -26,9 +26,9 @@ import picocli.CommandLine.Option;
 final class FileOptions {
     private static final int LARGEST = 16 << 20;
 
-    @Option(names = "--decimal", paramLabel = "point|comma", description = "The decimal separator, if the file leaves it open.")
+    @Option(names = "--decimal", paramLabel = "point|comma", description = "The decimal separator, if the file is ambiguous.")
     private @Nullable String decimal;
-    @Option(names = "--dates", paramLabel = "dmy|mdy", description = "The order in dates such as 01/02/2030, if the file leaves it open.")
+    @Option(names = "--dates", paramLabel = "dmy|mdy", description = "The order of day and month in dates such as 01/02/2030, if the file is ambiguous.")
     private @Nullable String dates;
 
     /** Reads a table, or for {@code -} standard input. Throws Invalid. */

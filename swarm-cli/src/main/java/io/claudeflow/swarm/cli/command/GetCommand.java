@@ -14,24 +14,24 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm get}. */
-@Command(name = "get", description = "List resources of any kind, as kubectl prints them; -w goes on with every change.")
+@Command(name = "get", description = "List resources of any kind in kubectl's format; -w watches for changes.")
 public final class GetCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
-    @Parameters(arity = "1..*", paramLabel = "WHAT", description = "A type (swarmclusters or swc, pods, …), several (swc,swa), 'swarm' for all four kinds; then names; or type/name.")
+    @Parameters(arity = "1..*", paramLabel = "WHAT", description = "A resource type (swarmclusters or swc, pods, …), several types (swc,swa) or 'swarm' for all four swarm kinds, optionally followed by names. Also accepts type/name.")
     private List<String> words = List.of();
-    @Option(names = {"-w", "--watch"}, description = "Go on with every change, until Ctrl-C.")
+    @Option(names = {"-w", "--watch"}, description = "Keep printing changes until Ctrl-C.")
     private boolean watch;
     @Option(names = {"-o",
         "--output"}, paramLabel = "FORMAT", defaultValue = "table", converter = OutputConverter.class, description = "${COMPLETION-CANDIDATES}. Default: table.")
     private Output output = Output.TABLE;
-    @Option(names = {"-A", "--all-namespaces"}, description = "Of all namespaces.")
+    @Option(names = {"-A", "--all-namespaces"}, description = "List across all namespaces.")
     private boolean allNamespaces;
     @Option(names = {"-l",
-        "--selector"}, paramLabel = "LABELS", description = "Only those with these labels: a=b,c!=d.")
+        "--selector"}, paramLabel = "LABELS", description = "List only resources with these labels, for example a=b,c!=d.")
     private @Nullable String selector;
 
     public GetCommand(CommandContext context) {

@@ -19,9 +19,9 @@ public final class KnowledgeAddCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Parameters(arity = "1..*", paramLabel = "TEXT", description = "What you know, at most 4 KiB.")
+    @Parameters(arity = "1..*", paramLabel = "TEXT", description = "The text of the finding, at most 4 KiB.")
     private List<String> words = new ArrayList<>();
-    @Option(names = "--based-on", paramLabel = "ID", description = "A finding from which it follows. May be repeated.")
+    @Option(names = "--based-on", paramLabel = "ID", description = "The id of a finding that this one is based on; may be repeated.")
     private List<String> bases = new ArrayList<>();
 
     public KnowledgeAddCommand(CommandContext context) {

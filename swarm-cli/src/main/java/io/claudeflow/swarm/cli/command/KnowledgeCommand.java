@@ -3,5 +3,5 @@ package io.claudeflow.swarm.cli.command;
 import picocli.CommandLine.Command;
 
 /** {@code swarm knowledge}, the parent of its commands. */
-@Command(name = "knowledge", description = "Read and review what the agents of a swarm have found out.")
+@Command(name = "knowledge", description = "Read and review the findings that the agents of a swarm have shared.")
 public final class KnowledgeCommand extends CommandGroup {}

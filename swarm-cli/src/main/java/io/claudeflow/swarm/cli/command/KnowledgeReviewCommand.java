@@ -20,7 +20,7 @@ public abstract sealed class KnowledgeReviewCommand implements Callable<Integer>
     private ServiceOptions where = new ServiceOptions();
     @Parameters(index = "0", paramLabel = "ID", description = "The id of a finding.")
     private String id = "";
-    @Parameters(index = "1..*", paramLabel = "REASON", description = "Why.")
+    @Parameters(index = "1..*", paramLabel = "REASON", description = "The reason.")
     private List<String> reason = new ArrayList<>();
 
     private KnowledgeReviewCommand(CommandContext context, String verb) {
@@ -37,21 +37,21 @@ public abstract sealed class KnowledgeReviewCommand implements Callable<Integer>
         }
     }
 
-    @Command(name = "confirm", description = "Say that a finding is right. This outweighs the reviews of agents.")
+    @Command(name = "confirm", description = "Mark a finding as correct. This outweighs the reviews of agents.")
     public static final class Confirm extends KnowledgeReviewCommand {
         public Confirm(CommandContext context) {
             super(context, "confirm");
         }
     }
 
-    @Command(name = "dispute", description = "Say that a finding is wrong, and why. This outweighs the reviews of agents.")
+    @Command(name = "dispute", description = "Mark a finding as wrong, and give a reason. This outweighs the reviews of agents.")
     public static final class Dispute extends KnowledgeReviewCommand {
         public Dispute(CommandContext context) {
             super(context, "dispute");
         }
     }
 
-    @Command(name = "retract", description = "Take a finding back for good. It is no longer recalled.")
+    @Command(name = "retract", description = "Withdraw a finding permanently. Agents no longer recall it.")
     public static final class Retract extends KnowledgeReviewCommand {
         public Retract(CommandContext context) {
             super(context, "retract");

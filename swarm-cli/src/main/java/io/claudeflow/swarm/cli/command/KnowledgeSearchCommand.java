@@ -24,11 +24,11 @@ public final class KnowledgeSearchCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Parameters(arity = "0..*", paramLabel = "WORDS", description = "What to look for.")
+    @Parameters(arity = "0..*", paramLabel = "WORDS", description = "The words to search for.")
     private List<String> words = new ArrayList<>();
-    @Option(names = "--limit", paramLabel = "N", description = "How many, at most 100. Default: 10.")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results, up to 100. Default: 10.")
     private int limit = 10;
-    @Option(names = "--lessons", description = "Only lessons. The words are compared with their failures.")
+    @Option(names = "--lessons", description = "Search only lessons. The words are compared with the failure that each lesson was learned from.")
     private boolean lessons;
 
     public KnowledgeSearchCommand(CommandContext context) {

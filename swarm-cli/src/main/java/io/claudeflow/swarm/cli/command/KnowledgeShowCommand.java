@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm knowledge show}. */
-@Command(name = "show", description = "Show a finding with its bases and reviews.")
+@Command(name = "show", description = "Show a finding, the findings it is based on, and its reviews.")
 public final class KnowledgeShowCommand implements Callable<Integer> {
     private final CommandContext context;
 

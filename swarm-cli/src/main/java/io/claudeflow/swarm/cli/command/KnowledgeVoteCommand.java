@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code swarm knowledge vote}. */
 @Command(name = "vote", description = {"Let the agents vote on a finding, and print the id of the decision.",
-    "Approved confirms the finding, and Rejected disputes it."})
+    "The outcome Approved confirms the finding, and Rejected disputes it."})
 public final class KnowledgeVoteCommand implements Callable<Integer> {
     private final CommandContext context;
 

@@ -28,20 +28,20 @@ public final class LogsCommand implements Callable<Integer> {
     private NamespaceOptions where = new NamespaceOptions();
     @Parameters(arity = "0..1", paramLabel = "WHAT", description = "POD, deployment/NAME, statefulset/NAME, swarmagent/NAME, swarmcluster/NAME or swarmtask/NAME.")
     private @Nullable String what;
-    @Option(names = {"-l", "--selector"}, paramLabel = "LABELS", description = "Of all pods with these labels instead.")
+    @Option(names = {"-l", "--selector"}, paramLabel = "LABELS", description = "Print the logs of all pods with these labels instead.")
     private @Nullable String selector;
-    @Option(names = {"-f", "--follow"}, description = "Go on with what is written, until Ctrl-C.")
+    @Option(names = {"-f", "--follow"}, description = "Keep printing new lines until Ctrl-C.")
     private boolean follow;
-    @Option(names = "--tail", paramLabel = "N", defaultValue = "-1", description = "Only the last N lines.")
+    @Option(names = "--tail", paramLabel = "N", defaultValue = "-1", description = "Print only the last N lines.")
     private int tail = -1;
-    @Option(names = "--since", paramLabel = "TIME", description = "Nothing older, for example 5m.", converter = DurationConverter.class)
+    @Option(names = "--since", paramLabel = "TIME", description = "Print only lines newer than this, for example 5m.", converter = DurationConverter.class)
     private @Nullable Duration since;
-    @Option(names = {"-p", "--previous"}, description = "Of the container before its last restart.")
+    @Option(names = {"-p", "--previous"}, description = "Print the container's logs from before its last restart.")
     private boolean previous;
-    @Option(names = "--timestamps", description = "Each line behind the time at which it was written.")
+    @Option(names = "--timestamps", description = "Prefix each line with the time at which it was written.")
     private boolean timestamps;
     @Option(names = {"-c",
-        "--container"}, paramLabel = "NAME", description = "Container of the pod. Default: as kubectl, mostly its first.")
+        "--container"}, paramLabel = "NAME", description = "The container whose logs to print. Default: the one kubectl would choose, usually the first.")
     private @Nullable String container;
 
     public LogsCommand(CommandContext context) {
@@ -53,7 +53,7 @@ public final class LogsCommand implements Callable<Integer> {
         var named = what;
         if ((named == null) == (selector == null)) {
             throw new SwarmException(ErrorCode.INVALID,
-                    "name either a pod (swarm logs POD), what made it (swarm logs deployment/NAME), or -l LABELS");
+                    "name either a pod (swarm logs POD), its workload (swarm logs deployment/NAME), or -l LABELS");
         }
         var request = new LogRequest(follow, tail, since, null, previous, timestamps, container);
         try (var api = where.server.open(context)) {

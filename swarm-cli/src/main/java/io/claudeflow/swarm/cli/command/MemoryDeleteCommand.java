@@ -17,9 +17,9 @@ public final class MemoryDeleteCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Parameters(paramLabel = "NAMESPACE/KEY", description = "Of the entry.")
+    @Parameters(paramLabel = "NAMESPACE/KEY", description = "The namespace and key of the entry.")
     private String key = "";
-    @Option(names = "--agent", paramLabel = "NAME", description = "In whose name. Default: a person's, who may delete all.")
+    @Option(names = "--agent", paramLabel = "NAME", description = "Act as this agent. Default: act as a human user, who may delete all entries.")
     private @Nullable String agent;
 
     public MemoryDeleteCommand(CommandContext context) {

@@ -8,13 +8,13 @@ import picocli.CommandLine.Parameters;
 
 /** Options that select entries of the shared memory. */
 final class MemoryFilterOptions {
-    @Parameters(index = "0", paramLabel = "NAMESPACE[/PREFIX]", description = "Of the entries; PREFIX is what their keys begin with.")
+    @Parameters(index = "0", paramLabel = "NAMESPACE[/PREFIX]", description = "The namespace of the entries, and optionally a prefix of their keys.")
     private String place = "";
-    @Option(names = "--type", paramLabel = "TYPE", description = "Only those of this type.")
+    @Option(names = "--type", paramLabel = "TYPE", description = "Include only entries of this type.")
     private @Nullable String type;
-    @Option(names = "--tag", paramLabel = "WORD", description = "Only those with this tag.")
+    @Option(names = "--tag", paramLabel = "WORD", description = "Include only entries with this tag.")
     private @Nullable String tag;
-    @Option(names = "--owner", paramLabel = "NAME", description = "Only those that this agent wrote first.")
+    @Option(names = "--owner", paramLabel = "NAME", description = "Include only entries that this agent created.")
     private @Nullable String owner;
 
     String namespace() {

@@ -10,16 +10,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm memory get}. */
-@Command(name = "get", description = "Print a value, as it is.")
+@Command(name = "get", description = "Print the value of an entry exactly as it is stored.")
 public final class MemoryGetCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Parameters(paramLabel = "NAMESPACE/KEY", description = "Of the entry; a key may hold slashes.")
+    @Parameters(paramLabel = "NAMESPACE/KEY", description = "The namespace and key of the entry. A key may contain slashes.")
     private String key = "";
-    @Option(names = "--agent", paramLabel = "NAME", description = "In whose name. Default: a person's, who may read all.")
+    @Option(names = "--agent", paramLabel = "NAME", description = "Act as this agent. Default: act as a human user, who may read all entries.")
     private @Nullable String agent;
 
     public MemoryGetCommand(CommandContext context) {

@@ -26,7 +26,7 @@ public final class MemoryListCommand implements Callable<Integer> {
     private ServiceOptions where = new ServiceOptions();
     @Mixin
     private MemoryFilterOptions which = new MemoryFilterOptions();
-    @Option(names = "--agent", paramLabel = "NAME", description = "In whose name. Default: a person's, who may read all.")
+    @Option(names = "--agent", paramLabel = "NAME", description = "Act as this agent. Default: act as a human user, who may read all entries.")
     private @Nullable String agent;
 
     public MemoryListCommand(CommandContext context) {

@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm memory put}. */
-@Command(name = "put", description = {"Write a value: JSON when it parses, else text or bytes.",
-    "What an option does not say stays as it was.",
+@Command(name = "put", description = {"Write an entry: as JSON if the value is valid JSON, else as text or bytes.",
+    "Settings whose options you omit keep their current values.",
     "For example: swarm memory put research/findings/2026 '{\"papers\": 12}' --ttl 24h"})
 public final class MemoryPutCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -25,21 +25,21 @@ public final class MemoryPutCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Parameters(index = "0", paramLabel = "NAMESPACE/KEY", description = "Of the entry; a key may hold slashes.")
+    @Parameters(index = "0", paramLabel = "NAMESPACE/KEY", description = "The namespace and key of the entry. A key may contain slashes.")
     private String key = "";
-    @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "Default: what --file has.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The value to write. Default: the content of --file.")
     private @Nullable String value;
-    @Option(names = {"-f", "--file"}, paramLabel = "FILE", description = "Has the value; - for standard input.")
+    @Option(names = {"-f", "--file"}, paramLabel = "FILE", description = "Read the value from this file; - for standard input.")
     private @Nullable String file;
-    @Option(names = "--ttl", paramLabel = "TIME", description = "How long it is kept from now on, for example 24h; 0: for ever.")
+    @Option(names = "--ttl", paramLabel = "TIME", description = "How long to keep the entry from now on, for example 24h; 0 keeps it forever.")
     private @Nullable String ttl;
-    @Option(names = "--type", paramLabel = "TYPE", description = "What kind of entry it is, in a word of yours.")
+    @Option(names = "--type", paramLabel = "TYPE", description = "The type of the entry, a word of your choice.")
     private @Nullable String type;
-    @Option(names = "--tag", paramLabel = "WORD", description = "Describes it; may be repeated.")
+    @Option(names = "--tag", paramLabel = "WORD", description = "A tag for the entry; may be repeated.")
     private List<String> tags = List.of();
-    @Option(names = "--share-with", paramLabel = "AGENT", description = "May read and write it; may be repeated. Without any, all agents may read it.")
+    @Option(names = "--share-with", paramLabel = "AGENT", description = "An agent that may read and write the entry; may be repeated. Default: all agents may read it.")
     private List<String> sharedWith = List.of();
-    @Option(names = "--agent", paramLabel = "NAME", description = "In whose name. Default: a person's, who may write all.")
+    @Option(names = "--agent", paramLabel = "NAME", description = "Act as this agent. Default: act as a human user, who may write all entries.")
     private @Nullable String agent;
 
     public MemoryPutCommand(CommandContext context) {
@@ -77,7 +77,7 @@ public final class MemoryPutCommand implements Callable<Integer> {
             return value.getBytes(StandardCharsets.UTF_8);
         }
         if (file == null || value != null) {
-            throw new SwarmException(ErrorCode.INVALID, "say the value, or --file FILE, and not both");
+            throw new SwarmException(ErrorCode.INVALID, "give either a VALUE or --file FILE, not both");
         }
         // The gateway knows the limit.
         return context.read(file, Integer.MAX_VALUE);

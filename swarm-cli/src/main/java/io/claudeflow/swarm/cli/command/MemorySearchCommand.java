@@ -32,13 +32,13 @@ public final class MemorySearchCommand implements Callable<Integer> {
     @Mixin
     private MemoryFilterOptions which = new MemoryFilterOptions();
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "WORDS", description = "What to look for.")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "WORDS", description = "The words to search for.")
     private List<String> words = new ArrayList<>();
 
-    @Option(names = "--limit", paramLabel = "N", description = "How many. Default: 10.")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results. Default: 10.")
     private int limit = 10;
 
-    @Option(names = "--agent", paramLabel = "NAME", description = "In whose name. Default: a person's, who may read all.")
+    @Option(names = "--agent", paramLabel = "NAME", description = "Act as this agent. Default: act as a human user, who may read all entries.")
     private @Nullable String agent;
 
     public MemorySearchCommand(CommandContext context) {

@@ -14,8 +14,8 @@ import picocli.CommandLine.Option;
 
 /** {@code swarm memory watch}. */
 @Command(name = "watch", description = {
-    "Print the entries that there are, and then a line whenever one is written, deleted or expires.",
-    "Goes on when the connection is lost; when it has missed something, it prints what there is again.",
+    "Print the existing entries, and then a line whenever one is written, is deleted or expires.",
+    "Reconnects when the connection is lost. If it has missed changes, it prints the existing entries again.",
     "For example, to wait for an entry: swarm memory watch team/plan --events 1"})
 public final class MemoryWatchCommand implements Callable<Integer> {
     private static final long PAUSE_MS = 1_000;
@@ -27,9 +27,9 @@ public final class MemoryWatchCommand implements Callable<Integer> {
     private ServiceOptions where = new ServiceOptions();
     @Mixin
     private MemoryFilterOptions which = new MemoryFilterOptions();
-    @Option(names = "--events", paramLabel = "N", description = "End after so many. Default: never.")
+    @Option(names = "--events", paramLabel = "N", description = "Exit after this many events. Default: no limit.")
     private int events = Integer.MAX_VALUE;
-    @Option(names = "--agent", paramLabel = "NAME", description = "In whose name. Default: a person's, who may read all.")
+    @Option(names = "--agent", paramLabel = "NAME", description = "Act as this agent. Default: act as a human user, who may read all entries.")
     private @Nullable String agent;
     private String last = MemoryClient.BEGINNING;
 

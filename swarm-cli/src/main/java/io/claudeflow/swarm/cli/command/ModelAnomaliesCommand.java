@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code swarm model anomalies}. */
-@Command(name = "anomalies", description = "List the unusual values of the series in a file, and its season and change points.")
+@Command(name = "anomalies", description = "List the anomalies, the seasonality and the change points of the time series in a file.")
 public final class ModelAnomaliesCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin

@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm model delete}. */
-@Command(name = "delete", description = "Delete all versions of a model. One that a spec names is fetched anew.")
+@Command(name = "delete", description = "Delete all versions of a model. A model that is listed in a spec is then fetched again.")
 public final class ModelDeleteCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -18,7 +18,7 @@ public final class ModelDeleteCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Parameters(index = "0", paramLabel = "MODEL", description = "Its name.")
+    @Parameters(index = "0", paramLabel = "MODEL", description = "The name of the model.")
     private String model = "";
 
     public ModelDeleteCommand(CommandContext context) {

@@ -22,7 +22,7 @@ public final class ModelForecastCommand implements Callable<Integer> {
     private SeriesOptions input = new SeriesOptions();
     @Option(names = "--horizon", paramLabel = "N", description = "How many values to forecast. Default: 12.")
     private int horizon = 12;
-    @Option(names = "--season", paramLabel = "N", description = "The length of the season in steps; 1 for none. Default: it is detected.")
+    @Option(names = "--season", paramLabel = "N", description = "The length of the season in steps; 1 for none. Default: detected automatically.")
     private @Nullable Integer season;
 
     public ModelForecastCommand(CommandContext context) {

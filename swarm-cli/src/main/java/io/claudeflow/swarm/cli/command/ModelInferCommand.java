@@ -23,10 +23,10 @@ public final class ModelInferCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Parameters(index = "0", paramLabel = "MODEL", description = "Its name.")
+    @Parameters(index = "0", paramLabel = "MODEL", description = "The name of the model.")
     private String model = "";
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "CSV with rows of numbers, or JSON: the values of its only input, or a request of the Open Inference Protocol; - for standard input.")
+    @Parameters(index = "1", paramLabel = "FILE", description = "The input: CSV with rows of numbers, or JSON with the values of the model's only input or an Open Inference Protocol request; - for standard input.")
     private String file = "";
 
     @Mixin

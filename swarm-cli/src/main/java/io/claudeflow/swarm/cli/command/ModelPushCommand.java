@@ -22,16 +22,16 @@ public final class ModelPushCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Parameters(index = "0", paramLabel = "MODEL", description = "Its name.")
+    @Parameters(index = "0", paramLabel = "MODEL", description = "The name of the model.")
     private String model = "";
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "Up to 16 MiB; - for standard input.")
+    @Parameters(index = "1", paramLabel = "FILE", description = "The ONNX file, up to 16 MiB; - for standard input.")
     private String file = "";
 
-    @Option(names = "--type", paramLabel = "TYPE", description = "Of a new model: pattern-recognition, prediction, optimization or other. Default: other.")
+    @Option(names = "--type", paramLabel = "TYPE", description = "The type of a new model: pattern-recognition, prediction, optimization or other. Default: other.")
     private @Nullable String type;
 
-    @Option(names = "--percent", paramLabel = "N", description = "Its share of the requests. Default: 100.")
+    @Option(names = "--percent", paramLabel = "N", description = "The percentage of requests that the new version receives. Default: 100.")
     private int percent = 100;
 
     public ModelPushCommand(CommandContext context) {

@@ -21,10 +21,10 @@ public final class ModelRollbackCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Parameters(index = "0", paramLabel = "MODEL", description = "Its name.")
+    @Parameters(index = "0", paramLabel = "MODEL", description = "The name of the model.")
     private String model = "";
 
-    @Option(names = "--to", paramLabel = "VERSION", description = "Any version, also a later one. Default: the previous one.")
+    @Option(names = "--to", paramLabel = "VERSION", description = "The version to switch to, which may also be a later one. Default: the previous version.")
     private @Nullable String to;
 
     public ModelRollbackCommand(CommandContext context) {

@@ -19,7 +19,7 @@ public final class ModelShowCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Parameters(index = "0", paramLabel = "MODEL", description = "Its name.")
+    @Parameters(index = "0", paramLabel = "MODEL", description = "The name of the model.")
     private String model = "";
 
     public ModelShowCommand(CommandContext context) {

@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code swarm model train}. */
 @Command(name = "train", description = {
-    "Train a model, and wait. The new version serves only if it is better on held-out data.",
-    "Ctrl-C ends only the waiting. With nothing but MODEL, waits for the training under way."})
+    "Train a model and wait for the result. The new version is served only if it is better on held-out data.",
+    "Ctrl-C stops waiting, but the training continues. With only MODEL, waits for the training in progress."})
 public final class ModelTrainCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -35,7 +35,7 @@ public final class ModelTrainCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Parameters(index = "0", paramLabel = "MODEL", description = "Its name.")
+    @Parameters(index = "0", paramLabel = "MODEL", description = "The name of the model.")
     private String model = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "CSV with a series in each column, or JSON: a list of numbers, a list of such series, or a list of outcomes; - for standard input.")
@@ -45,22 +45,22 @@ public final class ModelTrainCommand implements Callable<Integer> {
     private FileOptions files = new FileOptions();
     @Option(names = "--column", paramLabel = "NAME", description = "Read only this column of a CSV.")
     private @Nullable String column;
-    @Option(names = "--metric", paramLabel = "NAME", description = "Train on the swarm's own queued, running or agents.")
+    @Option(names = "--metric", paramLabel = "NAME", description = "Train on one of the swarm's own metrics: queued, running or agents.")
     private @Nullable String metric;
 
-    @Option(names = "--window", paramLabel = "N", description = "Past values that it reads. Default: as now.")
+    @Option(names = "--window", paramLabel = "N", description = "The number of past values that the model reads. Default: unchanged.")
     private @Nullable Integer window;
 
-    @Option(names = "--horizon", paramLabel = "N", description = "Values that it forecasts at once. Default: as now.")
+    @Option(names = "--horizon", paramLabel = "N", description = "The number of values that the model forecasts at once. Default: unchanged.")
     private @Nullable Integer horizon;
 
-    @Option(names = "--epochs", paramLabel = "N", description = "Passes over the data; 0: ridge regression only. Default: 10.")
+    @Option(names = "--epochs", paramLabel = "N", description = "The number of passes over the data; 0 runs only ridge regression. Default: 10.")
     private @Nullable Integer epochs;
 
     @Option(names = "--pause", description = "Stop the training, and keep its last checkpoint.")
     private boolean pause;
 
-    @Option(names = "--resume", description = "Go on from the last checkpoint.")
+    @Option(names = "--resume", description = "Resume the training from the last checkpoint.")
     private boolean resume;
 
     public ModelTrainCommand(CommandContext context) {
@@ -72,7 +72,7 @@ public final class ModelTrainCommand implements Callable<Integer> {
         var request = request();
         if (Stream.of(pause, resume, !request.isEmpty()).filter(given -> given).count() > 1) {
             throw new SwarmException(ErrorCode.INVALID,
-                    "--pause and --resume go with neither each other nor data and its options");
+                    "use --pause or --resume alone, without training data or training options");
         }
         try (var neural = where.neural(context)) {
             if (pause || resume) {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 
 /** {@code swarm monitoring dashboards}. */
 @Command(name = "dashboards", description = {
-    "Print the Grafana dashboards, one JSON document after the other. They show any swarm, and need none to be running.",
+    "Print the Grafana dashboards as a sequence of JSON documents. They work for any swarm, and this command needs no running swarm.",
     "For example: swarm monitoring dashboards --to grafana/dashboards"})
 public final class MonitoringDashboardsCommand implements Callable<Integer> {
     private final CommandContext context;

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 /** {@code swarm monitoring rules}. */
 @Command(name = "rules", description = {
     "Print a Prometheus rule file with the default alerts of a swarm and those of its spec.monitoring.alertRules.",
-    "A rule that is not valid is left out and named, and the exit code is 1."})
+    "An invalid rule is skipped and reported, and the exit code is 1."})
 public final class MonitoringRulesCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -25,7 +25,7 @@ public final class MonitoringRulesCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Option(names = "--runbook-url", paramLabel = "URL", description = "Where docs/alerts.md can be read; each alert links to it.")
+    @Option(names = "--runbook-url", paramLabel = "URL", description = "The URL of docs/alerts.md; each alert links to it.")
     private String runbooks = MonitoringSettings.RUNBOOKS;
 
     public MonitoringRulesCommand(CommandContext context) {

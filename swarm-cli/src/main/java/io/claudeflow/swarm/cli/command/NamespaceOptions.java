@@ -11,7 +11,7 @@ final class NamespaceOptions {
     ServerOptions server = new ServerOptions();
 
     @Option(names = {"-n",
-        "--namespace"}, paramLabel = "NAMESPACE", description = "Namespace. Default: the kubeconfig's, else default.")
+        "--namespace"}, paramLabel = "NAMESPACE", description = "The Kubernetes namespace. Default: the one in the kubeconfig, otherwise 'default'.")
     @Nullable
     String namespace;
 

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm scale}. */
-@Command(name = "scale", description = "Set how many agents a SwarmCluster has (or how many pods a Deployment or StatefulSet).")
+@Command(name = "scale", description = "Set the number of agents of a SwarmCluster, or the number of pods of a Deployment or StatefulSet.")
 public final class ScaleCommand implements Callable<Integer> {
     private static final String MERGE_PATCH = "application/merge-patch+json";
 
@@ -24,9 +24,9 @@ public final class ScaleCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
-    @Parameters(arity = "1..2", paramLabel = "WHAT", description = "type/name, for example swarmcluster/research-swarm.")
+    @Parameters(arity = "1..2", paramLabel = "WHAT", description = "The resource to scale, as type/name, for example swarmcluster/research-swarm.")
     private List<String> words = List.of();
-    @Option(names = "--replicas", required = true, paramLabel = "N", description = "How many.")
+    @Option(names = "--replicas", required = true, paramLabel = "N", description = "The number of agents or pods.")
     private int replicas;
 
     public ScaleCommand(CommandContext context) {

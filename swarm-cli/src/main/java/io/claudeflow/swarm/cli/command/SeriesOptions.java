@@ -14,15 +14,15 @@ import picocli.CommandLine.Parameters;
 
 /** The file, the model and the picture of a command that analyses a series. */
 final class SeriesOptions {
-    @Parameters(index = "0", paramLabel = "FILE", description = "CSV with dates and values, one number a line, or a JSON list; - for standard input.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "The time series: CSV with dates and values, one number per line, or a JSON list; - for standard input.")
     private String file = "";
     @Mixin
     private FileOptions files = new FileOptions();
-    @Option(names = "--column", paramLabel = "NAME", description = "The column with the values, by name or number. Default: the only one.")
+    @Option(names = "--column", paramLabel = "NAME", description = "The column with the values, by name or number. May be omitted if there is only one.")
     private @Nullable String column;
-    @Option(names = "--model", paramLabel = "NAME", description = "Default: the swarm's first model of that type.")
+    @Option(names = "--model", paramLabel = "NAME", description = "The model to use. Default: the swarm's first model of the required type.")
     private @Nullable String model;
-    @Option(names = "--svg", paramLabel = "FILE", description = "Draw the series and the result.")
+    @Option(names = "--svg", paramLabel = "FILE", description = "Write a chart of the series and the result to this file.")
     private @Nullable Path svg;
 
     SeriesFile.Series read(CommandContext context) {

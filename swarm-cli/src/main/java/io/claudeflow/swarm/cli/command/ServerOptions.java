@@ -13,8 +13,8 @@ final class ServerOptions {
     @Mixin
     SwarmOptions swarm = new SwarmOptions();
 
-    @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Talk to the API server of this kubeconfig. Default: the swarm that --swarm or --data-dir names, "
-            + "else that of KUBECONFIG, else the swarm 'local'.")
+    @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Use the API server of this kubeconfig. Default: the swarm given by --swarm or --data-dir, "
+            + "otherwise the server in KUBECONFIG, otherwise the swarm 'local'.")
     @Nullable
     Path kubeconfig;
 

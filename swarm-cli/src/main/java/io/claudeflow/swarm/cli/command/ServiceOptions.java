@@ -26,7 +26,7 @@ final class ServiceOptions {
 
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
-    @Option(names = "--cluster", paramLabel = "NAME", description = "SwarmCluster. Default: the namespace's only one.")
+    @Option(names = "--cluster", paramLabel = "NAME", description = "The SwarmCluster to use. May be omitted if the namespace has only one.")
     private @Nullable String cluster;
 
     /** Client with the token of a person. */

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code swarm status}. */
-@Command(name = "status", description = "One screen: clusters, agents by type, tasks by phase, and what is not fine.")
+@Command(name = "status", description = "Show an overview: clusters, agents by type, tasks by phase, and any problems.")
 public final class StatusCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin

@@ -13,17 +13,17 @@ final class SubmitOptions {
     @Nullable
     String swarm;
 
-    @Option(names = "--data-dir", paramLabel = "DIR", description = "Its directory. Default: ~/.local/state/swarm/NAME.")
+    @Option(names = "--data-dir", paramLabel = "DIR", description = "The swarm's data directory. Default: ~/.local/state/swarm/NAME.")
     @Nullable
     Path dataDirectory;
 
-    @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Talk to the API server of this kubeconfig. Default: the swarm that --swarm or --data-dir names, "
-            + "else that of KUBECONFIG, else the swarm 'local'.")
+    @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Use the API server of this kubeconfig. Default: the swarm given by --swarm or --data-dir, "
+            + "otherwise the server in KUBECONFIG, otherwise the swarm 'local'.")
     @Nullable
     Path kubeconfig;
 
     @Option(names = {"-n",
-        "--namespace"}, paramLabel = "NAMESPACE", description = "Namespace. Default: the kubeconfig's, else default.")
+        "--namespace"}, paramLabel = "NAMESPACE", description = "The Kubernetes namespace. Default: the one in the kubeconfig, otherwise 'default'.")
     @Nullable
     String namespace;
 

@@ -12,7 +12,7 @@ final class SwarmOptions {
     @Nullable
     String name;
 
-    @Option(names = "--data-dir", paramLabel = "DIR", description = "Its directory: kubeconfig, journal, volumes, logs. Default: ~/.local/state/swarm/NAME.")
+    @Option(names = "--data-dir", paramLabel = "DIR", description = "The swarm's data directory, with its kubeconfig, journal, volumes and logs. Default: ~/.local/state/swarm/NAME.")
     @Nullable
     Path dataDirectory;
 

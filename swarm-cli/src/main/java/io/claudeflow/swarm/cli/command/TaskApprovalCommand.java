@@ -27,10 +27,10 @@ public abstract sealed class TaskApprovalCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "TASK", description = "Its name, or the UID of a task that came over HTTP.")
     private String name = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "Of the call. Default: the only one that waits.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "The id of the tool call. May be omitted if only one call is waiting.")
     private @Nullable String id;
 
-    @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "The model is told the reason of a rejection.")
+    @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "The reason. If the call is rejected, the model receives this text.")
     private String reason = "";
 
     private TaskApprovalCommand(CommandContext context, boolean approves) {
@@ -38,14 +38,14 @@ public abstract sealed class TaskApprovalCommand implements Callable<Integer> {
         this.approves = approves;
     }
 
-    @Command(name = "approve", description = "Run the call of a tool that waits for approval, with exactly its arguments.")
+    @Command(name = "approve", description = "Approve a tool call that is waiting for approval. It runs with exactly the requested arguments.")
     public static final class Approve extends TaskApprovalCommand {
         public Approve(CommandContext context) {
             super(context, true);
         }
     }
 
-    @Command(name = "reject", description = "Drop the call of a tool that waits for approval. The conversation goes on without it.")
+    @Command(name = "reject", description = "Reject a tool call that is waiting for approval. The conversation continues without it.")
     public static final class Reject extends TaskApprovalCommand {
         public Reject(CommandContext context) {
             super(context, false);

@@ -10,14 +10,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm task cancel}. */
-@Command(name = "cancel", description = "End tasks that have not ended; this cannot be undone.")
+@Command(name = "cancel", description = "Cancel unfinished tasks. This cannot be undone.")
 public final class TaskCancelCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
-    @Parameters(arity = "1..*", paramLabel = "TASK", description = "Their names.")
+    @Parameters(arity = "1..*", paramLabel = "TASK", description = "The names of the tasks.")
     private List<String> names = List.of();
 
     public TaskCancelCommand(CommandContext context) {

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm task chat}. */
-@Command(name = "chat", description = "Print a task's conversations with its language model, and what they have used.")
+@Command(name = "chat", description = "Print a task's conversations with its language model, and their usage.")
 public final class TaskChatCommand implements Callable<Integer> {
     private static final Duration POLL = Duration.ofMillis(500);
 
@@ -26,7 +26,7 @@ public final class TaskChatCommand implements Callable<Integer> {
     @Parameters(paramLabel = "TASK", description = "Its name, or the UID of a task that came over HTTP.")
     private String name = "";
 
-    @Option(names = {"-f", "--follow"}, description = "Go on until the task has ended.")
+    @Option(names = {"-f", "--follow"}, description = "Keep printing until the task has ended.")
     private boolean follow;
 
     public TaskChatCommand(CommandContext context) {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm task download}. */
-@Command(name = "download", description = "Copy the files of spec.artifacts that a task has produced to this machine, and print their paths. It replaces files of the same names.")
+@Command(name = "download", description = "Download the files that a task has produced (spec.artifacts), and print their paths. Existing files with the same names are overwritten.")
 public final class TaskDownloadCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -29,7 +29,7 @@ public final class TaskDownloadCommand implements Callable<Integer> {
     @Parameters(paramLabel = "TASK", description = "Its name, or the UID of a task that came over HTTP.")
     private String name = "";
 
-    @Option(names = "--to", paramLabel = "DIR", description = "The folder for them, which is created if needed. Default: a folder with the task's name.")
+    @Option(names = "--to", paramLabel = "DIR", description = "The destination folder, which is created if needed. Default: a folder with the task's name.")
     private @Nullable Path to;
 
     public TaskDownloadCommand(CommandContext context) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm task graph}. */
-@Command(name = "graph", description = {"Draw a task's subtasks: what depends on what, and where each stands.",
+@Command(name = "graph", description = {"Draw a task's subtasks with their dependencies and current state.",
     "For example: swarm task graph build -o svg > build.svg"})
 public final class TaskGraphCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -22,10 +22,10 @@ public final class TaskGraphCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
-    @Parameters(paramLabel = "TASK", description = "Its name.")
+    @Parameters(paramLabel = "TASK", description = "The name of the task.")
     private String task = "";
     @Option(names = {"-o",
-        "--output"}, paramLabel = "FORMAT", defaultValue = "mermaid", description = "mermaid (text, which many tools draw) or svg (a picture). Default: mermaid.")
+        "--output"}, paramLabel = "FORMAT", defaultValue = "mermaid", description = "mermaid (diagram source that many tools render) or svg (an image). Default: mermaid.")
     private Format output = Format.mermaid;
 
     /** Output formats, spelled as on the command line. */

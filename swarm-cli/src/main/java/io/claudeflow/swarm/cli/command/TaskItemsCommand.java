@@ -32,14 +32,14 @@ public final class TaskItemsCommand implements Callable<Integer> {
     @Parameters(paramLabel = "TASK", description = "Its name, or the UID of a task that came over HTTP.")
     private String name = "";
 
-    @Option(names = "--subtask", paramLabel = "NAME", description = "Only the items of this subtask.")
+    @Option(names = "--subtask", paramLabel = "NAME", description = "List only the items of this subtask.")
     private @Nullable String subtask;
 
-    @Option(names = "--phase", paramLabel = "PHASE", description = "Only those of this phase, for example Failed.")
+    @Option(names = "--phase", paramLabel = "PHASE", description = "List only items and subtasks in this phase, for example Failed.")
     private @Nullable String phase;
 
     @Option(names = {"-o",
-        "--output"}, paramLabel = "FORMAT", description = "table, wide for a table in which nothing is cut, or json. Default: table.")
+        "--output"}, paramLabel = "FORMAT", description = "table, wide (a table without truncation) or json. Default: table.")
     private Format output = Format.table;
 
     /** Output formats, spelled as on the command line. */

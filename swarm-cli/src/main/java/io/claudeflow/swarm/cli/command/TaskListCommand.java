@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 /** {@code swarm task list}. */
 @Command(name = "list", aliases = "ls", description = {
     "List SwarmTasks, and the tasks that came over HTTP, gRPC or the bus or from agents.",
-    "The formats json, yaml and name, and --watch, have only SwarmTasks.",
+    "With --watch, or with the format json, yaml or name, only SwarmTasks are listed.",
     "For example: swarm task list --since 10m --phase Failed"})
 public final class TaskListCommand implements Callable<Integer> {
     private static final List<String> PHASES = List.of("Pending", "Running", "Suspended", "Completed", "Failed",
@@ -37,18 +37,18 @@ public final class TaskListCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
-    @Option(names = {"-w", "--watch"}, description = "Go on with every change, until Ctrl-C.")
+    @Option(names = {"-w", "--watch"}, description = "Keep printing changes until Ctrl-C.")
     private boolean watch;
     @Option(names = {"-o",
         "--output"}, paramLabel = "FORMAT", defaultValue = "table", converter = OutputConverter.class, description = "${COMPLETION-CANDIDATES}. Default: table.")
     private Output output = Output.TABLE;
-    @Option(names = {"-A", "--all-namespaces"}, description = "Of all namespaces.")
+    @Option(names = {"-A", "--all-namespaces"}, description = "List across all namespaces.")
     private boolean allNamespaces;
 
-    @Option(names = "--since", paramLabel = "TIME", converter = DurationConverter.class, description = "Only tasks that have not ended, or have ended within this time. This also shows deleted tasks of the last hour.")
+    @Option(names = "--since", paramLabel = "TIME", converter = DurationConverter.class, description = "List only tasks that are unfinished or ended within this time. This includes deleted tasks of the last hour.")
     private @Nullable Duration since;
 
-    @Option(names = "--phase", paramLabel = "PHASE", description = "Only tasks of this phase, for example Failed.")
+    @Option(names = "--phase", paramLabel = "PHASE", description = "List only tasks in this phase, for example Failed.")
     private @Nullable String phase;
 
     public TaskListCommand(CommandContext context) {

@@ -11,21 +11,21 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm task logs}. */
-@Command(name = "logs", description = "Print what a task printed, out of the logs of the agents that did it.")
+@Command(name = "logs", description = "Print a task's output, taken from the logs of the agents that ran it.")
 public final class TaskLogsCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
-    @Parameters(paramLabel = "TASK", description = "Its name.")
+    @Parameters(paramLabel = "TASK", description = "The name of the task.")
     private String task = "";
-    @Option(names = {"-f", "--follow"}, description = "Go on until the task has ended.")
+    @Option(names = {"-f", "--follow"}, description = "Keep printing until the task has ended.")
     private boolean follow;
     @Option(names = "--prefix", description = "Each line behind its agent, attempt and item.")
     private boolean prefix;
 
-    @Option(names = "--item", paramLabel = "ITEM", description = "Only the output of this item, of this subtask, or of SUBTASK/ITEM.")
+    @Option(names = "--item", paramLabel = "ITEM", description = "Print only the output of this item, this subtask, or SUBTASK/ITEM.")
     private @Nullable String item;
 
     public TaskLogsCommand(CommandContext context) {

@@ -32,13 +32,13 @@ public final class TaskRetryCommand implements Callable<Integer> {
     @Parameters(paramLabel = "TASK", description = "Its name, or the UID of a task that came over HTTP.")
     private String name = "";
 
-    @Option(names = "--all", description = "Run the steps that have completed again too.")
+    @Option(names = "--all", description = "Also rerun the steps that have completed.")
     private boolean all;
 
-    @Option(names = "--param", paramLabel = "KEY=VALUE", description = "A new value for the script: SWARM_PARAM_<KEY>; may be repeated.")
+    @Option(names = "--param", paramLabel = "KEY=VALUE", description = "A new parameter value, passed to the script as SWARM_PARAM_<KEY>; may be repeated.")
     private Map<String, String> parameters = Map.of();
 
-    @Option(names = {"-w", "--wait"}, description = "Wait until it has ended again.")
+    @Option(names = {"-w", "--wait"}, description = "Wait until the task has ended.")
     private boolean wait;
 
     public TaskRetryCommand(CommandContext context) {

@@ -29,11 +29,11 @@ import picocli.CommandLine.Spec;
 @Command(name = "submit", customSynopsis = {"swarm task submit [OPTIONS] SCRIPT-FILE",
     "       swarm task submit [OPTIONS] --prompt TEXT",
     "       swarm task submit [OPTIONS] -- COMMAND [ARGUMENT…]"}, description = {
-        "Have a script or a command done by an agent of the swarm.",
-        "With --wait it prints progress on standard error, the result on standard output, and exits with 0 when the "
-                + "task completed, with the script's own exit code when it failed with one, with 124 when it ran "
-                + "into its --timeout, and with 1 when it was cancelled or lost. (2 to 5 mean what they mean for "
-                + "every command; scripts that care exit with 10 to 120.)"}, exitCodeList = {
+        "Submit a script or a command for an agent of the swarm to run.",
+        "With --wait it prints progress to standard error and the result to standard output. It exits with 0 if the "
+                + "task completed, with the script's own exit code if the script failed, with 124 if the task "
+                + "exceeded its --timeout, and with 1 if it was cancelled or lost. Every swarm command also uses the codes "
+                + "2 to 5, so use 10 to 120 in your script if you need to tell them apart."}, exitCodeList = {
                     "0:submitted; with --wait: completed", "1:failed; with --wait: cancelled or lost",
                     "2:the command line or a file is wrong",
                     "3:no API server answers (usually: no local swarm is running)",
@@ -48,37 +48,37 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private SubmitOptions where = new SubmitOptions();
-    @Parameters(arity = "0..*", paramLabel = "SCRIPT-FILE or COMMAND", description = "A script (- for standard input), or after -- a command with its arguments, run where the swarm "
+    @Parameters(arity = "0..*", paramLabel = "SCRIPT-FILE or COMMAND", description = "A script file (- for standard input), or -- followed by a command and its arguments, which runs where the swarm "
             + "was started.")
     private List<String> words = List.of();
-    @Option(names = "--prompt", paramLabel = "TEXT", description = "A task for the swarm's language model, instead of a script.")
+    @Option(names = "--prompt", paramLabel = "TEXT", description = "A prompt for the swarm's language model, instead of a script.")
     private @Nullable String prompt;
 
     @Option(names = "--tool", paramLabel = "NAME", description = "A tool that the model may use, such as shell or memory; may be repeated.")
     private List<String> tools = List.of();
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Name of the task. Default: made from the file's or command's name.")
+    @Option(names = "--name", paramLabel = "NAME", description = "Name of the task. Default: derived from the name of the file or command.")
     private @Nullable String name;
-    @Option(names = "--cluster", paramLabel = "NAME", description = "SwarmCluster that does it. Default: the namespace's only one.")
+    @Option(names = "--cluster", paramLabel = "NAME", description = "The SwarmCluster that runs the task. May be omitted if the namespace has only one.")
     private @Nullable String cluster;
-    @Option(names = "--type", paramLabel = "TYPE", description = "Type that the agent must have.")
+    @Option(names = "--type", paramLabel = "TYPE", description = "The agent type that the task requires.")
     private @Nullable String type;
-    @Option(names = "--capability", paramLabel = "WORD", description = "What the agent must be able to do; may be repeated.")
+    @Option(names = "--capability", paramLabel = "WORD", description = "A capability that the agent must have; may be repeated.")
     private List<String> capabilities = List.of();
-    @Option(names = "--param", paramLabel = "KEY=VALUE", description = "A value for the script: SWARM_PARAM_<KEY>; may be repeated.")
+    @Option(names = "--param", paramLabel = "KEY=VALUE", description = "A parameter, passed to the script as SWARM_PARAM_<KEY>; may be repeated.")
     private Map<String, String> parameters = Map.of();
     @Option(names = "--artifact", paramLabel = "PATH", description = "A file or folder that a script produces in its working directory, for 'swarm task download'; may be repeated.")
     private List<String> artifacts = List.of();
 
     @Option(names = "--timeout", paramLabel = "TIME", description = "How long an attempt may run, for example 10m. Default: no limit.")
     private @Nullable String timeout;
-    @Option(names = "--priority", paramLabel = "PRIORITY", description = "0 to 100, or low, medium, high, critical. Default: 50.")
+    @Option(names = "--priority", paramLabel = "PRIORITY", description = "The priority: 0 to 100, or low, medium, high or critical. Default: 50.")
     private @Nullable String priority;
-    @Option(names = "--retries", paramLabel = "N", defaultValue = "-1", description = "How often it is tried again. Default: 3.")
+    @Option(names = "--retries", paramLabel = "N", defaultValue = "-1", description = "Maximum number of retries. Default: 3.")
     private int retries = -1;
-    @Option(names = {"-w", "--wait"}, description = "Wait until it has ended.")
+    @Option(names = {"-w", "--wait"}, description = "Wait until the task has ended.")
     private boolean wait;
-    @Option(names = "--wait-timeout", paramLabel = "TIME", description = "How long to wait at most. Default: as long as it takes.", converter = DurationConverter.class)
+    @Option(names = "--wait-timeout", paramLabel = "TIME", description = "Maximum time to wait for the task. Default: no limit.", converter = DurationConverter.class)
     private @Nullable Duration waitTimeout;
     @Spec
     private CommandSpec spec = CommandSpec.create();

@@ -11,17 +11,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code swarm token}. */
-@Command(name = "token", description = {"Print a token for the swarm's HTTP APIs: of a person, or of an agent.",
-    "It is sent as 'Authorization: Bearer TOKEN'; keep it secret."})
+@Command(name = "token", description = {"Print a token for the swarm's HTTP APIs, for a human user or for an agent.",
+    "Send it as 'Authorization: Bearer TOKEN', and keep it secret."})
 public final class TokenCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Option(names = "--agent", paramLabel = "NAME", description = "A token bound to this agent's pod. Default: of the person, ServiceAccount CLUSTER-user.")
+    @Option(names = "--agent", paramLabel = "NAME", description = "Print a token bound to this agent's pod. Default: a token for a human user (ServiceAccount CLUSTER-user).")
     private @Nullable String agent;
-    @Option(names = "--duration", paramLabel = "TIME", defaultValue = "1h", description = "How long it is good. Default: 1h.", converter = DurationConverter.class)
+    @Option(names = "--duration", paramLabel = "TIME", defaultValue = "1h", description = "How long the token is valid. Default: 1h.", converter = DurationConverter.class)
     private Duration duration = Duration.ofHours(1);
 
     public TokenCommand(CommandContext context) {

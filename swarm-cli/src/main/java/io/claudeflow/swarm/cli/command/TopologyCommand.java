@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 
 /** {@code swarm topology}. */
 @Command(name = "topology", description = {
-    "Draw who stands where in a swarm: its agents as the hive-mind hears them, and whom each is joined to.",
+    "Draw the topology of a swarm: the agents that the hive-mind sees, and the links between them.",
     "For example: swarm topology -o svg > swarm.svg"})
 public final class TopologyCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -21,7 +21,7 @@ public final class TopologyCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Option(names = {"-o",
-        "--output"}, paramLabel = "FORMAT", defaultValue = "text", description = "text, mermaid (which many tools draw) or svg (a picture). Default: text.")
+        "--output"}, paramLabel = "FORMAT", defaultValue = "text", description = "text, mermaid (diagram source that many tools render) or svg (an image). Default: text.")
     private Format output = Format.text;
 
     /** Output formats, spelled as on the command line. */

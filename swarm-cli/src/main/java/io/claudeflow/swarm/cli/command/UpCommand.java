@@ -20,9 +20,9 @@ import picocli.CommandLine.TypeConversionException;
 
 /** {@code swarm up}. */
 @Command(name = "up", description = {
-    "Start a local swarm: a Kubernetes API with the swarm operator, and the clusters of the files.",
-    "It shows them coming alive until they are Ready, says how to go on, and runs until Ctrl-C. Its state survives in the data "
-            + "directory; 'swarm up' finds it again."})
+    "Start a local swarm: a Kubernetes API, the swarm operator, and the clusters defined in the given files.",
+    "It shows progress until the clusters are Ready, prints the next steps, and runs until Ctrl-C. State is kept in the data "
+            + "directory, and the next 'swarm up' resumes from it."})
 public final class UpCommand implements Callable<Integer> {
     private static final String DEFAULT_API_SERVER = "embedded";
 
@@ -35,14 +35,14 @@ public final class UpCommand implements Callable<Integer> {
     @Option(names = {"-f",
         "--filename"}, arity = "1..*", paramLabel = "FILE", description = "YAML or JSON files to apply, folders of them, or - for standard input.")
     private List<String> files = List.of();
-    @Option(names = "--detach", description = "Leave it running in the background; 'swarm down' ends it.")
+    @Option(names = "--detach", description = "Run the swarm in the background; 'swarm down' stops it.")
     private boolean detach;
-    @Option(names = "--isolation", paramLabel = "KIND", defaultValue = "thread", converter = IsolationConverter.class, completionCandidates = Isolations.class, description = "${COMPLETION-CANDIDATES}: all pods in one Java process, or one process for each. Default: thread.")
+    @Option(names = "--isolation", paramLabel = "KIND", defaultValue = "thread", converter = IsolationConverter.class, completionCandidates = Isolations.class, description = "${COMPLETION-CANDIDATES}: run all pods in one Java process, or each pod in its own process. Default: thread.")
     private Isolation isolation = Isolation.THREAD;
     @Option(names = "--api-server", paramLabel = "KIND", defaultValue = DEFAULT_API_SERVER, converter = ApiServerConverter.class, completionCandidates = ApiServers.class, description = "${COMPLETION-CANDIDATES}: the built-in one, or a real etcd and kube-apiserver from KUBEBUILDER_ASSETS or "
             + "the PATH. Default: " + DEFAULT_API_SERVER + ".")
     private ApiServerKind apiServer = ApiServerKind.EMBEDDED;
-    @Option(names = "--timeout", paramLabel = "TIME", converter = DurationConverter.class, description = "How long to wait until all is Ready; it goes on afterwards. Default: 5m with --detach, else as long as "
+    @Option(names = "--timeout", paramLabel = "TIME", converter = DurationConverter.class, description = "How long to wait until everything is Ready; the swarm keeps running after a timeout. Default: 5m with --detach, otherwise as long as "
             + "it takes.")
     private @Nullable Duration timeout;
     @Option(names = "--monitoring", description = "Also run the prometheus from the PATH, with the swarms' alert rules.")

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code swarm version}. */
-@Command(name = "version", description = "Print the version of swarm and of the Java that runs it.")
+@Command(name = "version", description = "Print the version of swarm and of its Java runtime.")
 public final class VersionCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin

@@ -31,9 +31,9 @@ class CataloguePageTest {
         var text = new StringBuilder(
                 """
                         # Conditions
-                        What `kubectl describe` and `kubectl wait` show, by kind. This page is made from the operator's catalogue of
-                        conditions; a test compares the two. Types and reasons are stable words, so scripts and alerts may rest on them;
-                        messages are sentences for people and may change. `lastTransitionTime` is when the status turned, and
+                        What `kubectl describe` and `kubectl wait` show, by kind. This page is generated from the operator's catalogue of
+                        conditions; a test compares the two. Types and reasons are stable, so scripts and alerts can rely on them;
+                        messages are meant for people and may change. `lastTransitionTime` is when the status last changed, and
                         `observedGeneration` the generation of the spec that the condition is about.
 
                         `kubectl wait --for=condition=Ready swarmcluster/NAME`, `--for=condition=Complete swarmtask/NAME` and
