@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.claudeflow.swarm</groupId>
   <artifactId>swarm-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>Swarm Operator</name>
   <description>A Kubernetes operator and a mesh of non-blocking Vert.x services that run swarms of AI agents.</description>
@@ -52,6 +52,8 @@
     <nimbus.version>10.10</nimbus.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
+    <lit-html.version>3.3.1</lit-html.version>
+    <uplot.version>1.6.30</uplot.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <micrometer.version>1.17.2</micrometer.version>
     <prometheus.version>1.7.0</prometheus.version>
@@ -159,6 +161,12 @@
       <dependency><groupId>dev.cel</groupId><artifactId>common</artifactId><version>${cel.version}</version></dependency>
       <dependency><groupId>dev.cel</groupId><artifactId>compiler</artifactId><version>${cel.version}</version></dependency>
       <dependency><groupId>dev.cel</groupId><artifactId>runtime</artifactId><version>${cel.version}</version></dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId><artifactId>lit-html</artifactId><version>${lit-html.version}</version>
+        <!-- Only types for TypeScript, with a range of versions. -->
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
       <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>9.2.1</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus.version}</version></dependency>
@@ -210,6 +218,7 @@
         <plugin><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
         <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
+        <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId><version>3.5.6</version>
           <configuration>
@@ -366,6 +375,7 @@
         <spotless.check.skip>true</spotless.check.skip>
         <mdep.analyze.skip>true</mdep.analyze.skip>
         <errorprone.mode>-XepDisableAllChecks</errorprone.mode>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
       </properties>
       <build><directory>${project.basedir}/target/quick</directory></build>
     </profile>

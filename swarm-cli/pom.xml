@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-parent</artifactId><version>0.1.0</version></parent>
   <artifactId>swarm-cli</artifactId>
   <description>The swarm command: the local swarm's start and end, and what kubectl does for those who have none.</description>
   <properties>
@@ -22,6 +22,9 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>agent-runtime</artifactId></dependency>
     <dependency><groupId>com.github.codemonstur</groupId><artifactId>embedded-redis</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>lit-html</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-jdk</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-core</artifactId></dependency>
@@ -39,6 +42,7 @@
   <build>
     <resources>
       <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
+      <resource><directory>src/main/web</directory><excludes><exclude>*.d.ts</exclude></excludes><targetPath>io/claudeflow/swarm/cli/web/page</targetPath></resource>
       <resource><directory>${project.basedir}/../k8s/kustomize/base</directory><excludes><exclude>kustomization.yaml</exclude></excludes><targetPath>META-INF/swarm/operator</targetPath></resource>
       <resource><directory>${project.basedir}/../k8s/monitoring</directory><targetPath>META-INF/swarm/monitoring</targetPath></resource>
     </resources>
@@ -46,6 +50,7 @@
       <!-- The classes in picocli's jar are of Java 5, and Java's AOT cache takes none that old: they are compiled here. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
+        <configuration><ignoreUnusedRuntime>true</ignoreUnusedRuntime></configuration>
         <executions>
           <execution>
             <id>picocli</id><phase>generate-sources</phase><goals><goal>unpack</goal></goals>
@@ -65,6 +70,22 @@
           <execution>
             <phase>generate-sources</phase><goals><goal>add-source</goal></goals>
             <configuration><sources><source>${picocli.sources}</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase><goals><goal>single</goal></goals>
+            <configuration>
+              <descriptors><descriptor>src/assembly/package.xml</descriptor></descriptors>
+              <outputDirectory>${maven.multiModuleProjectDirectory}/target</outputDirectory>
+              <finalName>swarm-${project.version}</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <tarLongFileMode>posix</tarLongFileMode>
+            </configuration>
           </execution>
         </executions>
       </plugin>

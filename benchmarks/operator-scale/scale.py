@@ -21,7 +21,7 @@ KINDS = [("v1", "Secret"), ("v1", "ConfigMap"), ("v1", "ServiceAccount"), ("v1",
          ("policy/v1", "PodDisruptionBudget"), ("networking.k8s.io/v1", "NetworkPolicy"), ("apps/v1", "Deployment"),
          ("apps/v1", "StatefulSet"), (API, "SwarmAgent")]
 AGENTS = 3
-REST_SECONDS = 2 if os.environ.get("SHORT") else 120
+REST_SECONDS = 2 if os.environ.get("SHORT") else 60
 
 
 def report(part: str, size: int, figure: str, value: float, unit: str) -> None:

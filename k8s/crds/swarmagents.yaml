@@ -56,8 +56,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: One agent - what it can do, and what it runs on. Its Pod has
-          the same name.
+        description: One agent, with its capabilities and the settings of its pod.
+          Its Pod has the same name.
         properties:
           spec:
             description: What is wanted.
@@ -67,8 +67,8 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               capabilities:
-                description: What it can do; a task's requiredCapabilities must all
-                  be here.
+                description: Its capabilities; they must include all requiredCapabilities
+                  of a task.
                 items:
                   maxLength: 253
                   type: string
@@ -213,8 +213,8 @@ spec:
                       apiKey.
                     properties:
                       key:
-                        description: 'Key in the Secret; default: the one that its
-                          reader expects.'
+                        description: 'Key in the Secret. Default: depends on the field
+                          that refers to the Secret.'
                         type: string
                       name:
                         description: Name of the Secret.
@@ -243,26 +243,26 @@ spec:
                 description: Labels that its node must have.
                 type: object
               priority:
-                description: Among equals the higher one works and leads first, 0
-                  to 100. Default 50.
+                description: Among otherwise equal agents, the higher priority is
+                  preferred for work and for leading, 0 to 100. Default 50.
                 maximum: 100.0
                 minimum: 0.0
                 type: integer
               resources:
-                description: What its pod asks for.
+                description: Resource requests of its pod.
                 properties:
                   cpu:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: Processor time, for example 500m or 2.
+                    description: CPU, for example 500m or 2.
                     pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                     x-kubernetes-int-or-string: true
                   gpu:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: Whole graphics processors (nvidia.com/gpu), for example
+                    description: Number of whole GPUs (nvidia.com/gpu), for example
                       1.
                     pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                     x-kubernetes-int-or-string: true
@@ -375,8 +375,8 @@ spec:
                 maxItems: 32
                 type: array
               type:
-                description: What it is, for example researcher or coder; tasks, ratios
-                  and votes name it.
+                description: Agent type, for example researcher or coder; tasks, ratios
+                  and votes refer to it.
                 maxLength: 63
                 type: string
                 x-kubernetes-validations:
@@ -390,11 +390,11 @@ spec:
             description: What is so, written by the operators.
             properties:
               clusterUid:
-                description: UID of the SwarmCluster that took this resource; once
-                  written it stays.
+                description: UID of the SwarmCluster that adopted this resource; it
+                  never changes once set.
                 type: string
               conditions:
-                description: What holds, by type.
+                description: Current conditions, one for each type.
                 items:
                   properties:
                     lastTransitionTime:
@@ -421,7 +421,7 @@ spec:
                 description: Whether it has an open stream to the hive-mind.
                 type: boolean
               observedGeneration:
-                description: Generation of the spec that this status is about.
+                description: Generation of the spec that this status describes.
                 type: integer
               phase:
                 description: Pending, Starting, Connected, Disconnected, Draining
@@ -438,7 +438,7 @@ spec:
                 description: Name of its pod.
                 type: string
               running:
-                description: Steps that it is doing.
+                description: Number of steps that it is running.
                 type: integer
             type: object
           metadata:

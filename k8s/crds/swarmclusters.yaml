@@ -62,7 +62,7 @@ spec:
             description: What is wanted.
             properties:
               agentTemplate:
-                description: What the cluster's own agents run on.
+                description: Pod settings for the agents that the cluster creates.
                 properties:
                   affinity:
                     description: Affinity of the pods, as in a Pod.
@@ -192,8 +192,8 @@ spec:
                           apiKey.
                         properties:
                           key:
-                            description: 'Key in the Secret; default: the one that
-                              its reader expects.'
+                            description: 'Key in the Secret. Default: depends on the
+                              field that refers to the Secret.'
                             type: string
                           name:
                             description: Name of the Secret.
@@ -209,21 +209,21 @@ spec:
                     description: Labels that a node must have.
                     type: object
                   resources:
-                    description: 'What each agent asks for. Default: the resourceProfile''s.'
+                    description: 'Resource requests of each agent. Default: the resourceProfile''s.'
                     properties:
                       cpu:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: Processor time, for example 500m or 2.
+                        description: CPU, for example 500m or 2.
                         pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                         x-kubernetes-int-or-string: true
                       gpu:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: Whole graphics processors (nvidia.com/gpu), for
-                          example 1.
+                        description: Number of whole GPUs (nvidia.com/gpu), for example
+                          1.
                         pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                         x-kubernetes-int-or-string: true
                       memory:
@@ -461,8 +461,8 @@ spec:
                                 under apiKey.
                               properties:
                                 key:
-                                  description: 'Key in the Secret; default: the one
-                                    that its reader expects.'
+                                  description: 'Key in the Secret. Default: depends
+                                    on the field that refers to the Secret.'
                                   type: string
                                 name:
                                   description: Name of the Secret.
@@ -479,20 +479,21 @@ spec:
                             template''s.'
                           type: object
                         resources:
-                          description: 'What each agent asks for. Default: the template''s.'
+                          description: 'Resource requests of each agent. Default:
+                            the template''s.'
                           properties:
                             cpu:
                               anyOf:
                               - type: integer
                               - type: string
-                              description: Processor time, for example 500m or 2.
+                              description: CPU, for example 500m or 2.
                               pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                               x-kubernetes-int-or-string: true
                             gpu:
                               anyOf:
                               - type: integer
                               - type: string
-                              description: Whole graphics processors (nvidia.com/gpu),
+                              description: Number of whole GPUs (nvidia.com/gpu),
                                 for example 1.
                               pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                               x-kubernetes-int-or-string: true
@@ -632,8 +633,8 @@ spec:
                           is used if it has one.
                         properties:
                           key:
-                            description: 'Key in the Secret; default: the one that
-                              its reader expects.'
+                            description: 'Key in the Secret. Default: depends on the
+                              field that refers to the Secret.'
                             type: string
                           name:
                             description: Name of the Secret.
@@ -647,7 +648,8 @@ spec:
                 - path
                 type: object
               autoscaling:
-                description: How many agents of which type.
+                description: Automatic scaling of the number of agents, and the mix
+                  of their types.
                 properties:
                   behavior:
                     description: How fast to scale, as in a HorizontalPodAutoscaler
@@ -703,19 +705,19 @@ spec:
                         type: object
                     type: object
                   cost:
-                    description: What agents may cost.
+                    description: Prices and a cost limit for the agents.
                     properties:
                       monthlyBudget:
-                        description: Most that the agents may cost in a month, in
-                          the currency of the price table.
+                        description: Maximum monthly cost of the agents, in the currency
+                          of the price table.
                         minimum: 0.0
                         type: number
                       prices:
                         additionalProperties:
                           minimum: 0.0
                           type: number
-                        description: Price of an agent's hour by its type; the key
-                          default is for all other types.
+                        description: Hourly price of an agent by type; the key default
+                          is for all other types.
                         maxProperties: 65
                         type: object
                       spot:
@@ -723,7 +725,7 @@ spec:
                         properties:
                           fallback:
                             description: Whether an agent goes to an ordinary node
-                              when no interruptible one is to be had. Default true.
+                              when no interruptible one is available. Default true.
                             type: boolean
                           nodeSelector:
                             additionalProperties:
@@ -751,14 +753,14 @@ spec:
                     pattern: ^([0-9]{1,9}(ms|s|m|h|d)){1,5}$
                     type: string
                   maxAgents:
-                    description: Agents at most, 1 to 10000. Default 10, or minAgents
-                      where that is more.
+                    description: Maximum number of agents, 1 to 10000. Default 10,
+                      or minAgents where that is more.
                     maximum: 10000.0
                     minimum: 1.0
                     type: integer
                   metrics:
-                    description: What is measured; the metric that asks for most agents
-                      wins.
+                    description: Metrics to scale on; the one that requires the most
+                      agents is used.
                     items:
                       properties:
                         name:
@@ -775,8 +777,8 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          description: 'Value to aim at: a number, percent for cpu
-                            and memory, a quantity, or a duration such as 30s.'
+                          description: 'Target value: a number, percent for cpu and
+                            memory, a quantity, or a duration such as 30s.'
                           pattern: ^[0-9]+([.][0-9]+)?(%|ms|s|m|h|d|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                           x-kubernetes-int-or-string: true
                         type:
@@ -798,12 +800,12 @@ spec:
                     maxItems: 32
                     type: array
                   minAgents:
-                    description: Agents at least, 0 to 10000. Default 3.
+                    description: Minimum number of agents, 0 to 10000. Default 3.
                     maximum: 10000.0
                     minimum: 0.0
                     type: integer
                   prediction:
-                    description: Scaling ahead of a forecast.
+                    description: Scaling in advance, based on a load forecast.
                     properties:
                       confidence:
                         description: 'Share of forecasts that the real load should
@@ -815,20 +817,20 @@ spec:
                         minimum: 0.0
                         type: number
                       horizon:
-                        description: 'How far ahead to look, for example 5m; 1h at
-                          most counts. Default: the time that agents take to start,
-                          and 8s.'
+                        description: 'How far ahead to look, for example 5m; capped
+                          at 1h. Default: the time that agents take to start, plus
+                          8s.'
                         maxLength: 32
                         pattern: ^([0-9]{1,9}(ms|s|m|h|d)){1,5}$
                         type: string
                       model:
-                        description: 'The neural service''s model, which is followed
-                          while its error is the smallest. Default: swarm-load.'
+                        description: 'The neural service''s model, used while its
+                          forecast error is the smallest. Default: swarm-load.'
                         maxLength: 253
                         type: string
                       season:
-                        description: 'After how long the load repeats, for example
-                          1d; 1d at most counts. Default: it does not.'
+                        description: 'Period after which the load repeats, for example
+                          1d; capped at 1d. Default: none.'
                         maxLength: 32
                         pattern: ^([0-9]{1,9}(ms|s|m|h|d)){1,5}$
                         type: string
@@ -843,8 +845,8 @@ spec:
                       a bearer token under the key token, or username and password.'
                     properties:
                       key:
-                        description: 'Key in the Secret; default: the one that its
-                          reader expects.'
+                        description: 'Key in the Secret. Default: depends on the field
+                          that refers to the Secret.'
                         type: string
                       name:
                         description: Name of the Secret.
@@ -854,8 +856,8 @@ spec:
                     - name
                     type: object
                   targetUtilization:
-                    description: Share of busy agents to aim at, in percent, 1 to
-                      100. Default 80, or none with prediction.
+                    description: Target share of busy agents, in percent, 1 to 100.
+                      Default 80, or none with prediction.
                     maximum: 100.0
                     minimum: 1.0
                     type: integer
@@ -894,15 +896,15 @@ spec:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: Processor time, for example 500m or 2.
+                        description: CPU, for example 500m or 2.
                         pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                         x-kubernetes-int-or-string: true
                       gpu:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: Whole graphics processors (nvidia.com/gpu), for
-                          example 1.
+                        description: Number of whole GPUs (nvidia.com/gpu), for example
+                          1.
                         pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                         x-kubernetes-int-or-string: true
                       memory:
@@ -919,7 +921,7 @@ spec:
                   rule: '!has(self.minAgents) || !has(self.maxAgents) || self.minAgents
                     <= self.maxAgents'
               budget:
-                description: Limits of all calls of language models.
+                description: Limits on all language model calls of the swarm.
                 properties:
                   every:
                     description: 'The period after which the count begins again, for
@@ -1055,7 +1057,7 @@ spec:
                             - type: string
                             pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                             x-kubernetes-int-or-string: true
-                          description: 'What it may use, for example {cpu: 2, memory:
+                          description: 'Resource limits, for example {cpu: 2, memory:
                             1Gi}. A limit below the request is raised to it.'
                           type: object
                         requests:
@@ -1065,8 +1067,8 @@ spec:
                             - type: string
                             pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                             x-kubernetes-int-or-string: true
-                          description: 'What the container is guaranteed, for example
-                            {cpu: 100m, memory: 256Mi}.'
+                          description: 'Resource requests, for example {cpu: 100m,
+                            memory: 256Mi}.'
                           type: object
                       type: object
                     runtimeClassName:
@@ -1217,7 +1219,7 @@ spec:
                       type: array
                   type: object
                 description: The same settings for the pods of one component, by their
-                  label component. They win over spec.pods.
+                  label component. They override spec.pods.
                 maxProperties: 10
                 type: object
                 x-kubernetes-validations:
@@ -1227,7 +1229,7 @@ spec:
                     'memory-gateway', 'neural', 'llm', 'autoscaler', 'backup', 'agent',
                     'job'])
               consensus:
-                description: What a vote is; a task may override each field.
+                description: Voting rules; a task may override each field.
                 properties:
                   ballot:
                     description: Script that each voter runs with DECISION_ID, QUESTION
@@ -1242,7 +1244,7 @@ spec:
                     - task
                     type: object
                   ballots:
-                    description: What a voter may do with its ballot.
+                    description: Rules for casting and changing ballots.
                     properties:
                       own:
                         description: Whether the answers to a task are the ballots
@@ -1284,7 +1286,7 @@ spec:
                     type: string
                   deadline:
                     description: How long a vote is open, for example 30s. Default
-                      2m; of a task its timeout, from the first answer on.
+                      2m; for a task, its timeout, counted from the first answer.
                     maxLength: 32
                     pattern: ^([0-9]{1,9}(ms|s|m|h|d)){1,5}$
                     type: string
@@ -1304,7 +1306,7 @@ spec:
                     - weighted
                     type: string
                   onNoDecision:
-                    description: 'What follows when nothing is decided: fail, queen,
+                    description: 'Action when no decision is reached: fail, queen,
                       retry or option:<name>. Default fail.'
                     maxLength: 80
                     type: string
@@ -1312,8 +1314,8 @@ spec:
                     - message: onNoDecision must be fail, queen, retry or option:<name>
                       rule: self in ['fail', 'queen', 'retry'] || self.matches('^option:.+$')
                   poll:
-                    description: Ask as few as could decide first (waves), or all
-                      at once. Default waves.
+                    description: First ask only as many voters as could decide (waves),
+                      or ask all at once. Default waves.
                     enum:
                     - all
                     - waves
@@ -1325,8 +1327,8 @@ spec:
                     minimum: 0.0
                     type: number
                   quorumBase:
-                    description: What quorum is a share of; reachable leaves out voters
-                      lost before casting. Default electorate.
+                    description: The voters that quorum refers to; reachable excludes
+                      those lost before they voted. Default electorate.
                     enum:
                     - electorate
                     - reachable
@@ -1339,8 +1341,8 @@ spec:
                     - schulze
                     type: string
                   rounds:
-                    description: Rounds at most, 1 to 3; a further round is a run-off
-                      of the first two. Default 1.
+                    description: Maximum number of rounds, 1 to 3; a further round
+                      is a run-off between the top two options. Default 1.
                     maximum: 3.0
                     minimum: 1.0
                     type: integer
@@ -1402,8 +1404,8 @@ spec:
                     description: 'Who votes. Default: the voters of the topology.'
                     properties:
                       max:
-                        description: 'Voters at most, 1 to 101, with pick: all up
-                          to 10000. Default 9.'
+                        description: 'Maximum number of voters, 1 to 101, with pick:
+                          all up to 10000. Default 9.'
                         maximum: 10000.0
                         minimum: 1.0
                         type: integer
@@ -1445,7 +1447,7 @@ spec:
                       rule: '!has(self.max) || self.max <= 101 || (has(self.pick)
                         && self.pick == ''all'')'
                   weights:
-                    description: 'What each ballot weighs. Default: all the same.'
+                    description: 'Weights of the ballots. Default: all the same.'
                     properties:
                       by:
                         description: All the same (equal), or as queen and types say
@@ -1485,8 +1487,8 @@ spec:
                   rule: '!has(self.ballots) || !has(self.ballots.revote) || !self.ballots.revote
                     || !has(self.close) || self.close == ''deadline'''
               consensusThreshold:
-                description: 'Share of the votes that decides, above 0 and at most
-                  1. Default: more than half.'
+                description: 'Share of the votes needed for a decision, above 0 and
+                  at most 1. Default: more than half.'
                 exclusiveMinimum: true
                 maximum: 1.0
                 minimum: 0.0
@@ -1501,9 +1503,9 @@ spec:
                 description: Defaults for tasks that run as Jobs.
                 properties:
                   execution:
-                    description: Whether tasks that do not say run as Jobs (job),
-                      or only those that name an image, secrets or volumes (auto).
-                      Default auto.
+                    description: Whether all tasks without spec.execution run as Jobs
+                      (job), or only those that name an image, secrets or volumes
+                      (auto). Default auto.
                     enum:
                     - auto
                     - job
@@ -1561,21 +1563,21 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   resources:
-                    description: What each Job asks for.
+                    description: Resource requests of each Job.
                     properties:
                       cpu:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: Processor time, for example 500m or 2.
+                        description: CPU, for example 500m or 2.
                         pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                         x-kubernetes-int-or-string: true
                       gpu:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: Whole graphics processors (nvidia.com/gpu), for
-                          example 1.
+                        description: Number of whole GPUs (nvidia.com/gpu), for example
+                          1.
                         pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                         x-kubernetes-int-or-string: true
                       memory:
@@ -1628,10 +1630,10 @@ spec:
                         pattern: ^([0-9]{1,6}(ms|s|m|h)){1,4}$
                         type: string
                       grace:
-                        description: 'An agent that gets no answer stops its steps
-                          so long before its lease ends, and they are given to others
-                          so long after it. It has to cover a stop and the difference
-                          of two clocks'' speeds. Default: a fifth of the duration.'
+                        description: 'Safety margin: an agent that gets no answer
+                          stops its steps this long before its lease ends, and they
+                          are reassigned this long after it ends. It must cover the
+                          time to stop and clock drift. Default: a fifth of the duration.'
                         maxLength: 32
                         pattern: ^([0-9]{1,6}(ms|s|m|h)){1,4}$
                         type: string
@@ -1694,8 +1696,8 @@ spec:
                               identity is used if it has one.
                             properties:
                               key:
-                                description: 'Key in the Secret; default: the one
-                                  that its reader expects.'
+                                description: 'Key in the Secret. Default: depends
+                                  on the field that refers to the Secret.'
                                 type: string
                               name:
                                 description: Name of the Secret.
@@ -1726,8 +1728,7 @@ spec:
                   enabled:
                     description: true gives a swarm without spec.memory a persistent
                       Redis, for the findings of its agents. false turns off backups
-                      and the rounds of models. The ledger of tasks exists either
-                      way.
+                      and training rounds. The ledger of tasks exists either way.
                     type: boolean
                   replicas:
                     default: 3
@@ -1749,11 +1750,11 @@ spec:
                     type: string
                   retainVolumes:
                     description: Whether the replicas' volumes outlive the cluster.
-                      A new one of the same name goes on with their ledger. Default
+                      A new one of the same name continues with their ledger. Default
                       false.
                     type: boolean
                   syncInterval:
-                    description: How often models have a round of training, for example
+                    description: Interval between training rounds of models, for example
                       30s. Default 30s.
                     maxLength: 32
                     pattern: ^([0-9]{1,9}(ms|s|m|h|d)){1,5}$
@@ -1766,14 +1767,13 @@ spec:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: 'Room that the entries of each agent may take, for
-                      example 64Mi; more are answered 507. Default: as much as there
-                      is.'
+                    description: 'Storage quota for each agent''s entries, for example
+                      64Mi; writes beyond it get HTTP 507. Default: no quota.'
                     pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                     x-kubernetes-int-or-string: true
                   agentRate:
-                    description: 'Requests a second that each agent may make of a
-                      gateway; more are answered 429. 0: any number. Default 2000.'
+                    description: 'Requests per second that each agent may send to
+                      a gateway; further ones get HTTP 429. 0: no limit. Default 2000.'
                     minimum: 0.0
                     type: integer
                   cachePolicy:
@@ -1802,13 +1802,13 @@ spec:
                       it. Default: a key that the operator makes.'
                     properties:
                       keySecretRef:
-                        description: 'Secret with the keys: key, and newer ones key-1,
-                          key-2…; the highest number writes, all read. Another word
-                          than key stands in its key.'
+                        description: 'Secret with the encryption keys: key, then key-1,
+                          key-2…; the highest number encrypts, and all decrypt. Set
+                          keySecretRef.key to use another name than key.'
                         properties:
                           key:
-                            description: 'Key in the Secret; default: the one that
-                              its reader expects.'
+                            description: 'Key in the Secret. Default: depends on the
+                              field that refers to the Secret.'
                             type: string
                           name:
                             description: Name of the Secret.
@@ -1821,9 +1821,9 @@ spec:
                     - keySecretRef
                     type: object
                   exposeUrl:
-                    description: 'Where people reach the memory''s HTTP API, for example
-                      https://memory.example.com, if something leads there: what status.endpoints.memory
-                      says. Default: its Service.'
+                    description: 'External URL of the memory''s HTTP API if you expose
+                      it, for example https://memory.example.com; shown in status.endpoints.memory.
+                      Default: its Service.'
                     pattern: https?://[^\s]+
                     type: string
                   persistence:
@@ -1839,7 +1839,7 @@ spec:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: Room for data, for example 2Gi. Default 1Gi.
+                    description: Capacity for data, for example 2Gi. Default 1Gi.
                     pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                     x-kubernetes-int-or-string: true
                   storage:
@@ -1852,8 +1852,8 @@ spec:
                     x-kubernetes-int-or-string: true
                   type:
                     default: redis
-                    description: 'What keeps the entries: redis, hazelcast or etcd.
-                      Default redis.'
+                    description: 'Storage backend: redis, hazelcast or etcd. Default
+                      redis.'
                     enum:
                     - etcd
                     - hazelcast
@@ -1967,7 +1967,7 @@ spec:
                     minimum: 1.0
                     type: integer
                   tracing:
-                    description: Where traces go.
+                    description: Export of traces.
                     properties:
                       endpoint:
                         description: Address of an OpenTelemetry collector, for example
@@ -2109,8 +2109,8 @@ spec:
                     items:
                       properties:
                         maxBatch:
-                          description: Most rows of waiting requests that are joined
-                            for one run. Default 64 for pattern-recognition, prediction
+                          description: Maximum number of rows of waiting requests
+                            in one batch. Default 64 for pattern-recognition, prediction
                             and optimization, else 1.
                           maximum: 4096.0
                           minimum: 1.0
@@ -2149,7 +2149,7 @@ spec:
                     minimum: 1.0
                     type: integer
                   storage:
-                    description: Where s3:// paths are.
+                    description: The S3 service for s3:// paths.
                     properties:
                       endpoint:
                         description: 'Address of the service. Default: the provider''s
@@ -2166,8 +2166,8 @@ spec:
                           is used if it has one.
                         properties:
                           key:
-                            description: 'Key in the Secret; default: the one that
-                              its reader expects.'
+                            description: 'Key in the Secret. Default: depends on the
+                              field that refers to the Secret.'
                             type: string
                           name:
                             description: Name of the Secret.
@@ -2347,7 +2347,7 @@ spec:
                           - type: string
                           pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                           x-kubernetes-int-or-string: true
-                        description: 'What it may use, for example {cpu: 2, memory:
+                        description: 'Resource limits, for example {cpu: 2, memory:
                           1Gi}. A limit below the request is raised to it.'
                         type: object
                       requests:
@@ -2357,8 +2357,8 @@ spec:
                           - type: string
                           pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                           x-kubernetes-int-or-string: true
-                        description: 'What the container is guaranteed, for example
-                          {cpu: 100m, memory: 256Mi}.'
+                        description: 'Resource requests, for example {cpu: 100m, memory:
+                          256Mi}.'
                         type: object
                     type: object
                   runtimeClassName:
@@ -2516,8 +2516,8 @@ spec:
                 - distributed
                 type: string
               replicas:
-                description: 'Agents wanted. Default: autoscaling.minAgents, else
-                  the topology''s default crew; the autoscaler owns it when enabled.'
+                description: 'Desired number of agents. Default: autoscaling.minAgents,
+                  else the topology''s default; the autoscaler sets it when enabled.'
                 maximum: 10000.0
                 minimum: 0.0
                 type: integer
@@ -2529,7 +2529,8 @@ spec:
                 - small
                 type: string
               ringOrder:
-                description: 'Order of agent types in a ring. Default: the crew''s.'
+                description: 'Order of agent types in a ring. Default: as in the topology''s
+                  default set of agents.'
                 items:
                   maxLength: 63
                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
@@ -2591,8 +2592,8 @@ spec:
                       description: Secret with a bearer token, by default under token.
                       properties:
                         key:
-                          description: 'Key in the Secret; default: the one that its
-                            reader expects.'
+                          description: 'Key in the Secret. Default: depends on the
+                            field that refers to the Secret.'
                           type: string
                         name:
                           description: Name of the Secret.
@@ -2637,14 +2638,14 @@ spec:
             description: What is so, written by the operators.
             properties:
               agents:
-                description: Agents, counted.
+                description: Numbers of agents.
                 properties:
                   connected:
                     description: Agents with an open stream to the hive-mind.
                     type: integer
                   joined:
-                    description: Agents made by hand that joined; they do not count
-                      towards replicas.
+                    description: Manually created agents that joined; they do not
+                      count towards replicas.
                     type: integer
                   made:
                     description: Agents that the cluster has made.
@@ -2667,7 +2668,7 @@ spec:
                     description: Why.
                     type: string
                   problems:
-                    description: What keeps it from following all of spec.autoscaling.
+                    description: Problems that prevent it from fully applying spec.autoscaling.
                     items:
                       type: string
                     type: array
@@ -2678,8 +2679,8 @@ spec:
                         description: The first generation of the spec with that value.
                         type: integer
                       manualAt:
-                        description: When it was seen (RFC 3339), if somebody else
-                          has made it.
+                        description: When it was seen (RFC 3339), if the change was
+                          not made by the autoscaler.
                         type: string
                       replicas:
                         description: Its new value.
@@ -2726,7 +2727,7 @@ spec:
                     type: string
                 type: object
               conditions:
-                description: What holds, by type.
+                description: Current conditions, one for each type.
                 items:
                   properties:
                     lastTransitionTime:
@@ -2789,7 +2790,7 @@ spec:
                     type: array
                 type: object
               observedGeneration:
-                description: Generation of the spec that this status is about.
+                description: Generation of the spec that this status describes.
                 type: integer
               phase:
                 description: Pending, Starting, Ready, Degraded or Draining.

@@ -116,7 +116,7 @@ spec:
                 maxItems: 256
                 type: array
               tags:
-                description: Words to find it by.
+                description: Tags to search for it by.
                 items:
                   maxLength: 63
                   type: string
@@ -148,17 +148,17 @@ spec:
             description: What is so, written by the operators.
             properties:
               accessCount:
-                description: Reads, gathered every few seconds.
+                description: Number of reads, updated every few seconds.
                 type: integer
               backend:
-                description: 'What keeps it: redis, hazelcast or etcd.'
+                description: 'Storage backend: redis, hazelcast or etcd.'
                 type: string
               clusterUid:
-                description: UID of the SwarmCluster that took this resource; once
-                  written it stays.
+                description: UID of the SwarmCluster that adopted this resource; it
+                  never changes once set.
                 type: string
               conditions:
-                description: What holds, by type.
+                description: Current conditions, one for each type.
                 items:
                   properties:
                     lastTransitionTime:
@@ -182,10 +182,10 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               expiresAt:
-                description: 'When it ends (RFC 3339); absent: never.'
+                description: When it expires (RFC 3339); absent if it never does.
                 type: string
               observedGeneration:
-                description: Generation of the spec that this status is about.
+                description: Generation of the spec that this status describes.
                 type: integer
               size:
                 description: Bytes of the value.

@@ -112,7 +112,7 @@ spec:
                 maxItems: 32
                 type: array
               budget:
-                description: Limits of its calls of language models.
+                description: Limits on the task's language model calls.
                 properties:
                   tokens:
                     description: 'Input and output tokens of the task and of the tasks
@@ -135,7 +135,7 @@ spec:
                     name
                   rule: self || !oldSelf
               checkpoint:
-                description: 'What is kept of a running attempt. Default with resume:
+                description: 'Checkpoints of a running attempt. Default with resume:
                   the files of the volume checkpoint.'
                 properties:
                   interval:
@@ -176,7 +176,7 @@ spec:
                     - task
                     type: object
                   ballots:
-                    description: What a voter may do with its ballot.
+                    description: Rules for casting and changing ballots.
                     properties:
                       own:
                         description: Whether the answers to a task are the ballots
@@ -218,7 +218,7 @@ spec:
                     type: string
                   deadline:
                     description: How long a vote is open, for example 30s. Default
-                      2m; of a task its timeout, from the first answer on.
+                      2m; for a task, its timeout, counted from the first answer.
                     maxLength: 32
                     pattern: ^([0-9]{1,9}(ms|s|m|h|d)){1,5}$
                     type: string
@@ -238,7 +238,7 @@ spec:
                     - weighted
                     type: string
                   onNoDecision:
-                    description: 'What follows when nothing is decided: fail, queen,
+                    description: 'Action when no decision is reached: fail, queen,
                       retry or option:<name>. Default fail.'
                     maxLength: 80
                     type: string
@@ -246,8 +246,8 @@ spec:
                     - message: onNoDecision must be fail, queen, retry or option:<name>
                       rule: self in ['fail', 'queen', 'retry'] || self.matches('^option:.+$')
                   poll:
-                    description: Ask as few as could decide first (waves), or all
-                      at once. Default waves.
+                    description: First ask only as many voters as could decide (waves),
+                      or ask all at once. Default waves.
                     enum:
                     - all
                     - waves
@@ -259,8 +259,8 @@ spec:
                     minimum: 0.0
                     type: number
                   quorumBase:
-                    description: What quorum is a share of; reachable leaves out voters
-                      lost before casting. Default electorate.
+                    description: The voters that quorum refers to; reachable excludes
+                      those lost before they voted. Default electorate.
                     enum:
                     - electorate
                     - reachable
@@ -273,8 +273,8 @@ spec:
                     - schulze
                     type: string
                   rounds:
-                    description: Rounds at most, 1 to 3; a further round is a run-off
-                      of the first two. Default 1.
+                    description: Maximum number of rounds, 1 to 3; a further round
+                      is a run-off between the top two options. Default 1.
                     maximum: 3.0
                     minimum: 1.0
                     type: integer
@@ -336,8 +336,8 @@ spec:
                     description: 'Who votes. Default: the voters of the topology.'
                     properties:
                       max:
-                        description: 'Voters at most, 1 to 101, with pick: all up
-                          to 10000. Default 9.'
+                        description: 'Maximum number of voters, 1 to 101, with pick:
+                          all up to 10000. Default 9.'
                         maximum: 10000.0
                         minimum: 1.0
                         type: integer
@@ -379,7 +379,7 @@ spec:
                       rule: '!has(self.max) || self.max <= 101 || (has(self.pick)
                         && self.pick == ''all'')'
                   weights:
-                    description: 'What each ballot weighs. Default: all the same.'
+                    description: 'Weights of the ballots. Default: all the same.'
                     properties:
                       by:
                         description: All the same (equal), or as queen and types say
@@ -504,9 +504,9 @@ spec:
                 type: string
               executor:
                 default: shell
-                description: 'What does it: shell runs a script, and llm gives a prompt
-                  to a language model. Default shell. http and plugin are not planned,
-                  and such a task fails at once.'
+                description: 'How the task is executed: shell runs a script, and llm
+                  gives a prompt to a language model. Default shell. http and plugin
+                  are not planned, and such a task fails at once.'
                 enum:
                 - http
                 - llm
@@ -519,8 +519,9 @@ spec:
                 minLength: 1
                 type: string
               executorRuntime:
-                description: 'Whether that image holds our agent (live progress, checkpoints)
-                  or is foreign. Default: agent for the release''s own images.'
+                description: 'Whether that image contains the swarm''s agent (live
+                  progress, checkpoints) or not (foreign). Default: agent for the
+                  release''s own images.'
                 enum:
                 - agent
                 - foreign
@@ -551,7 +552,7 @@ spec:
                 type: object
               persistentVolumes:
                 description: Volumes; they make the task a Job, are kept between attempts
-                  and go with the task.
+                  and are deleted with the task.
                 items:
                   properties:
                     accessMode:
@@ -645,20 +646,20 @@ spec:
                 - number
                 type: object
               resources:
-                description: What the Job asks for.
+                description: Resource requests of the Job.
                 properties:
                   cpu:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: Processor time, for example 500m or 2.
+                    description: CPU, for example 500m or 2.
                     pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                     x-kubernetes-int-or-string: true
                   gpu:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: Whole graphics processors (nvidia.com/gpu), for example
+                    description: Number of whole GPUs (nvidia.com/gpu), for example
                       1.
                     pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
                     x-kubernetes-int-or-string: true
@@ -671,7 +672,7 @@ spec:
                     x-kubernetes-int-or-string: true
                 type: object
               result:
-                description: Where the result goes.
+                description: Where the result is stored.
                 properties:
                   memoryKey:
                     description: 'Key under which the result is kept in the swarm''s
@@ -685,7 +686,7 @@ spec:
                   Default false, with executor llm true.
                 type: boolean
               retries:
-                description: What follows a failed or lost attempt.
+                description: Retries after a failed or lost attempt.
                 properties:
                   backoff:
                     description: Pause before the first retry, for example 1s; it
@@ -810,8 +811,8 @@ spec:
                       maxItems: 16
                       type: array
                     executor:
-                      description: 'What does it, shell or llm. Default: the task''s
-                        executor.'
+                      description: 'How it is executed: shell or llm. Default: the
+                        task''s executor.'
                       enum:
                       - http
                       - llm
@@ -894,8 +895,8 @@ spec:
                   rule: self.all(step, !has(step.itemsFrom) || self.exists(other,
                     other.name == step.itemsFrom))
               suspend:
-                description: Whether it waits; a running attempt is ended and counts
-                  as no retry. Default false.
+                description: Whether the task is suspended; a running attempt is stopped,
+                  which does not count as a retry. Default false.
                 type: boolean
               task:
                 description: The script (executor shell) or the prompt (executor llm).
@@ -985,11 +986,11 @@ spec:
                     type: string
                 type: object
               clusterUid:
-                description: UID of the SwarmCluster that took this resource; once
-                  written it stays.
+                description: UID of the SwarmCluster that adopted this resource; it
+                  never changes once set.
                 type: string
               conditions:
-                description: What holds, by type.
+                description: Current conditions, one for each type.
                 items:
                   properties:
                     lastTransitionTime:
@@ -1046,7 +1047,7 @@ spec:
                 description: Last message of the task, or why it waits or failed.
                 type: string
               observedGeneration:
-                description: Generation of the spec that this status is about.
+                description: Generation of the spec that this status describes.
                 type: integer
               phase:
                 description: Pending, Running, Suspended, Completed, Failed or Cancelled;
@@ -1067,11 +1068,11 @@ spec:
                 description: Percent done, as the task itself reports.
                 type: integer
               rerun:
-                description: The spec.rerun.number that this status is about.
+                description: The spec.rerun.number that this status describes.
                 type: integer
               result:
                 description: 'The result: a script''s stdout, or what it set. A large
-                  one goes to memory.'
+                  one is stored in the shared memory.'
                 type: string
               resultTruncated:
                 description: Whether only head and tail of the result were kept.
@@ -1130,10 +1131,10 @@ spec:
                   type: object
                 type: array
               traceId:
-                description: Trace in which all of its way is.
+                description: ID of the trace that covers the whole task.
                 type: string
               usage:
-                description: What it has used of language models.
+                description: Its usage of language models.
                 properties:
                   cachedTokens:
                     description: Input tokens that the provider read from its cache.

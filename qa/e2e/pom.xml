@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-parent</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-parent</artifactId><version>0.1.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>swarm-e2e</artifactId>
   <description>End-to-end tests through the public doors: swarm and kubectl.</description>
   <properties>
@@ -25,6 +25,7 @@
         <configuration>
           <systemPropertyVariables>
             <repository.root>${maven.multiModuleProjectDirectory}</repository.root>
+            <package.file>${maven.multiModuleProjectDirectory}/target/swarm-${project.version}.tar.gz</package.file>
             <launch.folder>${project.build.directory}/launch</launch.folder>
           </systemPropertyVariables>
           <useManifestOnlyJar>false</useManifestOnlyJar>

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-parent</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../../pom.xml</relativePath></parent>
+  <parent><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-parent</artifactId><version>0.1.0</version><relativePath>../../../pom.xml</relativePath></parent>
   <artifactId>swarm-backend-images</artifactId>
   <description>What keeps a swarm's memory, as images on our base, for clusters that reach no public registry.</description>
   <build>

@@ -34,7 +34,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
       - name: operator
-        image: claudeflow/swarm-operator:0.1.0-SNAPSHOT
+        image: claudeflow/swarm-operator:0.1.0
         imagePullPolicy: IfNotPresent
         env:
         - {name: OPERATOR_ROLE, value: cluster}

@@ -136,7 +136,8 @@ public final class OperatorVerticle extends ServiceVerticle {
                 CrdReadiness.await(Objects.requireNonNull(api).client(), settings.namespace());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new SwarmException(ErrorCode.UNAVAILABLE, "stopped while the definitions were awaited", e);
+                throw new SwarmException(ErrorCode.UNAVAILABLE,
+                        "stopped while waiting for the custom resource definitions", e);
             }
         });
     }

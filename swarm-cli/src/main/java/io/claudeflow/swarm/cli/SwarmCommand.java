@@ -10,6 +10,7 @@ import io.claudeflow.swarm.cli.command.BackupCommand;
 import io.claudeflow.swarm.cli.command.BackupCreateCommand;
 import io.claudeflow.swarm.cli.command.BackupListCommand;
 import io.claudeflow.swarm.cli.command.CompletionCommand;
+import io.claudeflow.swarm.cli.command.ConsoleCommand;
 import io.claudeflow.swarm.cli.command.DecisionCommand;
 import io.claudeflow.swarm.cli.command.DecisionExplainCommand;
 import io.claudeflow.swarm.cli.command.DecisionListCommand;
@@ -83,10 +84,10 @@ import picocli.CommandLine.Spec;
 
 /** The command {@code swarm} and its verbs. Without a verb it prints help. */
 @Command(name = "swarm", synopsisSubcommandLabel = "COMMAND", description = {
-    "Run swarms of agents on this machine, and talk to them.", "",
-    "  swarm up -f examples/hivemind-cluster.yaml    start a swarm; Ctrl-C stops it, its state stays",
-    "  swarm task submit --wait -- wc -w README.md   have an agent do something",
-    "  swarm COMMAND --help                          options and exit codes of a command"}, usageHelpWidth = 110, synopsisHeading = "Usage: ", descriptionHeading = "%n", optionListHeading = "%nOptions:%n", commandListHeading = "%nCommands:%n", exitCodeListHeading = "%nExit codes:%n", exitCodeList = {
+    "Run swarms of agents on this machine, and manage them.", "",
+    "  swarm up -f examples/hivemind-cluster.yaml    start a swarm; Ctrl-C stops it and keeps its state",
+    "  swarm task submit --wait -- wc -w README.md   run a command on an agent",
+    "  swarm COMMAND --help                          show the options and exit codes of a command"}, usageHelpWidth = 110, synopsisHeading = "Usage: ", descriptionHeading = "%n", optionListHeading = "%nOptions:%n", commandListHeading = "%nCommands:%n", exitCodeListHeading = "%nExit codes:%n", exitCodeList = {
         "0:done", "1:failed", "2:the command line or a file is wrong",
         "3:no API server answers (usually: no local swarm is running)", "4:not found",
         "5:timed out", "124:a task that was waited for ran into its timeout",
@@ -109,6 +110,7 @@ final class SwarmCommand implements Callable<Integer> {
         commands.put("up", () -> new UpCommand(context, Main.class.getName()));
         commands.put("down", () -> new DownCommand(context));
         commands.put("status", () -> new StatusCommand(context));
+        commands.put("console", () -> new ConsoleCommand(context));
         commands.put("get", () -> new GetCommand(context));
         commands.put("describe", () -> new DescribeCommand(context));
         commands.put("apply", () -> new ApplyCommand(context));

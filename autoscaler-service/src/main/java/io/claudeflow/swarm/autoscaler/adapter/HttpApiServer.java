@@ -56,7 +56,7 @@ public final class HttpApiServer {
                 "PUT /v1/metrics/{name}", call -> push(autoscaler, call), //
                 "GET /v1/decision", call -> explain(log, call), //
                 "GET /v1/decisions", _ -> HttpReply.json(200, log.since(Instant.now().minus(Duration.ofHours(1)))), //
- "GET /v1/trace", _ -> HttpReply.of(200, "text/csv", Buffer.buffer(trace.csv())))
+                "GET /v1/trace", _ -> HttpReply.of(200, "text/csv", Buffer.buffer(trace.csv())))
                 .forEach((name, endpoint) -> Routes.add(router, name)
                         .handler(token)
                         .handler(bodies.handler(LONGEST_BODY, (routing, body) -> answer(routing, body, endpoint))));

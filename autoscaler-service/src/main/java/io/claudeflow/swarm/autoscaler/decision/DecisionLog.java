@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The last 10,000 decisions. One is kept if its size or limit differs from the previous one, or if a minute has passed. Any thread. */
+/** The last 10,000 decisions. One is kept if its size, ready agents or limit differ from the previous one, or if a minute has passed. Any thread. */
 public final class DecisionLog {
     private static final int KEPT = 10_000;
 
@@ -25,7 +25,7 @@ public final class DecisionLog {
         var last = entries.peekLast();
         latest = new Entry(time, decision);
         if (last == null || last.decision().desired() != decision.desired()
-                || last.decision().limit() != decision.limit()
+                || last.decision().ready() != decision.ready() || last.decision().limit() != decision.limit()
                 || Duration.between(last.time(), time).toMinutes() != 0) {
             entries.add(latest);
         }

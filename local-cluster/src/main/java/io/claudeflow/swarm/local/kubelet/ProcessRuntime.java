@@ -84,6 +84,8 @@ final class ProcessRuntime implements ContainerRuntime {
         if (start.heapBytes() > 0 && !sized) {
             command.add("-Xmx" + (start.heapBytes() >> 10) + "k");
         }
+        // Lets ps and pkill tell the pods apart.
+        command.add("-Dswarm.pod=" + start.name());
         command.addAll(service.jvmArguments());
         command.add("-D" + HostsFileResolverProvider.PROPERTY + "=" + hosts);
         // Makes Vert.x use the JDK's name resolution, and so the hosts file; the short cache times make the JDK notice its changes.

@@ -49,7 +49,7 @@ class CompanyNetworkIT {
                             done
                             swarm model show from-s3
                             swarm backup create
-                            swarm task submit --wait --artifact report.txt -- 'echo done > report.txt'
+                            swarm task submit --wait --artifact report.txt - <<<'echo done > report.txt'
                             s3 team | grep -o '<Key>[^<]*'
                             """)
                     .ok();

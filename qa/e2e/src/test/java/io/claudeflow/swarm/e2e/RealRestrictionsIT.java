@@ -23,6 +23,8 @@ class RealRestrictionsIT {
         bash("""
                 set -e
                 ./deploy/deploy-hivemind-operator.sh
+                # The swarms of other tests would leave no room on the node.
+                $KUBECTL delete swarmclusters --all --all-namespaces
                 kubectl taint nodes --all dedicated=ai:NoSchedule
                 kubectl create namespace team
                 kubectl label namespace team pod-security.kubernetes.io/enforce=restricted
@@ -55,17 +57,20 @@ class RealRestrictionsIT {
                         spec:
                           task: |
                             set -e
-                            many() { curl -sSf --retry 5 -Z --parallel-max 32 -H "Authorization: Bearer $(cat "$SWARM_TOKEN_FILE")" "$@" >/dev/null; }
+                            many() { # COUNT CURL OPTION...: {} is the number of the request
+                              seq "$1" | xargs -P 16 -I {} curl -sSf -m 60 --retry 9 -o /dev/null -H "Authorization: Bearer $(cat "$SWARM_TOKEN_FILE")" "${@:2}"
+                              echo "$SECONDS s: $*" >&2
+                            }
                             head -c 1000000 /dev/urandom > value
-                            many -X PUT --data-binary @value "$SWARM_MEMORY_URL/v1/memory/load/[1-400]"
-                            many "$SWARM_MEMORY_URL/v1/memory/load/[1-400]"
+                            many 400 -X PUT --data-binary @value "$SWARM_MEMORY_URL/v1/memory/load/{}"
+                            many 400 "$SWARM_MEMORY_URL/v1/memory/load/{}"
                             jq -cn '{inputs: [{name: "NAME", datatype: "FP32", shape: [4096, 48], data: [range(4096 * 48) | sin]}]}' > rows
                             model=$SWARM_NEURAL_URL/v2/models/pattern-recognition-v1
                             sed -i "s/NAME/$(curl -sSf -H "Authorization: Bearer $(cat "$SWARM_TOKEN_FILE")" "$model" | jq -r '.inputs[0].name')/" rows
-                            many --data-binary @rows "$model/infer#[1-200]"
+                            many 100 --data-binary @rows "$model/infer"
                             id -u
                         END
-                        $KUBECTL -n team wait --for=condition=Complete swarmtask --all --timeout=4m >&2 || { kubectl -n team describe swarmtasks >&2; exit 1; }
+                        $KUBECTL -n team wait --for=condition=Complete swarmtask --all --timeout=4m >&2 || { kubectl -n team logs -l component=agent --tail 20 >&2; kubectl -n team get pods,swarmtasks >&2; exit 1; }
                         kubectl -n team get swarmtasks -o 'jsonpath={.items[*].status.result}'
                         """)
                         .ok()

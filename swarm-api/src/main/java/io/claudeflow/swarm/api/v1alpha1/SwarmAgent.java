@@ -25,7 +25,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @ShortNames("swa")
 @Categories(SwarmApi.CATEGORY)
 @SchemaCustomizer(value = KindSchema.class, input = """
-        description: One agent - what it can do, and what it runs on. Its Pod has the same name.
+        description: One agent, with its capabilities and the settings of its pod. Its Pod has the same name.
         nameLength: 63
         nameMessage: the name of a SwarmAgent is at most 63 characters, because its Pod has the same name
         """)

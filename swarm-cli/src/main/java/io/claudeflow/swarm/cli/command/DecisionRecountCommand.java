@@ -30,7 +30,8 @@ public final class DecisionRecountCommand implements Callable<Integer> {
     private ServiceOptions where = new ServiceOptions();
     @Parameters(arity = "0..1", paramLabel = "ID", description = "The id of the decision.")
     private @Nullable String id;
-    @Option(names = {"-f", "--filename"}, paramLabel = "FILE", description = "Recount from a file with the output of --export.")
+    @Option(names = {"-f",
+        "--filename"}, paramLabel = "FILE", description = "Recount from a file with the output of --export.")
     private @Nullable Path file;
     @Option(names = "--export", description = "Print everything that a recount needs, instead of counting.")
     private boolean export;

@@ -33,7 +33,8 @@ public final class DeleteCommand implements Callable<Integer> {
     @Option(names = {"-f",
         "--filename"}, arity = "1..*", paramLabel = "FILE", description = "Delete the resources defined in these files instead.")
     private List<String> files = List.of();
-    @Option(names = {"-l", "--selector"}, paramLabel = "LABELS", description = "Delete the resources with these labels.")
+    @Option(names = {"-l",
+        "--selector"}, paramLabel = "LABELS", description = "Delete the resources with these labels.")
     private @Nullable String selector;
     @Option(names = "--all", description = "Delete all resources of the given type in the namespace.")
     private boolean all;

@@ -28,7 +28,8 @@ public final class LogsCommand implements Callable<Integer> {
     private NamespaceOptions where = new NamespaceOptions();
     @Parameters(arity = "0..1", paramLabel = "WHAT", description = "POD, deployment/NAME, statefulset/NAME, swarmagent/NAME, swarmcluster/NAME or swarmtask/NAME.")
     private @Nullable String what;
-    @Option(names = {"-l", "--selector"}, paramLabel = "LABELS", description = "Print the logs of all pods with these labels instead.")
+    @Option(names = {"-l",
+        "--selector"}, paramLabel = "LABELS", description = "Print the logs of all pods with these labels instead.")
     private @Nullable String selector;
     @Option(names = {"-f", "--follow"}, description = "Keep printing new lines until Ctrl-C.")
     private boolean follow;

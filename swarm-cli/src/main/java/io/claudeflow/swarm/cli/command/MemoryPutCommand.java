@@ -29,7 +29,8 @@ public final class MemoryPutCommand implements Callable<Integer> {
     private String key = "";
     @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The value to write. Default: the content of --file.")
     private @Nullable String value;
-    @Option(names = {"-f", "--file"}, paramLabel = "FILE", description = "Read the value from this file; - for standard input.")
+    @Option(names = {"-f",
+        "--file"}, paramLabel = "FILE", description = "Read the value from this file; - for standard input.")
     private @Nullable String file;
     @Option(names = "--ttl", paramLabel = "TIME", description = "How long to keep the entry from now on, for example 24h; 0 keeps it forever.")
     private @Nullable String ttl;

@@ -65,12 +65,11 @@ public final class Explanation {
                         : voter.path("lost").asBoolean() ? " was lost" : " has not voted");
     }
 
-    /** Explains the outcome of a closed decision. */
-    public static List<String> reasons(JsonNode decision, JsonNode export) {
+    /** Explains how the votes of a closed decision led to its outcome. */
+    public static List<String> count(JsonNode decision) {
         var tally = decision.path("tally");
         var rules = decision.path("consensus");
         var lines = new ArrayList<String>();
-        lines.add(decision.path("question").asText());
         lines.add("%s of %s voters voted, %s of them abstained, %s were lost.".formatted(tally.path("cast").asText(),
                 tally.path("voters").asText(), tally.path("abstained").asText(), tally.path("lost").asText()));
         lines.add("A quorum of %s was needed, and %s was reached.".formatted(rules.path("quorum").asText(),
@@ -80,6 +79,13 @@ public final class Explanation {
         var option = decision.path("kind").asText().equals("yesno") ? "" : decision.path("option").asText("");
         lines.add("So it is " + decision.path("outcome").asText() + (option.isEmpty() ? "" : ", " + option)
                 + (reason.isEmpty() ? "." : " (" + reason + ")."));
+        return lines;
+    }
+
+    /** The question, the {@link #count} and each ballot of a closed decision. */
+    public static List<String> reasons(JsonNode decision, JsonNode export) {
+        var lines = new ArrayList<>(List.of(decision.path("question").asText()));
+        lines.addAll(count(decision));
         for (var ballot : export.path("ballots")) {
             var why = ballot.path("reason").asText("");
             lines.add("  round %s, %s: %s%s".formatted(ballot.path("round").asText(), name(export, ballot),

@@ -28,7 +28,7 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
                 task.text("status.message"));
     }
 
-    static TaskRow ofLedger(JsonNode task, String prefix) {
+    public static TaskRow ofLedger(JsonNode task, String prefix) {
         return new TaskRow(prefix + task.path("name").asText(), task.path("uid").asText(),
                 task.path("submitter").asText().startsWith("agent") ? "agent" : CLIENT, task.path("phase").asText(),
                 Instant.parse(task.path("submittedAt").asText()),

@@ -10,16 +10,11 @@ import org.jspecify.annotations.Nullable;
 public record AutoscalerClient(ServiceClient service) implements AutoCloseable {
     /** @param at null: the last one */
     public JsonNode decision(@Nullable String at) throws InterruptedException {
-        return ServiceClient.json("the autoscaler",
-                get("/v1/decision" + (at == null ? "" : "?at=" + PercentEncoding.of(at))));
+        return service.get("/v1/decision" + (at == null ? "" : "?at=" + PercentEncoding.of(at)));
     }
 
     public String trace() throws InterruptedException {
-        return new String(get("/v1/trace"), StandardCharsets.UTF_8);
-    }
-
-    private byte[] get(String path) throws InterruptedException {
-        return service.send("GET", path, Map.of(), new byte[0]).body();
+        return new String(service.send("GET", "/v1/trace", Map.of(), new byte[0]).body(), StandardCharsets.UTF_8);
     }
 
     @Override

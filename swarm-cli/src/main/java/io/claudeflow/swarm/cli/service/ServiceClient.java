@@ -21,9 +21,12 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -142,6 +145,24 @@ public final class ServiceClient implements AutoCloseable {
                     Thread.sleep(Duration.ofSeconds(Long.parseLong(pause)));
                 }
             }
+        } catch (IOException e) {
+            throw away(e);
+        }
+    }
+
+    /** Sends a GET, and reads the answer as JSON. */
+    public JsonNode get(String path) throws InterruptedException {
+        return json("the " + service, send("GET", path, Map.of(), new byte[0]).body());
+    }
+
+    /** When the service's certificate expires; empty if it uses no TLS. */
+    public Optional<Instant> certificateExpires() {
+        try (var socket = connect(URI.create(route.url()))) {
+            socket.setSoTimeout(CONNECT_MILLIS);
+            return socket instanceof SSLSocket secured
+                    ? Optional.of(
+                            ((X509Certificate) secured.getSession().getPeerCertificates()[0]).getNotAfter().toInstant())
+                    : Optional.empty();
         } catch (IOException e) {
             throw away(e);
         }

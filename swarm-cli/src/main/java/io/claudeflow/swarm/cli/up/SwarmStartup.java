@@ -83,6 +83,7 @@ final class SwarmStartup {
             terminal.line("  " + swarm + " apply -f examples/word-count-task.yaml");
         }
         terminal.line("  " + swarm + " task submit --wait -- wc -w README.md");
+        terminal.line("  " + swarm + " console");
         terminal.line("");
         LocalPrometheus.url(data).ifPresent(url -> terminal.line("Prometheus: " + url + "/alerts"));
         terminal.line(how);

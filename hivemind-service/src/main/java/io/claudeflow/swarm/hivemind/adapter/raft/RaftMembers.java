@@ -218,7 +218,7 @@ final class RaftMembers implements RaftGroup {
                 .compose(reply -> reply.isSuccess()
                         ? Future.succeededFuture()
                         : Future.failedFuture(new SwarmException(ErrorCode.INDETERMINATE,
-                                "Raft did not do it: " + reply.getException(), reply.getException())));
+                                "the Raft request failed: " + reply.getException(), reply.getException())));
     }
 
     /** Whether this replica has applied what its leader had committed at its last message, except for a few entries. */

@@ -262,7 +262,7 @@ public final class EtcdStore implements EntryStore {
         var one = writes.stream().filter(write -> !write.bytes().isEmpty()).findFirst().orElseThrow();
         return find(one.step().id())
                 .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.INDETERMINATE,
-                        "the memory's etcd is full, and does not say whether this still fitted in", cause)))
+                        "the memory's etcd is full, and it is unknown whether this write was stored", cause)))
                 .compose(found -> found.isPresent()
                         && found.get().getFirst().getValue().equals(one.bytes().substring(0, one.head()))
                                 ? Future.succeededFuture(

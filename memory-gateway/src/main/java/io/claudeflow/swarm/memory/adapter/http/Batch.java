@@ -93,7 +93,7 @@ record Batch(List<String> get, Map<String, Put> put, List<String> delete) {
         put = Objects.requireNonNullElse(put, Map.of());
         delete = distinct(delete);
         if (Stream.of(get, delete, put.values()).flatMap(Collection::stream).anyMatch(Objects::isNull)) {
-            throw new SwarmException(ErrorCode.INVALID, "null is no key and no entry");
+            throw new SwarmException(ErrorCode.INVALID, "a key or an entry must not be null");
         }
         int entries = get.size() + put.size() + delete.size();
         if (entries > MOST) {

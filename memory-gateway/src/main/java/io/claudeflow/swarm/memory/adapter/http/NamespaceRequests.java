@@ -101,7 +101,7 @@ final class NamespaceRequests {
         } catch (IllegalArgumentException e) {
             // Refused below, like a cursor of another list.
         }
-        throw new SwarmException(ErrorCode.INVALID, "cursor: is none that a list of this prefix has given");
+        throw new SwarmException(ErrorCode.INVALID, "cursor: was not returned by a list request with this prefix");
     }
 
     Future<Void> batch(HttpServerRequest request, Caller caller, String namespace) {

@@ -100,7 +100,7 @@ public final class EntryPages implements PartServer.Pages {
                 }
             }
         } catch (IOException e) {
-            throw new SwarmException(ErrorCode.INVALID, "a page of entries is cut", e);
+            throw new SwarmException(ErrorCode.INVALID, "a page of entries is truncated", e);
         }
         return Future.join(writes).mapEmpty();
     }

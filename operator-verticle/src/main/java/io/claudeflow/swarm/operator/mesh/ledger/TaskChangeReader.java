@@ -80,7 +80,7 @@ public final class TaskChangeReader implements AutoCloseable {
             case HivemindReply.Resync _ -> states.resync();
             case HivemindReply.StaleEpoch _ -> states.resync();
             case HivemindReply other -> throw new SwarmException(ErrorCode.UNAVAILABLE,
-                    "no tail from there: " + other);
+                    "cannot tail the ledger from that position: " + other);
         }
     }
 

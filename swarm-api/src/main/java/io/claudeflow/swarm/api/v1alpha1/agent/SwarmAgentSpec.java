@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record SwarmAgentSpec(
-        @JsonPropertyDescription("What it is, for example researcher or coder; tasks, ratios and votes name it.") //
+        @JsonPropertyDescription("Agent type, for example researcher or coder; tasks, ratios and votes refer to it.") //
         @Required @Size(max = Patterns.NAME_LENGTH) //
         @ValidationRule(value = "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')", //
                 message = "type must be lower-case letters, digits and hyphens, for example researcher") //
@@ -44,17 +44,17 @@ public record SwarmAgentSpec(
         @JsonPropertyDescription("How it thinks: convergent, divergent, lateral, systems or critical; part of an"
                 + " llm agent's prompt.") //
         @Nullable CognitivePattern cognitivePattern,
-        @JsonPropertyDescription("Among equals the higher one works and leads first, 0 to 100. Default 50.") //
+        @JsonPropertyDescription("Among otherwise equal agents, the higher priority is preferred for work and for leading, 0 to 100. Default 50.") //
         @Min(0) @Max(100) @Nullable Integer priority,
         @JsonPropertyDescription("Tasks that it does at the same time, 1 to 1000. Default 1.") //
         @Min(1) @Max(1000) @Nullable Integer maxConcurrentTasks,
-        @JsonPropertyDescription("What it can do; a task's requiredCapabilities must all be here.") //
+        @JsonPropertyDescription("Its capabilities; they must include all requiredCapabilities of a task.") //
         @Size(max = 64) List<@Size(max = 253) String> capabilities,
         @JsonPropertyDescription("What it is best at; preferred by the scheduler, never required.") //
         @Size(max = 64) List<@Size(max = 253) String> specialization,
         @JsonPropertyDescription("Models that it uses: names of the cluster's, or objects with name, type and path.") //
         @Size(max = 64) List<ModelRef> neuralModels,
-        @JsonPropertyDescription("What its pod asks for.") //
+        @JsonPropertyDescription("Resource requests of its pod.") //
         @Nullable ResourcesSpec resources,
         @JsonPropertyDescription("Environment variables, also of the scripts that it runs.") //
         @Size(max = 256) List<EnvVar> environment,

@@ -16,17 +16,17 @@ import org.jspecify.annotations.Nullable;
 public record SwarmAgentStatus(
         @JsonPropertyDescription("Pending, Starting, Connected, Disconnected, Draining or Failed.") //
         @Nullable Phase phase,
-        @JsonPropertyDescription("Generation of the spec that this status is about.") //
+        @JsonPropertyDescription("Generation of the spec that this status describes.") //
         @Nullable Long observedGeneration,
-        @JsonPropertyDescription("UID of the SwarmCluster that took this resource; once written it stays.") //
+        @JsonPropertyDescription("UID of the SwarmCluster that adopted this resource; it never changes once set.") //
         @Nullable String clusterUid,
         @JsonPropertyDescription("Name of its pod.") //
         @Nullable String podName,
         @JsonPropertyDescription("Whether it has an open stream to the hive-mind.") //
         @Nullable Boolean connected,
-        @JsonPropertyDescription("Steps that it is doing.") //
+        @JsonPropertyDescription("Number of steps that it is running.") //
         @Nullable Integer running,
-        @JsonPropertyDescription("What holds, by type.") //
+        @JsonPropertyDescription("Current conditions, one for each type.") //
         List<Condition> conditions) {
     public SwarmAgentStatus {
         conditions = Absent.list(conditions);

@@ -22,7 +22,7 @@ public record AgentLeaseSpec(
         @Default("5s") @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.SHORT_DURATION) @Nullable String duration,
         @JsonPropertyDescription("Interval of heartbeats, at most half of the duration. Default 1s.") //
         @Default("1s") @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.SHORT_DURATION) @Nullable String heartbeat,
-        @JsonPropertyDescription("An agent that gets no answer stops its steps so long before its lease ends, and they"
-                + " are given to others so long after it. It has to cover a stop and the difference of two clocks' speeds."
-                + " Default: a fifth of the duration.") //
+        @JsonPropertyDescription("Safety margin: an agent that gets no answer stops its steps this long before its"
+                + " lease ends, and they are reassigned this long after it ends. It must cover the time to stop and clock"
+                + " drift. Default: a fifth of the duration.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.SHORT_DURATION) @Nullable String grace) {}

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record AgentTemplateSpec(
         @JsonPropertyDescription("Image. Default: the release's own agent image.") //
         @Size(max = 1024) @Nullable String image,
-        @JsonPropertyDescription("What each agent asks for. Default: the resourceProfile's.") //
+        @JsonPropertyDescription("Resource requests of each agent. Default: the resourceProfile's.") //
         @Nullable ResourcesSpec resources,
         @JsonPropertyDescription("Security context of the pods. Default: not root, runtime's default seccomp"
                 + " profile.") //

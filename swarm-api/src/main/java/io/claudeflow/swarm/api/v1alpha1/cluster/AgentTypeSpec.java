@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record AgentTypeSpec(
         @JsonPropertyDescription("Image. Default: the template's.") //
         @Size(max = 1024) @Nullable String image,
-        @JsonPropertyDescription("What each agent asks for. Default: the template's.") //
+        @JsonPropertyDescription("Resource requests of each agent. Default: the template's.") //
         @Nullable ResourcesSpec resources,
         @JsonPropertyDescription("Security context of the pods. Default: the template's.") //
         @Nullable PodSecurityContext securityContext,

@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
 public record AutoscalingSpec(
         @JsonPropertyDescription("Whether the number of agents follows the load. Default true.") //
         @Nullable Boolean enabled,
-        @JsonPropertyDescription("Agents at least, 0 to 10000. Default 3.") //
+        @JsonPropertyDescription("Minimum number of agents, 0 to 10000. Default 3.") //
         @Min(0) @Max(10_000) @Nullable Integer minAgents,
-        @JsonPropertyDescription("Agents at most, 1 to 10000. Default 10, or minAgents where that is more.") //
+        @JsonPropertyDescription("Maximum number of agents, 1 to 10000. Default 10, or minAgents where that is more.") //
         @Min(1) @Max(10_000) @Nullable Integer maxAgents,
-        @JsonPropertyDescription("Share of busy agents to aim at, in percent, 1 to 100. Default 80, or none with prediction.") //
+        @JsonPropertyDescription("Target share of busy agents, in percent, 1 to 100. Default 80, or none with prediction.") //
         @Min(1) @Max(100) @Nullable Integer targetUtilization,
         @JsonPropertyDescription("Percent of agents by type; the numbers sum to 100.") //
         @Size(max = 64) //
@@ -47,13 +47,13 @@ public record AutoscalingSpec(
                 message = "topologyRatios must be keyed by agent types: lower-case letters, digits and hyphens, at"
                         + " most 63") //
         Map<String, @Min(0) @Max(100) Integer> topologyRatios,
-        @JsonPropertyDescription("What is measured; the metric that asks for most agents wins.") //
+        @JsonPropertyDescription("Metrics to scale on; the one that requires the most agents is used.") //
         @Size(max = 32) List<MetricSpec> metrics,
-        @JsonPropertyDescription("Scaling ahead of a forecast.") //
+        @JsonPropertyDescription("Scaling in advance, based on a load forecast.") //
         @Nullable PredictionSpec prediction,
         @JsonPropertyDescription("How fast to scale, as in a HorizontalPodAutoscaler (autoscaling/v2).") //
         @Nullable HorizontalPodAutoscalerBehavior behavior,
-        @JsonPropertyDescription("What agents may cost.") //
+        @JsonPropertyDescription("Prices and a cost limit for the agents.") //
         @Nullable CostSpec cost,
         @JsonPropertyDescription("Further agents that take steps of any type while no other is free: a number, or a share of maxAgents such as 20%.") //
         @Nullable IntOrString warm,

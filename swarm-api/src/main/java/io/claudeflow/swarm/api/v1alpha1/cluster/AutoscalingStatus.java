@@ -15,7 +15,7 @@ public record AutoscalingStatus(
         int desired,
         @JsonPropertyDescription("Why.") //
         String message,
-        @JsonPropertyDescription("What keeps it from following all of spec.autoscaling.") //
+        @JsonPropertyDescription("Problems that prevent it from fully applying spec.autoscaling.") //
         List<String> problems,
         @JsonPropertyDescription("The last change of spec.replicas.") //
         ScaleStatus scale,
@@ -37,7 +37,7 @@ public record AutoscalingStatus(
             long generation,
             @JsonPropertyDescription("Idle agents that are deleted for it.") //
             List<String> retiring,
-            @JsonPropertyDescription("When it was seen (RFC 3339), if somebody else has made it.") //
+            @JsonPropertyDescription("When it was seen (RFC 3339), if the change was not made by the autoscaler.") //
             @Nullable String manualAt) {
         public ScaleStatus {
             retiring = Absent.list(retiring);

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 public record CostSpec(
         @JsonPropertyDescription("Agents on interruptible nodes.") //
         @Nullable SpotSpec spot,
-        @JsonPropertyDescription("Most that the agents may cost in a month, in the currency of the price table.") //
+        @JsonPropertyDescription("Maximum monthly cost of the agents, in the currency of the price table.") //
         @Min(0) @Nullable BigDecimal monthlyBudget,
-        @JsonPropertyDescription("Price of an agent's hour by its type; the key default is for all other types.") //
+        @JsonPropertyDescription("Hourly price of an agent by type; the key default is for all other types.") //
         @Size(max = 65) Map<String, @Min(0) BigDecimal> prices) {
     public CostSpec {
         prices = Absent.map(prices);
@@ -41,8 +41,8 @@ public record CostSpec(
     public record SpotSpec(
             @JsonPropertyDescription("Share of agents on interruptible nodes, 0 to 1. Default 0.") //
             @Min(0) @Max(1) @Nullable BigDecimal share,
-            @JsonPropertyDescription("Whether an agent goes to an ordinary node when no interruptible one is to be"
-                    + " had. Default true.") //
+            @JsonPropertyDescription("Whether an agent goes to an ordinary node when no interruptible one is"
+                    + " available. Default true.") //
             @Nullable Boolean fallback,
             @JsonPropertyDescription("Labels of interruptible nodes; taints with these keys are tolerated.") //
             @Size(max = 8) Map<String, String> nodeSelector) {

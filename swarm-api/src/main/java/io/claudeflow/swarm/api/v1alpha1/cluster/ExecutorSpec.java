@@ -23,10 +23,10 @@ public record ExecutorSpec(
         @Size(max = 32) List<SecretMount> secrets,
         @JsonPropertyDescription("Volumes mounted into every Job.") //
         @Size(max = 16) List<PersistentVolumeSpec> persistentVolumes,
-        @JsonPropertyDescription("What each Job asks for.") //
+        @JsonPropertyDescription("Resource requests of each Job.") //
         @Nullable ResourcesSpec resources,
-        @JsonPropertyDescription("Whether tasks that do not say run as Jobs (job), or only those that name an"
-                + " image, secrets or volumes (auto). Default auto.") //
+        @JsonPropertyDescription("Whether all tasks without spec.execution run as Jobs (job), or only those that"
+                + " name an image, secrets or volumes (auto). Default auto.") //
         @Nullable Execution execution) {
     public ExecutorSpec {
         secrets = Absent.list(secrets);

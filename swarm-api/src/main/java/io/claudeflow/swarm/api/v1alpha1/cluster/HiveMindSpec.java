@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record HiveMindSpec(
-        @JsonPropertyDescription("true gives a swarm without spec.memory a persistent Redis, for the findings of its agents."
-                + " false turns off backups and the rounds of models. The ledger of tasks exists either way.") //
+        @JsonPropertyDescription("true gives a swarm without spec.memory a persistent Redis, for the findings of its"
+                + " agents. false turns off backups and training rounds. The ledger of tasks exists either way.") //
         @Nullable Boolean enabled,
         @JsonPropertyDescription("Replicas: an odd number from 1 to 9; 1 is for development. Default 3.") //
         @Default("3") @Min(1) @Max(HiveMindSpec.MAX_REPLICAS) //
@@ -27,14 +27,14 @@ public record HiveMindSpec(
         @Nullable Integer replicas,
         @JsonPropertyDescription("Size of each replica's volume, for example 10Gi. It can grow if the storage class allows it. Default 1Gi.") //
         @Nullable Quantity databaseSize,
-        @JsonPropertyDescription("How often models have a round of training, for example 30s. Default 30s.") //
+        @JsonPropertyDescription("Interval between training rounds of models, for example 30s. Default 30s.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String syncInterval,
         @JsonPropertyDescription("Whether backups are made. Default false.") //
         @Nullable Boolean backupEnabled,
         @JsonPropertyDescription("How often a backup is made, for example 1h. Default 1h.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String backupInterval,
-        @JsonPropertyDescription("Whether the replicas' volumes outlive the cluster. A new one of the same name goes on"
-                + " with their ledger. Default false.") //
+        @JsonPropertyDescription("Whether the replicas' volumes outlive the cluster. A new one of the same name"
+                + " continues with their ledger. Default false.") //
         @Nullable Boolean retainVolumes,
         @JsonPropertyDescription("The lease of the swarm's agents: how soon the work of a lost agent is given to others.") //
         @Nullable AgentLeaseSpec agentLease,

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MemorySpec(
-        @JsonPropertyDescription("What keeps the entries: redis, hazelcast or etcd. Default redis.") //
+        @JsonPropertyDescription("Storage backend: redis, hazelcast or etcd. Default redis.") //
         @Default("redis") @Nullable Backend type,
-        @JsonPropertyDescription("Room for data, for example 2Gi. Default 1Gi.") //
+        @JsonPropertyDescription("Capacity for data, for example 2Gi. Default 1Gi.") //
         @Nullable Quantity size,
         @JsonPropertyDescription("Copies of each entry, 1 to 9. Default 1.") //
         @Min(1) @Max(9) @Nullable Integer replication,
@@ -34,14 +34,14 @@ public record MemorySpec(
         @JsonPropertyDescription("How values are encrypted for entries that ask for it. Default: a key that the"
                 + " operator makes.") //
         @Nullable EncryptionSpec encryption,
-        @JsonPropertyDescription("Where people reach the memory's HTTP API, for example https://memory.example.com, if something"
-                + " leads there: what status.endpoints.memory says. Default: its Service.") //
+        @JsonPropertyDescription("External URL of the memory's HTTP API if you expose it, for example"
+                + " https://memory.example.com; shown in status.endpoints.memory. Default: its Service.") //
         @Pattern("https?://[^\\s]+") @Nullable String exposeUrl,
-        @JsonPropertyDescription("Requests a second that each agent may make of a gateway; more are answered 429. 0: any number."
-                + " Default 2000.") //
+        @JsonPropertyDescription("Requests per second that each agent may send to a gateway; further ones get HTTP 429. 0: no"
+                + " limit. Default 2000.") //
         @Min(0) @Nullable Integer agentRate,
-        @JsonPropertyDescription("Room that the entries of each agent may take, for example 64Mi; more are answered 507. Default:"
-                + " as much as there is.") //
+        @JsonPropertyDescription("Storage quota for each agent's entries, for example 64Mi; writes beyond it get HTTP 507."
+                + " Default: no quota.") //
         @Nullable Quantity agentQuota,
         @JsonPropertyDescription("Whether a write is acknowledged at once (async) or when a majority has it (sync)."
                 + " Default sync with replication above 1 or persistence.") //
@@ -77,7 +77,7 @@ public record MemorySpec(
     @JsonIgnoreProperties(ignoreUnknown = true)
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record EncryptionSpec(
-            @JsonPropertyDescription("Secret with the keys: key, and newer ones key-1, key-2…; the highest number writes, all"
-                    + " read. Another word than key stands in its key.") //
+            @JsonPropertyDescription("Secret with the encryption keys: key, then key-1, key-2…; the highest number encrypts, and all"
+                    + " decrypt. Set keySecretRef.key to use another name than key.") //
             @Required SecretRef keySecretRef) {}
 }

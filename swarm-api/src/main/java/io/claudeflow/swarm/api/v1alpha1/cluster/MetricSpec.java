@@ -25,7 +25,7 @@ public record MetricSpec(
         @Required Type type,
         @JsonPropertyDescription("Name of a custom metric, for example task_queue_depth.") //
         @Size(max = 253) @Nullable String name,
-        @JsonPropertyDescription("Value to aim at: a number, percent for cpu and memory, a quantity, or a duration"
+        @JsonPropertyDescription("Target value: a number, percent for cpu and memory, a quantity, or a duration"
                 + " such as 30s.") //
         @Required IntOrString target,
         @JsonPropertyDescription("PromQL with one result, for a custom metric that is read from prometheusUrl.") //

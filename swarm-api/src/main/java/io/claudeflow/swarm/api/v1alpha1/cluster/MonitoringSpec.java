@@ -26,7 +26,7 @@ public record MonitoringSpec(
         @Nullable Boolean dashboardEnabled,
         @JsonPropertyDescription("Alerts of your own.") //
         @Size(max = 128) List<AlertRuleSpec> alertRules,
-        @JsonPropertyDescription("Where traces go.") //
+        @JsonPropertyDescription("Export of traces.") //
         @Nullable TracingSpec tracing,
         @JsonPropertyDescription("Who may read the metrics, as peers of a NetworkPolicy. Default: any namespace,"
                 + " that port only.") //

@@ -31,7 +31,7 @@ public record NeuralSpec(
         @Min(1) @Max(9) @Nullable Integer replicas,
         @JsonPropertyDescription("The models.") //
         @Size(max = 64) List<ModelSpec> models,
-        @JsonPropertyDescription("Where s3:// paths are.") //
+        @JsonPropertyDescription("The S3 service for s3:// paths.") //
         @Nullable StorageSpec storage) {
     public NeuralSpec {
         models = Absent.list(models);
@@ -80,7 +80,7 @@ public record NeuralSpec(
             @Size(max = 1024) @Nullable String path,
             @JsonPropertyDescription("SHA-256 of the file, in hex. Another file is refused.") //
             @Pattern("^[0-9a-fA-F]{64}$") @Nullable String sha256,
-            @JsonPropertyDescription("Most rows of waiting requests that are joined for one run. Default 64 for"
+            @JsonPropertyDescription("Maximum number of rows of waiting requests in one batch. Default 64 for"
                     + " pattern-recognition, prediction and optimization, else 1.") //
             @Min(1) @Max(4096) @Nullable Integer maxBatch) {
         /**

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PredictionSpec(
-        @JsonPropertyDescription("The neural service's model, which is followed while its error is the smallest. Default: swarm-load.") //
+        @JsonPropertyDescription("The neural service's model, used while its forecast error is the smallest. Default: swarm-load.") //
         @Size(max = 253) @Nullable String model,
-        @JsonPropertyDescription("How far ahead to look, for example 5m; 1h at most counts. Default: the time that agents take to start, and 8s.") //
+        @JsonPropertyDescription("How far ahead to look, for example 5m; capped at 1h. Default: the time that agents take to start, plus 8s.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String horizon,
         @JsonPropertyDescription("Share of forecasts that the real load should stay below, above 0 and below 1."
                 + " Default: adapted so that 1 % of the steps wait more than 2s.") //
         @Min(value = 0, inclusive = false) @Max(value = 1, inclusive = false) @Nullable BigDecimal confidence,
-        @JsonPropertyDescription("After how long the load repeats, for example 1d; 1d at most counts. Default: it does not.") //
+        @JsonPropertyDescription("Period after which the load repeats, for example 1d; capped at 1d. Default: none.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String season) {
     /**
      * Leaves {@code season} unset.

@@ -40,14 +40,14 @@ public record SwarmClusterSpec(
         @JsonPropertyDescription("How the parts of one task are done, where the task does not say: parallel,"
                 + " sequential, adaptive, or consensus (several agents do it and vote).") //
         @Default("parallel") @Nullable Strategy strategy,
-        @JsonPropertyDescription("Share of the votes that decides, above 0 and at most 1. Default: more than half.") //
+        @JsonPropertyDescription("Share of the votes needed for a decision, above 0 and at most 1. Default: more than half.") //
         @Min(value = 0, inclusive = false) @Max(1) @Nullable BigDecimal consensusThreshold,
-        @JsonPropertyDescription("What a vote is; a task may override each field.") //
+        @JsonPropertyDescription("Voting rules; a task may override each field.") //
         @Nullable ConsensusSpec consensus,
-        @JsonPropertyDescription("Agents wanted. Default: autoscaling.minAgents, else the topology's default crew;"
-                + " the autoscaler owns it when enabled.") //
+        @JsonPropertyDescription("Desired number of agents. Default: autoscaling.minAgents, else the topology's"
+                + " default; the autoscaler sets it when enabled.") //
         @SpecReplicas @Min(0) @Max(10_000) @Nullable Integer replicas,
-        @JsonPropertyDescription("Order of agent types in a ring. Default: the crew's.") //
+        @JsonPropertyDescription("Order of agent types in a ring. Default: as in the topology's default set of agents.") //
         @Size(max = 64) List<@Size(max = Patterns.NAME_LENGTH) @Pattern(Patterns.NAME) String> ringOrder,
         @JsonPropertyDescription("How long a deletion waits for running work, for example 30s. Default 30s.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String drainTimeout,
@@ -55,7 +55,7 @@ public record SwarmClusterSpec(
         @Nullable ResourceProfile resourceProfile,
         @JsonPropertyDescription("The Raft group that keeps tasks, agents, decisions and knowledge.") //
         @Nullable HiveMindSpec hiveMind,
-        @JsonPropertyDescription("How many agents of which type.") //
+        @JsonPropertyDescription("Automatic scaling of the number of agents, and the mix of their types.") //
         @Nullable AutoscalingSpec autoscaling,
         @JsonPropertyDescription("The memory that all agents share.") //
         @Nullable MemorySpec memory,
@@ -65,7 +65,7 @@ public record SwarmClusterSpec(
         @Nullable MonitoringSpec monitoring,
         @JsonPropertyDescription("Who may reach the swarm, and whom its agents may reach.") //
         @Nullable NetworkSpec network,
-        @JsonPropertyDescription("What the cluster's own agents run on.") //
+        @JsonPropertyDescription("Pod settings for the agents that the cluster creates.") //
         @Nullable AgentTemplateSpec agentTemplate,
         @JsonPropertyDescription("Defaults for tasks that run as Jobs.") //
         @Nullable ExecutorSpec executor,
@@ -73,13 +73,13 @@ public record SwarmClusterSpec(
         @Size(max = 16) List<PersistentVolumeSpec> persistentVolumes,
         @JsonPropertyDescription("MCP servers whose tools tasks may use.") //
         @Size(max = 32) List<ToolServerSpec> tools,
-        @JsonPropertyDescription("Limits of all calls of language models.") //
+        @JsonPropertyDescription("Limits on all language model calls of the swarm.") //
         @Nullable BudgetSpec budget,
         @JsonPropertyDescription("Where the files that tasks produce are kept. Default: in the shared memory, up to 64 MiB for each task.") //
         @Nullable ArtifactsSpec artifacts,
         @JsonPropertyDescription("Settings for all pods of the swarm: its services, agents and Jobs.") //
         @Nullable PodsSpec pods,
-        @JsonPropertyDescription("The same settings for the pods of one component, by their label component. They win over spec.pods.") //
+        @JsonPropertyDescription("The same settings for the pods of one component, by their label component. They override spec.pods.") //
         @Size(max = 10) //
         @ValidationRule(value = "self.all(name, name in ['hivemind', 'operator', 'memory', 'memory-gateway', 'neural', 'llm',"
                 + " 'autoscaler', 'backup', 'agent', 'job'])", //

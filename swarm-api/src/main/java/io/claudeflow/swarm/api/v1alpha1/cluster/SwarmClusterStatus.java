@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 public record SwarmClusterStatus(
         @JsonPropertyDescription("Pending, Starting, Ready, Degraded or Draining.") //
         @Nullable Phase phase,
-        @JsonPropertyDescription("Generation of the spec that this status is about.") //
+        @JsonPropertyDescription("Generation of the spec that this status describes.") //
         @Nullable Long observedGeneration,
         @JsonPropertyDescription("Agents that the cluster has made; for kubectl scale.") //
         @StatusReplicas @Nullable Integer replicas,
         @JsonPropertyDescription("Label selector of the agents that the cluster has made; for kubectl scale.") //
         @LabelSelector @Nullable String selector,
-        @JsonPropertyDescription("Agents, counted.") //
+        @JsonPropertyDescription("Numbers of agents.") //
         @Nullable AgentCounts agents,
         @JsonPropertyDescription("What the mesh operator reports.") //
         @Nullable MeshStatus mesh,
@@ -38,7 +38,7 @@ public record SwarmClusterStatus(
         @Nullable BackupStatus backups,
         @JsonPropertyDescription("Addresses by service, for example hivemind, memory, metrics.") //
         Map<String, String> endpoints,
-        @JsonPropertyDescription("What holds, by type.") //
+        @JsonPropertyDescription("Current conditions, one for each type.") //
         List<Condition> conditions) {
     public SwarmClusterStatus {
         endpoints = Absent.map(endpoints);
@@ -98,7 +98,7 @@ public record SwarmClusterStatus(
             @Nullable Integer made,
             @JsonPropertyDescription("Agents with an open stream to the hive-mind.") //
             @Nullable Integer connected,
-            @JsonPropertyDescription("Agents made by hand that joined; they do not count towards replicas.") //
+            @JsonPropertyDescription("Manually created agents that joined; they do not count towards replicas.") //
             @Nullable Integer joined) {}
 
     /** Sets fields by name. Not thread-safe. */

@@ -31,28 +31,28 @@ public record ConsensusSpec(
         @Min(0) @Max(1) @Nullable BigDecimal quorum,
         @JsonPropertyDescription("Decisive ballots needed. Default 2.") //
         @Min(1) @Max(10_000) @Nullable Integer minBallots,
-        @JsonPropertyDescription("What quorum is a share of; reachable leaves out voters lost before casting."
-                + " Default electorate.") //
+        @JsonPropertyDescription("The voters that quorum refers to; reachable excludes those lost before they"
+                + " voted. Default electorate.") //
         @Nullable QuorumBase quorumBase,
         @JsonPropertyDescription("Who votes. Default: the voters of the topology.") //
         @Nullable VotersSpec voters,
-        @JsonPropertyDescription("What each ballot weighs. Default: all the same.") //
+        @JsonPropertyDescription("Weights of the ballots. Default: all the same.") //
         @Nullable WeightsSpec weights,
         @JsonPropertyDescription("How a ranked vote is counted. Default borda.") //
         @Nullable Ranked ranked,
-        @JsonPropertyDescription("Ask as few as could decide first (waves), or all at once. Default waves.") //
+        @JsonPropertyDescription("First ask only as many voters as could decide (waves), or ask all at once. Default waves.") //
         @Nullable Poll poll,
         @JsonPropertyDescription("Close as soon as nothing can change the outcome (early), or at the deadline."
                 + " Default early.") //
         @Nullable Close close,
-        @JsonPropertyDescription("How long a vote is open, for example 30s. Default 2m; of a task its"
-                + " timeout, from the first answer on.") //
+        @JsonPropertyDescription("How long a vote is open, for example 30s. Default 2m; for a task, its"
+                + " timeout, counted from the first answer.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String deadline,
-        @JsonPropertyDescription("Rounds at most, 1 to 3; a further round is a run-off of the first two. Default 1.") //
+        @JsonPropertyDescription("Maximum number of rounds, 1 to 3; a further round is a run-off between the top two options. Default 1.") //
         @Min(1) @Max(3) @Nullable Integer rounds,
         @JsonPropertyDescription("Who or what breaks a tie. Default statusQuo: a tie rejects.") //
         @Nullable TieBreak tieBreak,
-        @JsonPropertyDescription("What follows when nothing is decided: fail, queen, retry or option:<name>."
+        @JsonPropertyDescription("Action when no decision is reached: fail, queen, retry or option:<name>."
                 + " Default fail.") //
         @Size(max = 80) //
         @ValidationRule(value = "self in ['fail', 'queen', 'retry'] || self.matches('^option:.+$')", //
@@ -60,7 +60,7 @@ public record ConsensusSpec(
         @Nullable String onNoDecision,
         @JsonPropertyDescription("Who may stop a decision after it was made. Default nobody.") //
         @Nullable VetoSpec veto,
-        @JsonPropertyDescription("What a voter may do with its ballot.") //
+        @JsonPropertyDescription("Rules for casting and changing ballots.") //
         @Nullable BallotsSpec ballots,
         @JsonPropertyDescription("Agents that each do the task under strategy consensus. Default: the electorate,"
                 + " at most voters.max.") //

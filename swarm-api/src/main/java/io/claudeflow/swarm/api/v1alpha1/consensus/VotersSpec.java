@@ -24,7 +24,7 @@ public record VotersSpec(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Size(max = 64) @Nullable List<@Size(max = Patterns.NAME_LENGTH) String> types,
         @JsonPropertyDescription("Agents that vote. Default: all.") //
         @Nullable AgentSelector selector,
-        @JsonPropertyDescription("Voters at most, 1 to 101, with pick: all up to 10000. Default 9.") //
+        @JsonPropertyDescription("Maximum number of voters, 1 to 101, with pick: all up to 10000. Default 9.") //
         @Min(1) @Max(10_000) @Nullable Integer max,
         @JsonPropertyDescription("How voters are picked when there are more than max. Default diverse.") //
         @Nullable Pick pick) {

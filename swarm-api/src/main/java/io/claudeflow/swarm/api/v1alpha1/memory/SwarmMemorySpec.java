@@ -46,7 +46,7 @@ public record SwarmMemorySpec(
         @Nullable IntOrString ttl,
         @JsonPropertyDescription("How long it stays in the cache, 0 to 100; from 90 on it leaves last. Default 50.") //
         @Min(0) @Max(100) @Nullable Integer priority,
-        @JsonPropertyDescription("Words to find it by.") //
+        @JsonPropertyDescription("Tags to search for it by.") //
         @Size(max = 64) List<@Size(max = 63) String> tags,
         @JsonPropertyDescription("Whether the value is compressed where it helps. Default: the cluster's.") //
         @Nullable Boolean compression,

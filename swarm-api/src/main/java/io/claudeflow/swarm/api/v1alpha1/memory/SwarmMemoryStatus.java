@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record SwarmMemoryStatus(
-        @JsonPropertyDescription("Generation of the spec that this status is about.") //
+        @JsonPropertyDescription("Generation of the spec that this status describes.") //
         @Nullable Long observedGeneration,
-        @JsonPropertyDescription("UID of the SwarmCluster that took this resource; once written it stays.") //
+        @JsonPropertyDescription("UID of the SwarmCluster that adopted this resource; it never changes once set.") //
         @Nullable String clusterUid,
         @JsonPropertyDescription("Bytes of the value.") //
         @Nullable Long size,
@@ -22,13 +22,13 @@ public record SwarmMemoryStatus(
         @Nullable Long storedSize,
         @JsonPropertyDescription("Version of the entry; each write raises it.") //
         @Nullable Long version,
-        @JsonPropertyDescription("When it ends (RFC 3339); absent: never.") //
+        @JsonPropertyDescription("When it expires (RFC 3339); absent if it never does.") //
         @Nullable String expiresAt,
-        @JsonPropertyDescription("What keeps it: redis, hazelcast or etcd.") //
+        @JsonPropertyDescription("Storage backend: redis, hazelcast or etcd.") //
         @Nullable String backend,
-        @JsonPropertyDescription("Reads, gathered every few seconds.") //
+        @JsonPropertyDescription("Number of reads, updated every few seconds.") //
         @Nullable Long accessCount,
-        @JsonPropertyDescription("What holds, by type.") //
+        @JsonPropertyDescription("Current conditions, one for each type.") //
         List<Condition> conditions) {
     public SwarmMemoryStatus {
         conditions = Absent.list(conditions);

@@ -68,9 +68,9 @@ public record PodsSpec(
     @JsonIgnoreProperties(ignoreUnknown = true)
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Resources(
-            @JsonPropertyDescription("What the container is guaranteed, for example {cpu: 100m, memory: 256Mi}.") //
+            @JsonPropertyDescription("Resource requests, for example {cpu: 100m, memory: 256Mi}.") //
             Map<String, Quantity> requests,
-            @JsonPropertyDescription("What it may use, for example {cpu: 2, memory: 1Gi}. A limit below the request is raised to it.") //
+            @JsonPropertyDescription("Resource limits, for example {cpu: 2, memory: 1Gi}. A limit below the request is raised to it.") //
             Map<String, Quantity> limits) {
 
         public Resources {

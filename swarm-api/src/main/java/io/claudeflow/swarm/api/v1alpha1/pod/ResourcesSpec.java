@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ResourcesSpec(
-        @JsonPropertyDescription("Processor time, for example 500m or 2.") //
+        @JsonPropertyDescription("CPU, for example 500m or 2.") //
         @Nullable Quantity cpu,
         @JsonPropertyDescription("Memory, for example 512Mi or 4Gi.") //
         @Nullable Quantity memory,
-        @JsonPropertyDescription("Whole graphics processors (nvidia.com/gpu), for example 1.") //
+        @JsonPropertyDescription("Number of whole GPUs (nvidia.com/gpu), for example 1.") //
         @Nullable Quantity gpu) {}

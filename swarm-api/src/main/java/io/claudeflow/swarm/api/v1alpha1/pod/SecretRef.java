@@ -13,5 +13,5 @@ import org.jspecify.annotations.Nullable;
 public record SecretRef(
         @JsonPropertyDescription("Name of the Secret.") //
         @Required @Size(max = 253) String name,
-        @JsonPropertyDescription("Key in the Secret; default: the one that its reader expects.") //
+        @JsonPropertyDescription("Key in the Secret. Default: depends on the field that refers to the Secret.") //
         @Nullable String key) {}

@@ -47,7 +47,7 @@ public record SubtaskSpec(
         @Min(1) @Max(10_000) @Nullable Integer parallelism,
         @JsonPropertyDescription("Whether the task goes on when it fails. Default false.") //
         @Nullable Boolean optional,
-        @JsonPropertyDescription("What does it, shell or llm. Default: the task's executor.") //
+        @JsonPropertyDescription("How it is executed: shell or llm. Default: the task's executor.") //
         SwarmTaskSpec.@Nullable Executor executor,
         @JsonPropertyDescription("JSON Schema that the model's answer has to fit. Default: any text.") //
         @PreserveUnknownFields @SchemaFrom(type = Object.class) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Object> answer,

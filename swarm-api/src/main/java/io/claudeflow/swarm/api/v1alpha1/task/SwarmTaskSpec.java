@@ -54,8 +54,8 @@ public record SwarmTaskSpec(
         @JsonPropertyDescription("Name of the SwarmCluster in the same namespace. Default: the namespace's only"
                 + " one.") //
         @Size(min = 1, max = 253) @Nullable String clusterRef,
-        @JsonPropertyDescription("What does it: shell runs a script, and llm gives a prompt to a language model. Default shell. http and plugin are not planned,"
-                + " and such a task fails at once.") //
+        @JsonPropertyDescription("How the task is executed: shell runs a script, and llm gives a prompt to a language model. Default shell. http and plugin are not"
+                + " planned, and such a task fails at once.") //
         @Default("shell") @Nullable Executor executor,
         @JsonPropertyDescription("Where it runs: on an agent, as a Job, or as a Job only when it names an image,"
                 + " secrets or volumes (auto). Default: the cluster's executor.execution, else auto.") //
@@ -79,7 +79,7 @@ public record SwarmTaskSpec(
         @JsonPropertyDescription("How long all of it may take from its submission on, attempts and waits together,"
                 + " for example 24h. Default: no limit.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String deadline,
-        @JsonPropertyDescription("What follows a failed or lost attempt.") //
+        @JsonPropertyDescription("Retries after a failed or lost attempt.") //
         @Nullable RetriesSpec retries,
         @JsonPropertyDescription("What an agent must be able to do; all of them.") //
         @Size(max = 64) List<@Size(min = 1, max = 253) String> requiredCapabilities,
@@ -108,24 +108,24 @@ public record SwarmTaskSpec(
         @Nullable ConsensusSpec consensus,
         @JsonPropertyDescription("Whether a new attempt starts from the last checkpoint. Default false, with executor llm true.") //
         @Nullable Boolean resume,
-        @JsonPropertyDescription("What is kept of a running attempt. Default with resume: the files of the volume checkpoint.") //
+        @JsonPropertyDescription("Checkpoints of a running attempt. Default with resume: the files of the volume checkpoint.") //
         @Nullable CheckpointSpec checkpoint,
-        @JsonPropertyDescription("Volumes; they make the task a Job, are kept between attempts and go with the"
-                + " task.") //
+        @JsonPropertyDescription("Volumes; they make the task a Job, are kept between attempts and are deleted with"
+                + " the task.") //
         @Size(max = 16) List<PersistentVolumeSpec> persistentVolumes,
         @JsonPropertyDescription("Image to run it in; it makes the task a Job.") //
         @Size(min = 1, max = 1024) @Nullable String executorImage,
-        @JsonPropertyDescription("Whether that image holds our agent (live progress, checkpoints) or is foreign."
-                + " Default: agent for the release's own images.") //
+        @JsonPropertyDescription("Whether that image contains the swarm's agent (live progress, checkpoints) or not"
+                + " (foreign). Default: agent for the release's own images.") //
         @Nullable ExecutorRuntime executorRuntime,
         @JsonPropertyDescription("Labels that the Job's node must have.") //
         Map<String, String> nodeSelector,
         @JsonPropertyDescription("Taints of nodes that the Job tolerates.") //
         @Size(max = 32) List<Toleration> tolerations,
-        @JsonPropertyDescription("What the Job asks for.") //
+        @JsonPropertyDescription("Resource requests of the Job.") //
         @Nullable ResourcesSpec resources,
-        @JsonPropertyDescription("Whether it waits; a running attempt is ended and counts as no retry. Default"
-                + " false.") //
+        @JsonPropertyDescription("Whether the task is suspended; a running attempt is stopped, which does not count as a retry."
+                + " Default false.") //
         @Nullable Boolean suspend,
         @JsonPropertyDescription("Whether it is cancelled; this cannot be undone. Default false.") //
         @ValidationRule(value = "self || !oldSelf", //
@@ -133,7 +133,7 @@ public record SwarmTaskSpec(
         @Nullable Boolean cancel,
         @JsonPropertyDescription("Seconds after its end at which the task is deleted. Default: never.") //
         @Min(0) @Max(Integer.MAX_VALUE) @Nullable Integer ttlSecondsAfterFinished,
-        @JsonPropertyDescription("Where the result goes.") //
+        @JsonPropertyDescription("Where the result is stored.") //
         @Nullable ResultSpec result,
         @JsonPropertyDescription("Tools that the model may use: shell, memory, findings, agents, tasks, or names from the SwarmCluster's tools.") //
         @Size(max = 32) List<@Size(min = 1, max = 24) String> tools,
@@ -141,7 +141,7 @@ public record SwarmTaskSpec(
         @Size(max = 32) List<@Size(min = 1, max = 160) String> approve,
         @JsonPropertyDescription("JSON Schema that the model's answer has to fit. Default: any text.") //
         @PreserveUnknownFields @SchemaFrom(type = Object.class) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Object> answer,
-        @JsonPropertyDescription("Limits of its calls of language models.") //
+        @JsonPropertyDescription("Limits on the task's language model calls.") //
         @Nullable TaskBudgetSpec budget,
         @JsonPropertyDescription("Files and folders that steps produce, relative to their working directory. Later steps get them, and swarm task download fetches them.") //
         @Size(max = 32) List<@Size(min = 1, max = 512) String> artifacts,

@@ -17,9 +17,9 @@ public record SwarmTaskStatus(
         @JsonPropertyDescription("Pending, Running, Suspended, Completed, Failed or Cancelled; the last three are"
                 + " final, unless spec.rerun asks for another run.") //
         @Nullable Phase phase,
-        @JsonPropertyDescription("Generation of the spec that this status is about.") //
+        @JsonPropertyDescription("Generation of the spec that this status describes.") //
         @Nullable Long observedGeneration,
-        @JsonPropertyDescription("UID of the SwarmCluster that took this resource; once written it stays.") //
+        @JsonPropertyDescription("UID of the SwarmCluster that adopted this resource; it never changes once set.") //
         @Nullable String clusterUid,
         @JsonPropertyDescription("Attempts begun.") //
         @Nullable Integer attempts,
@@ -33,8 +33,8 @@ public record SwarmTaskStatus(
         @Nullable String message,
         @JsonPropertyDescription("Exit code of the script.") //
         @Nullable Integer exitCode,
-        @JsonPropertyDescription("The result: a script's stdout, or what it set. A large one goes to"
-                + " memory.") //
+        @JsonPropertyDescription("The result: a script's stdout, or what it set. A large one is stored in the"
+                + " shared memory.") //
         @Nullable String result,
         @JsonPropertyDescription("Whether only head and tail of the result were kept.") //
         @Nullable Boolean resultTruncated,
@@ -57,17 +57,17 @@ public record SwarmTaskStatus(
         @Nullable DecisionStatus decision,
         @JsonPropertyDescription("With strategy adaptive: what was chosen for it.") //
         @Nullable StrategyStatus strategy,
-        @JsonPropertyDescription("Trace in which all of its way is.") //
+        @JsonPropertyDescription("ID of the trace that covers the whole task.") //
         @Nullable String traceId,
         @JsonPropertyDescription("Name of the Job of the last attempt.") //
         @Nullable String jobName,
         @JsonPropertyDescription("Where each subtask stands, in the order of the spec.") //
         List<SubtaskStatus> subtasks,
-        @JsonPropertyDescription("What holds, by type.") //
+        @JsonPropertyDescription("Current conditions, one for each type.") //
         List<Condition> conditions,
-        @JsonPropertyDescription("What it has used of language models.") //
+        @JsonPropertyDescription("Its usage of language models.") //
         @Nullable UsageStatus usage,
-        @JsonPropertyDescription("The spec.rerun.number that this status is about.") //
+        @JsonPropertyDescription("The spec.rerun.number that this status describes.") //
         @Nullable Integer rerun,
         @JsonPropertyDescription("Of a template: its last and its next run.") //
         @Nullable ScheduleStatus schedule) {

@@ -1,0 +1,84 @@
+package io.claudeflow.swarm.e2e;
+
+import static io.claudeflow.swarm.e2e.RealCluster.bash;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** The first swarm of the user guide with real pods, from an older release to this one. */
+@EnabledIfEnvironmentVariable(named = "SWARM_TEST_RELEASED", matches = ".+", disabledReason = "SWARM_TEST_RELEASED names no checkout of an older release (CONTRIBUTING.md)")
+@Isolated("replaces the operator")
+class RealUpgradeIT {
+    private static final String INSTALL = "./deploy/deploy-hivemind-operator.sh";
+    private static final String READY = "$KUBECTL -n upgrade wait --for=condition=Ready swarmcluster/research-swarm --timeout=5m";
+
+    @AfterAll
+    static void cleanUp() {
+        bash("$KUBECTL delete namespace upgrade").ok();
+    }
+
+    @Test
+    void noPodIsReplacedTwiceAndTheTasksGoOn() {
+        bash("$KUBECTL delete swarmclusters --all --all-namespaces; cd \"$SWARM_TEST_RELEASED\" && " + INSTALL).ok();
+        bash("kubectl create namespace upgrade && kubectl -n upgrade apply -f examples/hivemind-cluster.yaml -f examples/word-count-task.yaml && "
+                + READY + " && kubectl -n upgrade wait --for=condition=Complete swarmtask/word-count").ok();
+        var before = pods();
+        var seen = new HashSet<>(before);
+
+        bash(INSTALL).ok();
+        Awaitility.await("only new images")
+                .atMost(Duration.ofMinutes(12))
+                .pollInterval(Duration.ofSeconds(1))
+                .during(Duration.ofSeconds(45))
+                .until(() -> {
+                    seen.addAll(pods());
+                    return !bash("kubectl -n upgrade get pods -o 'jsonpath={..image}'").ok().out().contains(":0.0.1");
+                });
+        bash(READY).ok();
+        seen.addAll(pods());
+
+        var created = byComponent(seen);
+        System.out.println("pods before: " + byComponent(before) + "; pods in all: " + created);
+        byComponent(before).forEach(
+                (component, count) -> assertTrue(created.getOrDefault(component, 0L) <= 2 * count, created::toString));
+        assertEquals("words=9\n",
+                bash("kubectl -n upgrade get swarmtask word-count -o 'jsonpath={.status.result}{\"\\n\"}'").ok().out());
+        // A retry needs the newest format of the ledger.
+        bash("""
+                kubectl -n upgrade create -f - <<<'{"apiVersion": "swarm.claudeflow.io/v1alpha1", "kind": "SwarmTask", "metadata": {"name": "again"}, "spec": {"task": "echo hello"}}'
+                kubectl -n upgrade wait --for=condition=Complete swarmtask/again
+                """)
+                .ok();
+        assertEquals("hello",
+                RealCluster.swarm("task", "retry", "-n", "upgrade", "again", "--all", "--wait").ok().out().strip());
+    }
+
+    /** The component and the UID of each pod. */
+    private static List<String> pods() {
+        return bash(
+                "kubectl -n upgrade get pods --no-headers -o custom-columns=:metadata.labels.component,:metadata.uid")
+                .ok()
+                .out()
+                .lines()
+                .map(line -> line.replaceAll(" +", " "))
+                .toList();
+    }
+
+    private static Map<String, Long> byComponent(Collection<String> pods) {
+        return pods.stream()
+                .collect(Collectors.groupingBy(pod -> pod.substring(0, pod.indexOf(' ')), TreeMap::new,
+                        Collectors.counting()));
+    }
+}

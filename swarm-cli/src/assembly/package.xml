@@ -1,0 +1,33 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- What users install. The paths are those of the checkout, so that every command of the manual works in both. -->
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
+  <id>package</id>
+  <formats><format>tar.gz</format></formats>
+  <dependencySets>
+    <dependencySet><outputDirectory>lib</outputDirectory><scope>runtime</scope></dependencySet>
+  </dependencySets>
+  <files>
+    <file><source>${project.build.outputDirectory}/io/claudeflow/swarm/cli/jvm.args</source><outputDirectory>lib</outputDirectory></file>
+  </files>
+  <fileSets>
+    <fileSet>
+      <directory>${project.basedir}/..</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>swarm</include>
+        <include>README.md</include>
+        <include>CHANGELOG.md</include>
+        <include>LICENSE</include>
+        <include>docs/**</include>
+        <include>examples/**</include>
+        <include>deploy/deploy-hivemind-operator.sh</include>
+        <include>k8s/crds/**</include>
+        <include>k8s/gitops/**</include>
+        <include>k8s/helm/**</include>
+        <include>k8s/kustomize/**</include>
+        <include>k8s/monitoring/**</include>
+      </includes>
+      <excludes><exclude>**/node_modules/**</exclude><exclude>**/__pycache__/**</exclude></excludes>
+    </fileSet>
+  </fileSets>
+</assembly>

@@ -1,0 +1,115 @@
+package io.claudeflow.swarm.cli.web;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.service.HivemindClient;
+import io.claudeflow.swarm.cli.service.ServiceClient;
+import io.claudeflow.swarm.cli.task.TaskPaths;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The connections to one swarm that all requests of the console share. Blocks; any thread. */
+public final class SwarmConnection {
+    /** A client is replaced well before its token expires. */
+    private static final Duration CLIENT_LIFE = Duration.ofMinutes(30);
+
+    private final KubeApi api;
+    private final String namespace;
+    private final String name;
+    private final Opener opener;
+    private final Map<String, Opened> clients = new HashMap<>();
+
+    /** Opens a client with a new token. */
+    @FunctionalInterface
+    public interface Opener {
+        /** @param agent whose token is used; null: that of a person */
+        ServiceClient open(KubeApi api, KubeObject cluster, String service, @Nullable String agent);
+    }
+
+    /** Work with the clients of {@link #client}, which it must not close. */
+    @FunctionalInterface
+    interface Work<T> {
+        T run() throws InterruptedException;
+    }
+
+    private record Opened(ServiceClient client, Instant expires) {}
+
+    public SwarmConnection(KubeApi api, KubeObject cluster, Opener opener) {
+        this.api = api;
+        this.namespace = cluster.namespace();
+        this.name = cluster.name();
+        this.opener = opener;
+    }
+
+    KubeApi api() {
+        return api;
+    }
+
+    String namespace() {
+        return namespace;
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** The SwarmCluster as it is now. */
+    KubeObject cluster() {
+        return new KubeObject(api.get(TaskPaths.clusters(namespace) + "/" + name));
+    }
+
+    /** The API path of one of the swarm's kinds, such as {@code swarmagents}. */
+    String path(String plural) {
+        return "apis/swarm.claudeflow.io/v1alpha1/namespaces/" + namespace + "/" + plural;
+    }
+
+    /** The shared client of a service, with the token of a person. Use it inside {@link #on}. */
+    synchronized ServiceClient client(String service) {
+        var opened = clients.get(service);
+        if (opened == null || opened.expires().isBefore(Instant.now())) {
+            forget(service);
+            opened = new Opened(opener.open(api, cluster(), service, null), Instant.now().plus(CLIENT_LIFE));
+            clients.put(service, opened);
+        }
+        return opened.client();
+    }
+
+    /** Runs the work. If a service does not answer or refuses the token, the next request looks it up again. */
+    <T> T on(Work<T> work, String... services) throws InterruptedException {
+        try {
+            return work.run();
+        } catch (SwarmException e) {
+            if (e.code().equals(ErrorCode.UNAVAILABLE) || e.code().equals(ErrorCode.UNAUTHENTICATED)) {
+                Arrays.stream(services).forEach(this::forget);
+            }
+            throw e;
+        }
+    }
+
+    JsonNode get(String service, String path) throws InterruptedException {
+        return on(() -> client(service).get(path), service);
+    }
+
+    JsonNode post(String path, JsonNode body) throws InterruptedException {
+        return on(() -> new HivemindClient(client("hivemind")).post(path, body), "hivemind");
+    }
+
+    /** A client of the hive-mind with the token of an agent. The caller closes it. */
+    HivemindClient asAgent(String agent) {
+        return new HivemindClient(opener.open(api, cluster(), "hivemind", agent));
+    }
+
+    private synchronized void forget(String service) {
+        var opened = clients.remove(service);
+        if (opened != null) {
+            opened.client().close();
+        }
+    }
+}

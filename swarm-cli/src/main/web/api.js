@@ -1,0 +1,86 @@
+// Requests to the console's server.
+/** @import { Change, Loaded } from './types.js' */
+
+const TOKEN = 'swarm-console-token';
+/** A screen's data is read again after each change of the swarm, and at least this often. In milliseconds. */
+const LONGEST_PAUSE = 1000;
+const SHORTEST_PAUSE = 50;
+
+export class SignedOut extends Error {}
+
+/** @param {string} path @param {RequestInit} [options] */
+async function request(path, options) {
+  const response = await fetch(`/api/${path}`, { ...options, headers: { Authorization: `Bearer ${localStorage.getItem(TOKEN)}` } })
+    .catch(() => Promise.reject(new Error('The console does not answer. Is swarm console still running?')));
+  if (response.ok) return response;
+  const { detail } = await response.json();
+  throw response.status === 401 ? new SignedOut(detail) : new Error(detail);
+}
+
+/** @param {string} path @param {object} body @returns {Promise<Record<string, string>>} */
+export async function post(path, body) {
+  return (await request(path, { method: 'POST', body: JSON.stringify(body) })).json();
+}
+
+/** @template T @param {string} path @returns {Promise<T>} */
+export async function get(path) {
+  return (await request(path)).json();
+}
+
+/** @param {string} code */
+export async function signIn(code) {
+  localStorage.setItem(TOKEN, (await post('session', { code })).token);
+}
+
+/** Passes on the changes of the swarm until the connection ends. @param {(changes: Change[]) => void} each */
+export async function follow(each) {
+  const { body } = await request('changes');
+  const reader = /** @type {ReadableStream} */ (body).pipeThrough(new TextDecoderStream()).getReader();
+  let rest = '';
+  for (let part = await reader.read(); !part.done; part = await reader.read()) {
+    const lines = (rest + part.value).split('\n');
+    rest = lines.pop() ?? '';
+    each(lines.map(line => JSON.parse(line)));
+  }
+}
+
+/** @param {unknown} error */
+export const messageOf = error => error instanceof Error ? error.message : String(error);
+
+/** @param {number} millis @returns {Promise<void>} */
+export const pause = millis => new Promise(resolve => setTimeout(resolve, millis));
+
+/** Tells when the page has to be drawn again (`draw`), and when the swarm has changed (`change`). */
+export const signals = new EventTarget();
+
+/** @type {Map<string, Loaded<unknown>>} */
+const loaded = new Map();
+/** @type {Set<string>} */
+const wanted = new Set();
+
+/** The last answer to a GET. It is kept up to date for as long as each drawing of the page asks for it. @template T @param {string} path */
+export function live(path) {
+  wanted.add(path);
+  if (!loaded.has(path)) void refresh(path);
+  return /** @type {Loaded<T>} */ (loaded.get(path));
+}
+
+/** Called before the page is drawn. */
+export const forgetWanted = () => wanted.clear();
+
+/** @param {string} path */
+async function refresh(path) {
+  loaded.set(path, {});
+  while (wanted.has(path)) {
+    const begun = performance.now();
+    const changed = new Promise(resolve => signals.addEventListener('change', resolve, { once: true, signal: AbortSignal.timeout(LONGEST_PAUSE) }));
+    if (!document.hidden) {
+      loaded.set(path, await get(path).then(value => ({ value }), error => ({ value: loaded.get(path)?.value, error: messageOf(error) })));
+      signals.dispatchEvent(new Event('draw'));
+    }
+    // An expensive answer is asked for less often, so that a busy swarm is not slowed down by its console.
+    await pause(Math.max(SHORTEST_PAUSE, 2 * (performance.now() - begun)));
+    await Promise.race([changed, pause(LONGEST_PAUSE)]);
+  }
+  loaded.delete(path);
+}

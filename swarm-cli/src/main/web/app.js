@@ -1,0 +1,106 @@
+// Signs in, follows the swarm, and draws the screen that the address names.
+/** @import { Cluster, Place } from './types.js' */
+import { html, nothing, render } from './lib/lit-html.js';
+import { SignedOut, follow, forgetWanted, messageOf, pause, signIn, signals } from './api.js';
+import { agentsScreen } from './agents.js';
+import { decisionList, decisionScreen } from './decisions.js';
+import { hivemindScreen } from './hivemind.js';
+import { memoryScreen } from './memory.js';
+import { overview } from './overview.js';
+import { currentPlace } from './place.js';
+import { scalingScreen } from './scaling.js';
+import { SwarmState } from './state.js';
+import { taskScreen } from './task.js';
+import { newTask, taskList } from './tasks.js';
+import { badge, notice, sentence, verdict } from './widgets.js';
+
+/** @type {[string, {title: string, unlisted?: boolean, view: (cluster: Cluster, place: Place) => unknown}][]} */
+const SCREENS = [
+  ['', { title: 'Overview', view: cluster => overview(state, cluster) }],
+  ['tasks', { title: 'Tasks', view: (_, place) => place.name ? taskScreen(state, place) : taskList(state, place) }],
+  ['submit', { title: 'New task', unlisted: true, view: () => newTask(state) }],
+  ['agents', { title: 'Agents', view: (_, place) => agentsScreen(state, place) }],
+  ['decisions', { title: 'Decisions', view: (_, place) => place.name ? decisionScreen(place.name) : decisionList() }],
+  ['memory', { title: 'Memory', view: memoryScreen }],
+  ['hivemind', { title: 'Hive-mind', view: hivemindScreen }],
+  ['scaling', { title: 'Scaling', view: cluster => scalingScreen(state, cluster) }],
+];
+
+let state = new SwarmState();
+/** Why the page gets no changes; empty if it does. */
+let disconnected = '';
+let scheduled = false;
+let nextDrawing = 0;
+
+function page() {
+  const place = currentPlace();
+  const screen = SCREENS.find(([name]) => name === place.screen)?.[1];
+  const { cluster } = state;
+  const [error] = disconnected ? [disconnected] : state.errors.values();
+  document.title = [place.name, screen?.title, cluster?.name ?? 'Swarm console'].filter(Boolean).join(' · ');
+  return html`
+    <header>
+      <a class="brand" href="#/"><img src="icon.svg" alt="" width="24" height="24">${cluster?.name ?? 'Swarm'}</a>
+      <nav aria-label="Screens">${SCREENS.filter(([, { unlisted }]) => !unlisted).map(([name, { title }]) => html`
+        <a href="#/${name}" aria-current=${name === place.screen ? 'page' : 'false'}>${title}</a>`)}</nav>
+      ${cluster ? html`<span class="muted">${cluster.namespace}</span>${badge(error ? 'Disconnected' : cluster.status.phase ?? 'Pending')}` : nothing}
+    </header>
+    <main tabindex="-1">
+      <h1 class="unseen">${screen?.title}</h1>
+      <div role="alert">${error ? verdict('warn', sentence(error), cluster ? html`<p>What you see may be out of date.</p>` : nothing) : nothing}</div>
+      ${!cluster ? nothing : screen ? screen.view(cluster, place) : verdict('plain', 'There is no such screen.')}
+    </main>
+    <div role="status">${notice.until > Date.now() ? html`<p class="notice ${notice.failed ? 'bad' : 'good'}">${notice.text}</p>` : nothing}</div>`;
+}
+
+/** Drawing takes at most a third of the time, so that the page stays usable while a large swarm is busy. */
+function draw() {
+  if (scheduled) return;
+  scheduled = true;
+  setTimeout(() => requestAnimationFrame(() => {
+    const begun = performance.now();
+    scheduled = false;
+    forgetWanted();
+    render(page(), document.body);
+    nextDrawing = performance.now() + 2 * (performance.now() - begun);
+  }), nextDrawing - performance.now());
+}
+
+/** Each connection begins with a new state, which replaces the old one once it has the cluster. */
+async function connect() {
+  const next = new SwarmState();
+  await follow(changes => {
+    changes.forEach(change => next.apply(change));
+    if (next.cluster || next.errors.size) [state, disconnected] = [next, ''];
+    signals.dispatchEvent(new Event('change'));
+  });
+}
+
+async function run() {
+  const code = new URLSearchParams(location.hash.slice(1)).get('code');
+  if (code) {
+    history.replaceState(null, '', '#/');
+    // A used link is no obstacle for a browser that has signed in before; any other one is told below.
+    await signIn(code).catch(error => disconnected = messageOf(error));
+  }
+  for (;;) {
+    const error = await connect().catch(error => error);
+    disconnected = error instanceof SignedOut ? error.message : 'The connection to swarm console is lost. Trying again.';
+    draw();
+    if (error instanceof SignedOut) return;
+    await pause(1000);
+  }
+}
+
+addEventListener('hashchange', ({ oldURL, newURL }) => {
+  if (location.hash.startsWith('#code=')) return location.reload();
+  if (oldURL.split('?')[0] !== newURL.split('?')[0]) {
+    document.querySelector('main')?.focus({ preventScroll: true });
+    scrollTo(0, 0);
+  }
+  draw();
+});
+signals.addEventListener('draw', draw);
+signals.addEventListener('change', draw);
+setInterval(draw, 1000);
+void run();

@@ -1,0 +1,68 @@
+// Is my swarm all right?
+/** @import { Cluster, SwarmEvent, TaskRow } from './types.js' */
+/** @import { SwarmState } from './state.js' */
+import { html } from './lib/lit-html.js';
+import { chart } from './chart.js';
+import { linkTo, taskLink } from './place.js';
+import { ago, card, counted, grouped, sentence, table, tile, toneOf, verdict } from './widgets.js';
+
+const WINDOW = 15 * 60_000;
+const BUCKET = 10_000;
+
+/** @param {SwarmState} state @param {Cluster} cluster */
+export function overview(state, cluster) {
+  const { mesh = {}, agents = {} } = cluster.status;
+  const tasks = state.tasks;
+  const count = (/** @type {string} */ phase) => tasks.filter(task => task.phase === phase).length;
+  const ended = tasks.filter(task => task.ended && Date.parse(task.ended) > Date.now() - WINDOW);
+  const failed = ended.filter(task => task.phase === 'Failed').sort((a, b) => Date.parse(b.ended ?? '') - Date.parse(a.ended ?? ''));
+  return html`
+    ${health(cluster)}
+    <div class="tiles">
+      ${tile('Hive-mind', mesh.leader ? counted(mesh.voters?.length ?? 1, 'replica') : 'No leader', mesh.leader ? `leader: ${mesh.leader.slice(cluster.name.length + 1)}` : 'no task can start', '#/hivemind')}
+      ${tile('Agents', `${grouped(agents.connected ?? 0)} of ${grouped(agents.wanted ?? 0)}`, `connected, ${cluster.topology}`, '#/agents')}
+      ${tile('Running', grouped(count('Running')), `${grouped(count('Suspended'))} suspended`, '#/tasks?phase=Running')}
+      ${tile('Queue', grouped(count('Pending')), 'waiting to start', '#/tasks?phase=Pending')}
+      ${tile('Failed', grouped(failed.length), `of ${grouped(ended.length)} in 15 minutes`, '#/tasks?phase=Failed')}
+    </div>
+    <div class="columns">
+      <div>
+        ${card('Tasks that ended, per 10 seconds', throughput(ended))}
+        ${card('Failures of the last 15 minutes', table(['Task', 'Cause', 'Ended'],
+          failed.slice(0, 5).map(task => [html`<a href=${taskLink(task.uid, task.name)}>${task.name}</a>`, task.message, ago(task.ended ?? '')]),
+          'No task has failed.'))}
+      </div>
+      ${card('Latest events', state.events.length ? html`<ol class="feed">${state.events.map(event)}</ol>` : html`<p class="empty">${state.readsPast ? 'Loading…' : 'Nothing has happened in the last hour.'}</p>`)}
+    </div>`;
+}
+
+/** @param {Cluster} cluster */
+function health({ name, status, problems }) {
+  const ready = status.conditions?.find(condition => condition.type === 'Ready');
+  const reasons = [...new Set(problems.map(problem => sentence(problem.message || problem.reason)))].map(reason => html`<p>${reason}</p>`);
+  if (ready?.status !== 'True') return verdict(status.phase === 'Degraded' ? 'bad' : 'warn', `${name} is not ready.`, reasons);
+  return reasons.length
+    ? verdict('warn', `${name} runs tasks, but needs attention.`, reasons)
+    : verdict('good', `${name} is all right.`, html`<p>${sentence(ready.message)}</p>`);
+}
+
+/** @param {TaskRow[]} ended */
+function throughput(ended) {
+  const last = Math.floor(Date.now() / BUCKET) + 1;
+  const buckets = ended.map(task => Math.floor(Date.parse(task.ended ?? '') / BUCKET));
+  const first = buckets.reduce((least, bucket) => Math.min(least, bucket - 1), last - 12);
+  const series = [['Failed', 'bad'], ['Completed', 'good']].map(([label, colour]) => {
+    const values = new Array(last - first + 1).fill(0);
+    ended.forEach((task, at) => values[Math.min(last, buckets[at]) - first] += Number(task.phase === label));
+    return { label, colour, values, filled: true };
+  });
+  return chart('Completed and failed tasks over time', series[0].values.map((_, at) => (first + at) * BUCKET), series);
+}
+
+/** @param {SwarmEvent} event */
+function event({ type, subject, time, data }) {
+  const [, kind, verb] = type.split('.');
+  const link = kind === 'decision' ? linkTo('decisions', subject) : ['task', 'step'].includes(kind) ? taskLink(data.uid ?? '', subject) : '#/agents';
+  return html`<li><i class="dot ${toneOf(verb[0].toUpperCase() + verb.slice(1))}"></i>
+    <span><a href=${link}>${data.question ?? subject}</a> <span class="muted">${kind} ${verb}</span></span>${ago(time)}</li>`;
+}

@@ -1,0 +1,122 @@
+// What the page knows about the swarm, built from the stream of changes.
+/** @import { Agent, Attempt, Change, Cluster, SwarmEvent, TaskRow } from './types.js' */
+
+const KEPT_ATTEMPTS = 50_000;
+const KEPT_EVENTS = 12;
+const KEPT_CLIENT_TASKS = 20_000;
+const HOUR = 3_600_000;
+
+/** @type {Record<string, string>} */
+const PHASES = {
+  submitted: 'Pending', started: 'Running', resumed: 'Running', suspended: 'Suspended', completed: 'Completed', failed: 'Failed',
+  cancelled: 'Cancelled', skipped: 'Skipped', interrupted: 'Interrupted',
+};
+
+export class SwarmState {
+  /** @type {Map<string, Cluster>} */ clusters = new Map();
+  /** @type {Map<string, Agent>} */ agents = new Map();
+  /** SwarmTasks by UID. @type {Map<string, TaskRow>} */ resources = new Map();
+  /** Tasks that came over HTTP, gRPC or the bus, by UID. @type {Map<string, TaskRow>} */ clientTasks = new Map();
+  /** The oldest first. @type {Attempt[]} */ attempts = [];
+  /** The attempts that run, by task and then by step. @type {Map<string, Map<string, Attempt>>} */ running = new Map();
+  /** The newest first. @type {SwarmEvent[]} */ events = [];
+  /** Time and number of the tasks that have not started, at most once a second. @type {[number, number][]} */ queue = [];
+  /** Why a source of changes is not up to date. @type {Map<string, string>} */ errors = new Map();
+  /** @type {Set<string>} */ #waiting = new Set();
+  /** Past events, which are applied together once all are there. @type {SwarmEvent[] | undefined} */ #past = [];
+
+  get readsPast() {
+    return this.#past !== undefined;
+  }
+
+  /** Undefined until it has been read, and after it was deleted. */
+  get cluster() {
+    return this.clusters.values().next().value;
+  }
+
+  get tasks() {
+    return [...this.resources.values(), ...this.clientTasks.values()];
+  }
+
+  /** @param {Change} change */
+  apply(change) {
+    if ('error' in change) {
+      this.errors.set(change.source, change.error);
+      return;
+    }
+    this.errors.delete(change.source);
+    if ('event' in change) void (this.#past?.push(change.event) ?? this.#happened(change.event));
+    else if (change.source === 'cluster') update(this.clusters, change);
+    else if (change.source === 'agents') update(this.agents, change);
+    else if (change.source === 'tasks') update(this.resources, change);
+    else {
+      this.#past?.forEach(event => this.#happened(event));
+      this.#past = undefined;
+      if (change.whole) this.#forgetRunning();
+      update(this.clientTasks, change);
+    }
+  }
+
+  /** After missed events, nobody knows when these ended. */
+  #forgetRunning() {
+    this.attempts = this.attempts.filter(attempt => attempt.end);
+    this.running.clear();
+    this.#waiting.clear();
+  }
+
+  /** @param {SwarmEvent} event */
+  #happened(event) {
+    const [, kind, verb] = event.type.split('.');
+    if (kind === 'step') this.#step(verb, event);
+    if (kind === 'task') this.#task(verb, event);
+    if (kind !== 'step' && verb !== 'started' || verb === 'interrupted') this.events = [event, ...this.events.slice(0, KEPT_EVENTS - 1)];
+  }
+
+  /** @param {string} verb @param {SwarmEvent} event */
+  #step(verb, { subject, time, data: { uid = '', step = '', attempt = 1, agent = '', message = '' } }) {
+    const steps = this.running.get(uid) ?? new Map();
+    if (verb === 'assigned') {
+      const begun = { uid, task: subject, step, number: attempt, agent, start: Date.parse(time), phase: 'Running', message };
+      this.running.set(uid, steps.set(step, begun));
+      if (this.attempts.push(begun) > 2 * KEPT_ATTEMPTS) this.attempts = this.attempts.slice(-KEPT_ATTEMPTS);
+    } else if (verb !== 'started' && steps.has(step)) {
+      Object.assign(steps.get(step), { end: Date.parse(time), phase: PHASES[verb], message });
+      steps.delete(step);
+    }
+  }
+
+  /** @param {string} verb @param {SwarmEvent} event */
+  #task(verb, { subject, time, data: { uid = '', message = '' } }) {
+    const phase = PHASES[verb];
+    const ended = ['completed', 'failed', 'cancelled'].includes(verb) ? time : undefined;
+    if (ended) {
+      this.running.get(uid)?.forEach(attempt => Object.assign(attempt, { end: Date.parse(time), phase, message }));
+      this.running.delete(uid);
+    }
+    if (verb === 'submitted') this.#waiting.add(uid);
+    else this.#waiting.delete(uid);
+    this.#sampleQueue(Math.floor(Date.parse(time) / 1000) * 1000);
+    // Only the UID of a SwarmTask has nothing after its UUID, and Kubernetes reports those.
+    if (!uid.includes('.')) return;
+    const known = this.clientTasks.get(uid) ?? { uid, name: subject, from: 'client', submitted: time, duration: '' };
+    this.clientTasks.set(uid, { ...known, phase, ended, message });
+    if (this.clientTasks.size > KEPT_CLIENT_TASKS) this.clientTasks = new Map([...this.clientTasks].filter(recent(this.clientTasks.size)));
+  }
+
+  /** @param {number} second */
+  #sampleQueue(second) {
+    if (this.queue.at(-1)?.[0] === second) this.queue.pop();
+    this.queue.push([second, this.#waiting.size]);
+    while (this.queue.length > 1 && this.queue[1][0] < second - HOUR) this.queue.shift();
+  }
+}
+
+/** Keeps the newer half of the tasks, and all that have not ended. @param {number} size @returns {(entry: [string, TaskRow], at: number) => boolean} */
+const recent = size => ([, task], at) => at > size / 2 || !task.ended;
+
+/** @template {{uid: string}} T @param {Map<string, T>} known @param {{whole: boolean, items: T[], removed: string[]}} change */
+function update(known, { whole, items, removed }) {
+  if (whole) known.clear();
+  items.forEach(item => known.set(item.uid, item));
+  removed.forEach(uid => known.delete(uid));
+}

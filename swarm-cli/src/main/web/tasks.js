@@ -1,0 +1,52 @@
+// The list of tasks, and the form for a new one.
+/** @import { Place, TaskRow } from './types.js' */
+/** @import { SwarmState } from './state.js' */
+import { html } from './lib/lit-html.js';
+import { filterBy, linkTo, taskLink, withQuery } from './place.js';
+import { act, ago, badge, card, grouped, onSubmit, paged, span, table } from './widgets.js';
+
+const PHASES = ['Pending', 'Running', 'Suspended', 'Completed', 'Failed', 'Cancelled', 'Scheduled'];
+
+/** @param {SwarmState} state @param {Place} place */
+export function taskList(state, place) {
+  const [phase, words] = [place.query.get('phase') ?? '', place.query.get('q') ?? ''];
+  const found = state.tasks.filter(task => `${task.name} ${task.message}`.toLowerCase().includes(words.toLowerCase()));
+  const matching = found.filter(task => !phase || task.phase === phase);
+  const { shown, links } = paged(matching.sort((a, b) => a.submitted < b.submitted ? 1 : a.submitted > b.submitted ? -1 : a.name < b.name ? -1 : 1), 50, place);
+  const tabs = ['', ...PHASES].map(name => ({ name, count: found.filter(task => !name || task.phase === name).length }));
+  return html`
+    <div class="toolbar">
+      <nav class="tabs" aria-label="Phase">${tabs.filter(({ name, count }) => count || name === phase || !name).map(({ name, count }) => html`
+        <a href=${withQuery({ phase: name, page: '' })} aria-current=${String(name === phase)}>${name || 'All'} <small>${grouped(count)}</small></a>`)}</nav>
+      <input type="search" aria-label="Search tasks" placeholder="Search names and messages" .value=${words} @input=${filterBy('q')}>
+      <a class="button primary" href="#/submit">New task</a>
+    </div>
+    <section class="card">
+      ${table(['Name', 'Phase', 'From', 'Submitted', 'Took', 'Message'], shown.map(row), 'There is no such task.')}${links}
+    </section>`;
+}
+
+/** @param {TaskRow} task */
+const row = task => [
+  html`<a href=${taskLink(task.uid, task.name)}>${task.name}</a>`, badge(task.phase), task.from, ago(task.submitted),
+  task.duration || (task.ended ? span(Date.parse(task.ended) - Date.parse(task.submitted)) : ''), task.message === 'completed' ? '' : task.message,
+];
+
+/** @param {SwarmState} state */
+export const newTask = state => card('Run a script on an agent', html`
+  <form class="stack" @submit=${onSubmit(submit)}>
+    <label>Script for bash <textarea name="script" rows="9" required spellcheck="false" placeholder="echo hello"></textarea></label>
+    <div class="toolbar">
+      <label>Name <input name="name" placeholder="generated"></label>
+      <label>Agent type <select name="agentType"><option value="">any</option>
+        ${[...new Set([...state.agents.values()].map(agent => agent.type))].sort().map(type => html`<option>${type}</option>`)}</select></label>
+      <label>Retries <input name="retries" type="number" min="0" placeholder="default"></label>
+      <button class="primary">Submit</button>
+    </div>
+  </form>`);
+
+/** @param {Record<string, string>} fields */
+async function submit(fields) {
+  const answer = await act('tasks', fields, 'The task has been submitted.');
+  if (answer) location.hash = linkTo('tasks', answer.name);
+}

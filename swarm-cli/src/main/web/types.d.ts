@@ -1,0 +1,97 @@
+// The JSON that the console's server sends. Times are ISO 8601 texts unless they are numbers, which are milliseconds.
+
+export interface Condition { type: string; status: string; reason: string; message: string }
+
+export interface Cluster {
+  uid: string; name: string; namespace: string; topology: string; problems: Condition[];
+  status: {
+    phase?: string; conditions?: Condition[]; endpoints?: Record<string, string>;
+    agents?: { connected?: number; wanted?: number };
+    mesh?: { leader?: string; term?: number; voters?: string[] };
+    backups?: { items?: { id: string; createdAt: string; bytes: number }[] };
+  };
+}
+
+export interface Agent { uid: string; name: string; type: string; phase: string; message: string }
+
+export interface TaskRow {
+  uid: string; name: string; from: string; phase: string; submitted: string; ended?: string; duration: string; message: string;
+}
+
+export interface SwarmEvent {
+  type: string; subject: string; time: string;
+  data: { uid?: string; step?: string; attempt?: number; agent?: string; message?: string; question?: string; outcome?: string };
+}
+
+/** One attempt at a step. `uid` is that of its task. */
+export interface Attempt {
+  uid: string; task: string; step: string; number: number; agent: string; start: number; end?: number; phase: string; message: string;
+}
+
+export type Change =
+  | { source: string; error: string }
+  | { source: 'events'; event: SwarmEvent }
+  | { source: 'cluster'; whole: boolean; items: Cluster[]; removed: string[] }
+  | { source: 'agents'; whole: boolean; items: Agent[]; removed: string[] }
+  | { source: 'tasks' | 'events'; whole: boolean; items: TaskRow[]; removed: string[] };
+
+export interface Task {
+  uid: string;
+  resource?: { spec: { task?: string }; status?: { decisionId?: string } };
+  status: {
+    name?: string; phase?: string; message?: string; exitCode?: number; result?: string; attempts?: number; duration?: string;
+    traceId?: string; finishedAt?: string;
+    usage?: { calls?: number; inputTokens?: number; outputTokens?: number };
+    approvals?: { id: string; tool: string; arguments: string }[];
+    subtasks?: { name: string; phase: string; done?: string; message?: string }[];
+  };
+  conversations: { title: string; lines: { speaker: string; text: string }[] }[];
+}
+
+export interface Placement { message?: string; waiting: { subtask?: string; message: string }[] }
+
+export interface Items {
+  next?: string;
+  items: { subtask: string; item?: string; phase: string; agent?: string; duration?: string; result?: string; message?: string }[];
+}
+
+export interface Graph { title: string; shape: 'FLOW' | 'RING' | 'MESH'; nodes: GraphNode[] }
+export interface GraphNode { name: string; phase: string; detail: string; after: string[] }
+
+export interface Decision {
+  id: string; state: string; question: string; outcome?: string; option?: string; closes?: string; openedAt: string;
+  options: { name: string }[];
+  electorate: { agent: string; voted: boolean; lost: boolean }[];
+  tally?: { votes: Record<string, number> };
+}
+
+export interface DecisionDetails {
+  decision: Decision; explanation: string[];
+  ballots?: { electorate: { uid: string; agent: string }[]; ballots: { round: number; agentUid: string; choice: string; reason: string }[] };
+  recount?: { right: boolean };
+}
+
+export interface Finding { id: string; status: string; text: string; author: string; reason?: string; created: string }
+export interface Entry { key: string; owner?: string; updated: string; storedSize?: number; encryption?: boolean }
+
+export interface Replicas {
+  replicas: { name: string; ready: boolean; node: string; restarts: number }[];
+  volumes: { name: string; phase: string; size: string }[];
+  certificateExpires?: string;
+}
+
+export interface Scaling {
+  time: string;
+  decision: {
+    ready: number; desired: number; message: string; forecast?: { high: number; source: string };
+    proposals: { metric: string; agents?: number; detail: string }[];
+  };
+}
+
+/** The last answer to a GET, and the error if the last request has failed. Both are absent at first. */
+export interface Loaded<T> { value?: T; error?: string }
+
+/** `name` is the second segment of the address, or empty. */
+export interface Place { screen: string; name: string; query: URLSearchParams }
+
+export interface Series { label: string; colour: string; values: (number | null)[]; dashed?: boolean; filled?: boolean }
