@@ -5,8 +5,8 @@ metadata: {name: prime}
 spec:
   executor: llm
   strategy: consensus
-  tools: [shell]
-  task: Is 1000003 a prime number? Check it with the command `factor` in the shell.
+  tools: []
+  task: Is 391 a prime number? Try the primes below 20 as divisors.
   answer:
     type: object
     required: [prime]
