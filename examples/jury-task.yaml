@@ -5,7 +5,6 @@ metadata: {name: prime}
 spec:
   executor: llm
   strategy: consensus
-  tools: []
   task: Is 391 a prime number? Try the primes below 20 as divisors.
   answer:
     type: object

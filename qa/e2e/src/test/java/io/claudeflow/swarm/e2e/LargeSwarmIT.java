@@ -37,7 +37,7 @@ class LargeSwarmIT {
                 apiVersion: swarm.claudeflow.io/v1alpha1
                 kind: SwarmCluster
                 metadata: {name: large}
-                spec: {topology: mesh, replicas: 1, hiveMind: {replicas: 3}}
+                spec: {topology: mesh, replicas: 1, hiveMind: {replicas: 3}, componentPods: {operator: {resources: {limits: {memory: 4Gi}}}}}
                 """);
         try (var swarm = new LocalSwarm(new Place("embedded", "process"), folder.resolve("data"), "-Xmx10g", "-Xms6g")
                 .up(cluster.toString())) {
