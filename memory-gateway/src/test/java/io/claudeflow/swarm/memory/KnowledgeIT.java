@@ -104,7 +104,9 @@ class KnowledgeIT {
 
     @Test
     void wordsFindAFindingThatOutlivesItsAuthorAndDisputedOnesComeLast() {
-        var wrong = learn(gateway.agent("demo-guest-0"), "Checkout is slow on Mondays");
+        var guest = gateway.agent("demo-guest-0");
+        Awaitility.await("the gateway knows the new agent").untilAsserted(() -> send(200, "GET", "", guest, ""));
+        var wrong = learn(guest, "Checkout is slow on Mondays");
         var right = learn(coder, "Checkout is slower, because an index is missing");
         gateway.remove("demo-guest-0");
         assertEquals("words", send(200, "GET", "?near=checkout", tester, "").path("method").asText());

@@ -131,7 +131,7 @@ class SchedulerTest extends TestScheduler {
         var workflow = new Workflow(List.of(subtask("list", null), subtask("each", null, "list").each(List.of("a"))),
                 true);
         add("item", TaskSpec.builder().script("").workflow(workflow).build(), "sub/each/0");
-        assertEquals(List.of("sub/each/0>spoke"), place());
+        assertEquals(List.of("item>spoke"), place());
     }
 
     private static Subtask subtask(String name, @Nullable String type, String... needs) {

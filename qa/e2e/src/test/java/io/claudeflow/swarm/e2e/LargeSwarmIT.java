@@ -33,12 +33,13 @@ class LargeSwarmIT {
 
     @Test
     void theLedgerKeepsItsLeaderWhenTheMeshOperatorRestarts(@TempDir Path folder) throws IOException {
-        var cluster = Files.writeString(folder.resolve("swarm.yaml"), """
-                apiVersion: swarm.claudeflow.io/v1alpha1
-                kind: SwarmCluster
-                metadata: {name: large}
-                spec: {topology: mesh, replicas: 1, hiveMind: {replicas: 3}, componentPods: {operator: {resources: {limits: {memory: 4Gi}}}}}
-                """);
+        var cluster = Files.writeString(folder.resolve("swarm.yaml"),
+                """
+                        apiVersion: swarm.claudeflow.io/v1alpha1
+                        kind: SwarmCluster
+                        metadata: {name: large}
+                        spec: {topology: mesh, replicas: 1, hiveMind: {replicas: 3}, componentPods: {operator: {resources: {limits: {memory: 4Gi}}}}}
+                        """);
         try (var swarm = new LocalSwarm(new Place("embedded", "process"), folder.resolve("data"), "-Xmx10g", "-Xms6g")
                 .up(cluster.toString())) {
             var api = new ApiServer(swarm.kubeconfig());
