@@ -28,7 +28,7 @@ class ConsoleAccessIT {
                     status other-host $url/api/topology -H "$auth" -H 'Host: example.com'
                     status token $url/api/topology -H "$auth"
                     status empty-script $url/api/tasks -H "$auth" -d '{"script": " "}'
-                    status no-task $url/api/tasks/nothing -H "$auth"
+                    status no-task $url/api/tasks/never-submitted -H "$auth"
                     curl -sS -D - -o /dev/null $url/ | grep -io "require-trusted-types-for"
                     """).ok().out();
             assertEquals("""
