@@ -50,7 +50,7 @@ public final class ConsoleCommand implements Callable<Integer> {
             var cluster = where.cluster(api);
             var vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1)
                     .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
-            var link = new ConsoleServer(vertx, new SwarmConnection(api, cluster, ServiceOptions::open),
+            var link = new ConsoleServer(vertx, new SwarmConnection(api, cluster, ServiceOptions::openAtLeader),
                     next -> terminal.say("A browser has signed in. The link for another one is " + next)).listen(port)
                     .await();
             terminal.say("The console of " + cluster.name() + " runs until you press Ctrl-C. This link works once:");

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.cli.console.Phrases;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.service.EventReader;
+import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -73,7 +74,9 @@ public final class EventsCommand implements Callable<Integer> {
         var query = query();
         boolean told = false;
         while (true) {
-            try (var hivemind = where.hivemind(context, agent)) {
+            try (var api = where.api(context);
+                    var hivemind = new HivemindClient(
+                            ServiceOptions.openAtLeader(api, where.cluster(api), "hivemind", agent))) {
                 boolean complete = hivemind.events(query, stream);
                 if (context.terminal().closed() || complete && !follow) {
                     return ExitCode.OK;

@@ -97,4 +97,10 @@ final class ServiceOptions {
         var token = new Tokens(api, of).mint(agent, TOKEN);
         return new ServiceClient(service, new Endpoints(api).route(of, service), token);
     }
+
+    /** The same for reading events, which the hive-mind's leader has first. */
+    static ServiceClient openAtLeader(KubeApi api, KubeObject of, String service, @Nullable String agent) {
+        var token = new Tokens(api, of).mint(agent, TOKEN);
+        return new ServiceClient(service, new Endpoints(api).routeToLeader(of, service), token);
+    }
 }

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -23,7 +24,16 @@ public final class Endpoints {
 
     /** Route to a service: directly to its URL, or by port forwarding through the API server if only pods can resolve its name. */
     public Route route(KubeObject cluster, String service) {
-        var url = URI.create(url(cluster, service));
+        return route(cluster, service, "");
+    }
+
+    /** The same, but on a local swarm the hive-mind's leader is preferred: a follower has an event only after the next heartbeat. */
+    public Route routeToLeader(KubeObject cluster, String service) {
+        return route(cluster, service, cluster.text("status.mesh.leader"));
+    }
+
+    private Route route(KubeObject cluster, String service, String preferredPod) {
+        var url = URI.create(url(cluster, service, preferredPod));
         var host = url.getHost();
         if (!host.endsWith(IN_THE_CLUSTER)) {
             return Route.to(url.toString());
@@ -49,6 +59,10 @@ public final class Endpoints {
      * URL in the status was configured and is used as it is.
      */
     public String url(KubeObject cluster, String service) {
+        return url(cluster, service, "");
+    }
+
+    private String url(KubeObject cluster, String service, String preferredPod) {
         var endpoints = cluster.map("status.endpoints");
         var address = endpoints.get(service);
         if (address == null) {
@@ -68,6 +82,7 @@ public final class Endpoints {
         }
         return here.stream()
                 .filter(pod -> pod.holds("Ready"))
+                .sorted(Comparator.comparing(pod -> !pod.name().equals(preferredPod)))
                 .findFirst()
                 .map(pod -> "http://" + pod.text("status.podIP") + address.substring(address.lastIndexOf(':')))
                 .orElseThrow(() -> new SwarmException(ErrorCode.UNAVAILABLE,
