@@ -1,14 +1,19 @@
 package io.claudeflow.swarm.cli.task;
 
-/** API paths of SwarmTasks and SwarmClusters. */
+/** API paths of SwarmTasks and the other three kinds. */
 public final class TaskPaths {
     private static final String ROOT = "apis/swarm.claudeflow.io/v1alpha1/namespaces/";
 
     private TaskPaths() {}
 
+    /** All objects of one of the four kinds in a namespace; {@code plural} is for example {@code swarmagents}. */
+    public static String collection(String namespace, String plural) {
+        return ROOT + namespace + "/" + plural;
+    }
+
     /** All tasks of a namespace. */
     public static String all(String namespace) {
-        return ROOT + namespace + "/swarmtasks";
+        return collection(namespace, "swarmtasks");
     }
 
     /** One task. */
@@ -18,6 +23,6 @@ public final class TaskPaths {
 
     /** All clusters of a namespace. */
     public static String clusters(String namespace) {
-        return ROOT + namespace + "/swarmclusters";
+        return collection(namespace, "swarmclusters");
     }
 }

@@ -67,7 +67,7 @@ public final class SwarmConnection {
 
     /** The API path of one of the swarm's kinds, such as {@code swarmagents}. */
     String path(String plural) {
-        return "apis/swarm.claudeflow.io/v1alpha1/namespaces/" + namespace + "/" + plural;
+        return TaskPaths.collection(namespace, plural);
     }
 
     /** The shared client of a service, with the token of a person. Use it inside {@link #on}. */
