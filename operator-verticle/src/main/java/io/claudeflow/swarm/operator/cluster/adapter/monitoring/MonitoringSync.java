@@ -122,7 +122,7 @@ public final class MonitoringSync {
             LOG.atDebug().setCause(e).log("monitoring objects not written");
             var said = e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage();
             return Optional.of(ConditionState.no(TYPE, ConditionCatalog.NOT_WRITTEN,
-                    "The alert rules or dashboards could not be written, and are tried again later:  " + said))
+                    "The alert rules or dashboards could not be written, and are tried again later: " + said))
                     .filter(_ -> asked);
         }
         return rules == null || !asked ? Optional.empty() : Optional.of(condition(cluster, rules, readers, dashboards));
