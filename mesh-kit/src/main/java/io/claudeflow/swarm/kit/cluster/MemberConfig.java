@@ -47,6 +47,8 @@ final class MemberConfig {
         // No service starts before its consumers are registered, so a lost packet must not hold a partition for long.
         config.setProperty("hazelcast.partition.migration.timeout", "5");
         config.setProperty("hazelcast.operation.call.timeout.millis", String.valueOf(CALL_TIMEOUT.toMillis()));
+        // A member gets partitions while it is still starting. With the default of ten at once, many migrations time out on a busy node.
+        config.setProperty("hazelcast.partition.max.parallel.migrations", "1");
         var join = config.getNetworkConfig().getJoin();
         switch (cluster.seeds()) {
             case ClusterConfig.Seeds.Members members -> {
