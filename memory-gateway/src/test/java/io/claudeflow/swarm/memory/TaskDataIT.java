@@ -60,6 +60,7 @@ class TaskDataIT {
 
         assertEquals(403, put(tester, "logs/t/sub.a/1", "other"));
         assertEquals(403, put(tester, "memory/swarm.logs/t/sub.a/2", "other"));
+        assertEquals(403, put(tester, "memory/swarm.origins/default/other", "other"));
         assertEquals(400, put(coder, "logs/t/Sub/1", ""));
         assertEquals(404, get(coder, "swarm.logs/t/sub.a/1").statusCode());
         assertEquals("{\"entries\":[]}", get(coder, "swarm.logs").body());

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * memory's context.
  */
 public final class BucketFolders {
-    private static final String NAMESPACE = "swarm.origins";
+    public static final String NAMESPACE = "swarm.origins";
+
     private static final Caller WRITER = new Caller.Person("artifacts");
     private static final Filter OWN = new Filter("", Optional.empty(), Optional.empty(), Optional.of(WRITER.account()));
     private static final Change MARK = new Change(_ -> new Value("application/octet-stream", new byte[0]), null, null,

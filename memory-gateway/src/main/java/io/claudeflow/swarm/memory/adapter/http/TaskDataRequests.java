@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.memory.artifact.Artifacts;
+import io.claudeflow.swarm.memory.artifact.BucketFolders;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.taskdata.Logs;
@@ -39,6 +40,7 @@ public final class TaskDataRequests {
     /** Throws Forbidden for an ordinary write to the gateway's own records. People may still delete artifacts by hand. */
     static void refuseWrite(Caller caller, String namespace) {
         if (namespace.equals(Logs.NAMESPACE) || namespace.equals(Results.OWNERS)
+                || namespace.equals(BucketFolders.NAMESPACE)
                 || namespace.equals(Artifacts.NAMESPACE) && caller instanceof Caller.Agent) {
             throw new SwarmException(ErrorCode.FORBIDDEN,
                     "the namespace " + namespace + " is reserved for the data of tasks; choose another one");
