@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.decision;
 
 import io.claudeflow.swarm.hivemind.decision.Tally.Result;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,12 @@ public record Decision(About about, VotingRules rules, State state, Round round,
      * @param task     UID of the task whose answers it is about; empty: none
      * @param openedAt as shown to people
      */
-    public record About(String id, String creator, String task, Question question, Instant openedAt) {}
+    public record About(String id, String creator, String task, Question question, Instant openedAt) {
+        /** Whether only its creator may see it. That is so for a decision about a client's task, but not about a SwarmTask. */
+        public boolean isPrivate() {
+            return !task.isEmpty() && !creator.isEmpty() && !creator.startsWith(HivemindCommand.SubmitTask.LABELLED);
+        }
+    }
 
     /**
      * A round.

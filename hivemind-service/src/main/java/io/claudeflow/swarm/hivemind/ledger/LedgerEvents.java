@@ -211,7 +211,7 @@ public final class LedgerEvents {
                 : null;
         var option = outcome == null ? null : outcome.option();
         var about = decision.about();
-        add(type, decision.id(), about.task().isEmpty() ? SwarmEvent.EVERYBODY : about.creator(),
+        add(type, decision.id(), about.isPrivate() ? about.creator() : SwarmEvent.EVERYBODY,
                 new EventData.OfDecision(decision.id(), cut(decision.question().text()),
                         ballot == null ? decision.round().number() : ballot.round(),
                         voter == null ? null : voter.name(), outcome == null ? null : EnumNames.pascal(outcome.kind()),

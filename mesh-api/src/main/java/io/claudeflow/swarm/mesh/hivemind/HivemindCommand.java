@@ -70,7 +70,10 @@ public sealed interface HivemindCommand {
      * @param submitter the account to which the task is charged; agents are shared fairly among submitters
      */
     record SubmitTask(String taskUid, TaskOrigin origin, String namespace, String name, String submitter,
-            long generation, TaskSpec spec, String traceparent) implements HivemindCommand {}
+            long generation, TaskSpec spec, String traceparent) implements HivemindCommand {
+        /** The prefix of a submitter that the label of a SwarmTask names. Nobody can sign in as such a submitter. */
+        public static final String LABELLED = "swarmtasks/";
+    }
 
     /**
      * Updates a task: whether it is suspended, its priority, and as long as nothing of it has run everything else. Key: taskUid and

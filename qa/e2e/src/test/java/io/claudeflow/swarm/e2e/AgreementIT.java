@@ -50,7 +50,7 @@ class AgreementIT {
                 ---
                 apiVersion: swarm.claudeflow.io/v1alpha1
                 kind: SwarmTask
-                metadata: {name: enough}
+                metadata: {name: enough, labels: {swarm.claudeflow.io/submitter: team-a}}
                 spec:
                   task: 'sleep 1; [[ $SWARM_AGENT == *-0 ]] && echo yes || echo no'
                   consensus: {threshold: 0.6}
@@ -61,6 +61,7 @@ class AgreementIT {
         assertEquals("0.3333", status.path("decision").path("margin").asText());
         swarm.kubectl("wait", "--for=condition=Decided", "swarmtask/enough", "--timeout=2m").ok();
         assertEquals("no", swarm.object("swarmtask", "enough", "default").path("status").path("result").asText());
+        swarm.bash("swarm decision explain $(kubectl get swarmtask enough -o jsonpath={.metadata.uid})").ok();
         var events = swarm.kubectl("get", "events", "-o", "jsonpath={range .items[*]}{.reason} {end}").ok().out();
         assertTrue(events.contains("Opened") && events.contains("Decided") && events.contains("Undecided"), events);
     }

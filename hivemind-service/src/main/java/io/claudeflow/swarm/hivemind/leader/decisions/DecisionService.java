@@ -169,10 +169,8 @@ public final class DecisionService implements DecisionRequests {
                 Optional.ofNullable(view.task(decision.about().task())).map(PatchVote::candidates).orElse(List.of()));
     }
 
-    /** A decision about a client's task is visible only to that client, like the task. */
     private static boolean visible(Decision decision, Caller caller) {
-        var creator = decision.about().creator();
-        return decision.about().task().isEmpty() || creator.isEmpty() || creator.equals(caller.account());
+        return !decision.about().isPrivate() || decision.about().creator().equals(caller.account());
     }
 
     private Future<Decision> find(Caller caller, String id) {

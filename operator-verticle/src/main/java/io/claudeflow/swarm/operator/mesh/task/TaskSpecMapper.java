@@ -5,6 +5,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.api.v1alpha1.pod.PersistentVolumeSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
@@ -106,7 +107,7 @@ final class TaskSpecMapper {
     /** The label says who submitted it. The prefix keeps these submitters apart from other clients of the hive-mind. */
     static String submitter(ObjectMeta meta) {
         var named = meta.getLabels() == null ? null : meta.getLabels().get(Labels.SUBMITTER);
-        return named == null || named.isEmpty() ? "" : "swarmtasks/" + named;
+        return named == null || named.isEmpty() ? "" : HivemindCommand.SubmitTask.LABELLED + named;
     }
 
     static TaskBudget budget(SwarmTaskSpec spec) {
