@@ -90,7 +90,8 @@ spec:
                 - systems
                 type: string
               environment:
-                description: Environment variables, also of the scripts that it runs.
+                description: Environment variables of the agent's process. For scripts,
+                  use spec.environment of their task.
                 items:
                   properties:
                     name:

@@ -809,7 +809,7 @@ spec:
                   cron:
                     description: Minute, hour, day of the month, month and day of
                       the week, for example */5 * * * *; or @hourly, @daily, @weekly,
-                      @monthly or @yearly.
+                      @monthly, @yearly or an interval such as @every 90m.
                     maxLength: 256
                     minLength: 1
                     type: string

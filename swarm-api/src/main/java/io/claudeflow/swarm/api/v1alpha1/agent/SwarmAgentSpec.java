@@ -56,7 +56,7 @@ public record SwarmAgentSpec(
         @Size(max = 64) List<ModelRef> neuralModels,
         @JsonPropertyDescription("Resource requests of its pod.") //
         @Nullable ResourcesSpec resources,
-        @JsonPropertyDescription("Environment variables, also of the scripts that it runs.") //
+        @JsonPropertyDescription("Environment variables of the agent's process. For scripts, use spec.environment of their task.") //
         @Size(max = 256) List<EnvVar> environment,
         @JsonPropertyDescription("Image. Default: the release's own agent image.") //
         @Size(max = 1024) @Nullable String image,

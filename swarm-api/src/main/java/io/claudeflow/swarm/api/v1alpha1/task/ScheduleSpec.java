@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ScheduleSpec(
-        @JsonPropertyDescription("Minute, hour, day of the month, month and day of the week, for example */5 * * * *; or @hourly, @daily, @weekly, @monthly or @yearly.") //
+        @JsonPropertyDescription("Minute, hour, day of the month, month and day of the week, for example */5 * * * *; or @hourly, @daily, @weekly, @monthly, @yearly or an interval such as @every 90m.") //
         @Required @Size(min = 1, max = 256) String cron,
         @JsonPropertyDescription("For example Europe/Berlin. Default UTC.") //
         @Size(min = 1, max = 64) @Nullable String timeZone,
