@@ -110,7 +110,8 @@ class TopologyIT {
                 .up("examples/hierarchical-cluster.yaml")) {
             await("a tree of six", () -> drawn(swarm).lines().filter(line -> line.contains("Connected")).count() == 6);
             var tree = drawn(swarm);
-            swarm.kubectlWithInput(GRAPH.replace("[a, b]", "[a, b, c, d]"), "create", "-f", "-").ok();
+            // Each team has two coders. Further items would go to idle agents of the other team.
+            swarm.kubectlWithInput(GRAPH, "create", "-f", "-").ok();
             var gatherer = doer(swarm, "graph").substring("by ".length());
             var parts = swarm.object("swarmtask", "graph", "default").path("status").path("subtasks").path(0);
             parts.path("agents")
