@@ -114,9 +114,8 @@ final class CallQueue {
             if (now < pacedUntil) {
                 notBefore = now + PACE;
             }
-            if (next.answer.tryComplete(true)) {
-                tickets.remove(next.id);
-            }
+            // The ticket stays, because a caller that gets this answer too late asks again, and must not be counted twice.
+            next.answer.tryComplete(true);
         }
     }
 

@@ -77,4 +77,13 @@ class CallQueueTest {
         runUntil(62_000);
         assertEquals(List.of(1, 3), List.copyOf(admitted.keySet()));
     }
+
+    @Test
+    void aCallerThatHasMissedItsAdmissionIsCountedOnce() {
+        call(1, 50, 2, Duration.ZERO);
+        runUntil(1_250);
+        call(1, 50, 2, Duration.ZERO);
+        call(2, 50, 2, Duration.ZERO);
+        assertEquals(Map.of(1, 1_250L, 2, 1_250L), admitted);
+    }
 }
