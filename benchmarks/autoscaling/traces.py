@@ -62,7 +62,7 @@ def repeated(source: Trace, random: Random, jitter: float) -> Trace:
     for cycle in range(CYCLES):
         starts = np.argsort(random.shuffled(BLOCKS) if cycle else list(range(BLOCKS))) * block_length
         moved = source.arrivals - block * block_length + starts[block]
-        chosen = np.repeat(np.arange(count), np.floor(copies + random.uniform(count)).astype(int))
+        chosen: NDArray[np.intp] = np.repeat(np.arange(count), np.floor(copies + random.uniform(count)).astype(int))
         arrivals.append(np.mod(moved[chosen] + (random.uniform(len(chosen)) * 2 - 1) * jitter, length) + cycle * length)
         neighbour = chosen + np.floor((random.uniform(len(chosen)) * 2 - 1) * NEIGHBOURS).astype(int)
         durations.append(source.durations[np.clip(neighbour, 0, count - 1)])
