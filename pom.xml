@@ -73,7 +73,6 @@
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.0</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
-    <jmh.version>1.37</jmh.version>
     <!-- The tags of tests are explained in CONTRIBUTING.md. -->
     <excludedGroups>thorough,fault</excludedGroups>
     <sim.seeds>6</sim.seeds>
@@ -211,7 +210,6 @@
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
-      <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 
