@@ -136,6 +136,8 @@ class RealClusterIT {
     @Test
     @Order(4)
     void tasksAreDoneByAgentsAndJobsWhilePodsAreTakenAway() {
+        // The tasks of this test and the next ones would add agents, but theSwarmFollowsItsLoad has to begin with three.
+        new LoadWave(RealCluster::bash).patch("{maxAgents: 3}");
         bash("""
                 task() { printf 'apiVersion: swarm.claudeflow.io/v1alpha1\\nkind: SwarmTask\\nmetadata: {name: %s}\\nspec: %s\\n---\\n' "$@"; }
                 {
@@ -381,5 +383,6 @@ class RealClusterIT {
                 ./deploy/deploy-hivemind-operator.sh --namespace team --uninstall --purge
                 """).ok();
         assertEquals("", bash("kubectl -n team get pods,pvc -l swarm.claudeflow.io/cluster -o name").ok().out());
+        bash("kubectl delete namespace team").ok();
     }
 }

@@ -51,9 +51,9 @@ class RealImagesIT {
                 printf '#!/usr/bin/env -S uv run --script\\nprint("uv", 6 * 7)\\n' >packages.py
                 echo 'type curl jq git >/dev/null && redis-cli -h images-memory ping && grep -om 1 /app/swarm.aot /proc/1/maps' >tools.sh
                 for script in plain.py packages.py tools.sh; do swarm task submit -n images --wait $script; done
-                kubectl get events -A | grep -om 1 'Successfully pulled image.*swarm-operator'
+                kubectl -n swarm-system get pods -o 'jsonpath={..imageID}' # names the registry that it was pulled from
                 """,
-                "python 42", "uv 42", "PONG", "/app/swarm.aot", "Successfully pulled");
+                "python 42", "uv 42", "PONG", "/app/swarm.aot", ":5000/swarm-operator@sha256:");
     }
 
     @Test
