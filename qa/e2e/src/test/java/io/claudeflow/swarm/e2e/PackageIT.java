@@ -83,11 +83,8 @@ class PackageIT {
                 ./swarm up --detach
                 until pgrep -f "AOT.*$HOME" >/dev/null; do sleep 1; done
                 ./swarm down; sleep 2
-                # The training has the lowest priority, so on a busy machine its SIGKILL (0x100) can be pending for seconds.
-                killed() { grep -qs '^ShdPnd:.*[13579bdf]..$' "/proc/$1/status"; }
-                echo "left: [$(for pid in $(pgrep -f "java.*$HOME"); do killed "$pid" || ps -ww -o command= -p "$pid"; done)]"
-                """)
-                .inOrder("left: []");
+                echo "left: [$(pgrep -f "java.*$HOME")]"
+                """).inOrder("left: []");
     }
 
     /** Like a Mac, it binds only aliases of the loopback address, and has no setsid. Needs a C compiler. */
