@@ -83,7 +83,7 @@ class PackageIT {
                 ./swarm up --detach
                 until pgrep -f "AOT.*$HOME" >/dev/null; do sleep 1; done
                 ./swarm down; sleep 2
-                echo "left: [$(pgrep -f "java.*$HOME")]"
+                echo "left: [$(pgrep -f "java.*$HOME" | xargs -r ps -o pid,stat,nice,args -p)]"
                 """).inOrder("left: []");
     }
 
