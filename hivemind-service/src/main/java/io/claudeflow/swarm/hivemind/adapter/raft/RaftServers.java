@@ -7,6 +7,7 @@ import io.claudeflow.swarm.kit.tls.Certificates;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
@@ -19,6 +20,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.ExitUtils;
+import org.apache.ratis.util.ProtoUtils;
 
 /** Creates Ratis' servers. */
 final class RaftServers {
@@ -29,15 +31,10 @@ final class RaftServers {
 
     private RaftServers() {}
 
-    /**
-     * Opens the Raft server, without starting it. A joining replica begins without members and learns them from the log; members that the
-     * volume already has take precedence over the founders. Blocks on the disk.
-     */
+    /** Opens the Raft server, without starting it. Blocks on the disk. */
     static RaftServer open(RaftConfig config, VolumeBudget budget, String peer, StateMachine ledger,
             FollowerContact answers) throws IOException {
-        var peers = PeerIds.isFounder(peer)
-                ? config.founders().stream().map(ordinal -> founder(config, ordinal)).toList()
-                : List.<RaftPeer>of();
+        var peers = initialMembers(config, peer);
         var properties = RaftSettings.of(config, budget);
         var parameters = security(config.certificates());
         ObservedGrpc.use(properties, parameters, answers);
@@ -49,6 +46,24 @@ final class RaftServers {
                 .setStateMachine(ledger)
                 .setParameters(parameters)
                 .build();
+    }
+
+    /**
+     * On a new volume, these are the founders, or none for a replica that joins. Later they must be the stored members, because Ratis 3.3.0
+     * falls back to the initial ones for a moment when it receives a snapshot. If an election begins then, a replica that is not among them
+     * closes itself, and one that is alone among them leads with an outdated ledger.
+     */
+    private static List<RaftPeer> initialMembers(RaftConfig config, String peer) throws IOException {
+        var stored = new ReplicaVolume(config).storedMembers();
+        if (stored.getPeersCount() == 0 && PeerIds.isFounder(peer)) {
+            return config.founders().stream().map(ordinal -> founder(config, ordinal)).toList();
+        }
+        var members = Stream.concat(stored.getPeersList().stream(), stored.getOldPeersList().stream())
+                .map(ProtoUtils::toRaftPeer)
+                .distinct()
+                .toList();
+        // Ratis refuses members that lack this replica, as those do that it has stored while it was still joining.
+        return members.stream().map(RaftPeer::getId).anyMatch(RaftPeerId.valueOf(peer)::equals) ? members : List.of();
     }
 
     private static Parameters security(Certificates certificates) {

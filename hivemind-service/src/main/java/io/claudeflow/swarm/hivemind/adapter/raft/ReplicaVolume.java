@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.util.FileUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -118,9 +119,9 @@ final class ReplicaVolume {
 
     /** A replica that has lost data joins anew, unless no other replica has a copy of what it still has. */
     private Identity whole(String peer, boolean joining) throws IOException {
-        var group = config.data().resolve("raft").resolve(config.group().toString());
+        var group = groupFolder();
         var current = group.resolve("current");
-        boolean alone = !joining && voters(current) == 1;
+        boolean alone = !joining && voters() == 1;
         var damage = new RaftFilesCheck(group).mend();
         if (damage != null && alone) {
             throw new SwarmException(ErrorCode.UNAVAILABLE, "the volume " + config.data() + " cannot be used: " + damage
@@ -163,12 +164,21 @@ final class ReplicaVolume {
     }
 
     /** Number of voters, according to this replica's files. */
-    private int voters(Path current) throws IOException {
-        var heard = current.resolve(VOTE + ".conf");
-        int peers = Files.exists(heard)
-                ? LogEntryProto.parseFrom(Files.readAllBytes(heard)).getConfigurationEntry().getPeersCount()
-                : 0;
+    private int voters() throws IOException {
+        int peers = storedMembers().getPeersCount();
         return peers == 0 ? config.founders().size() : peers;
+    }
+
+    /** The group's members as this replica has last stored them, or none. Blocks on the disk. */
+    RaftConfigurationProto storedMembers() throws IOException {
+        var file = groupFolder().resolve("current").resolve(VOTE + ".conf");
+        return Files.exists(file)
+                ? LogEntryProto.parseFrom(Files.readAllBytes(file)).getConfigurationEntry()
+                : RaftConfigurationProto.getDefaultInstance();
+    }
+
+    private Path groupFolder() {
+        return config.data().resolve("raft").resolve(config.group().toString());
     }
 
     /** Moves the log away: a removed peer must not take part again, but a person may want to look at its data. Keeps only the last one. */

@@ -2,6 +2,8 @@ package io.claudeflow.swarm.hivemind.adapter.raft;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -205,6 +207,66 @@ class RaftMembershipIT {
         join(2);
         awaitVoters(List.of(0, 1, 2));
         assertEquals(peer, peerLine(1));
+    }
+
+    @Test
+    void aJoinerStartsWithStoredMembersThatLackIt() throws Exception {
+        var file = Path.of("raft", GROUP.toString(), "current", "raft-meta.conf");
+        found(1);
+        want(3);
+        var onlyTheFounder = Files.readAllBytes(volumes.resolve("r0").resolve(file));
+        join(1);
+        join(2);
+        awaitVoters(List.of(0, 1, 2));
+        Objects.requireNonNull(replicas.remove(2)).kill();
+        Files.write(volumes.resolve("r2").resolve(file), onlyTheFounder);
+
+        join(2);
+
+        await().until(Objects.requireNonNull(replicas.get(2))::caughtUp);
+    }
+
+    @Test
+    void aJoinerThatReceivesASnapshotSlowlyStaysAMember() throws Exception {
+        catchesUpByASlowSnapshot(2);
+    }
+
+    @Test
+    void theOnlyFounderDoesNotElectItselfWhileItReceivesASnapshot() throws Exception {
+        catchesUpByASlowSnapshot(0);
+    }
+
+    private void catchesUpByASlowSnapshot(int ordinal) throws Exception {
+        found(1);
+        want(3);
+        join(1);
+        join(2);
+        awaitVoters(List.of(0, 1, 2));
+        leader().handOver(1);
+        await().until(() -> leader().ordinal() == 1);
+        writeUntilTheLogIsPurged();
+        Objects.requireNonNull(replicas.remove(ordinal)).kill();
+        leader().submit(task("missed"));
+        writeUntilTheLogIsPurged();
+
+        var restarted = replica(ordinal, false, this::ask);
+        try (var installation = new SlowSnapshotInstallation()) {
+            restarted.start();
+            await().until(() -> installation.hasEnded() || restarted.leads());
+        }
+
+        assertNull(restarted.failure());
+        assertFalse(restarted.leads(), "it leads without the entries that it has missed");
+        await().until(restarted::caughtUp);
+        leader().handOver(ordinal);
+        await().until(() -> restarted.tasks() == 1);
+    }
+
+    private void writeUntilTheLogIsPurged() throws Exception {
+        replicas.values().forEach(replica -> replica.claim(64L << 20));
+        for (int i = 0; i < 200; i++) {
+            leader().submit(new LedgerCommand.Cancel("none", "x".repeat(256 << 10)));
+        }
     }
 
     @Test
