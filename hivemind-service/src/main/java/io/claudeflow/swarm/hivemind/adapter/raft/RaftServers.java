@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -19,6 +20,7 @@ import org.apache.ratis.security.TlsConf;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.ProtoUtils;
 
@@ -49,12 +51,19 @@ final class RaftServers {
     }
 
     /**
-     * On a new volume, these are the founders, or none for a replica that joins. Later they must be the stored members, because Ratis 3.3.0
-     * falls back to the initial ones for a moment when it receives a snapshot. If an election begins then, a replica that is not among them
-     * closes itself, and one that is alone among them leads with an outdated ledger.
+     * On a new volume, these are the founders, or none for a replica that joins. Later they must be the stored members, both old and new
+     * ones during a change. When Ratis 3.3.0 receives a snapshot, it drops its latest members for a moment, and uses the initial ones if it
+     * knows no others. In an election at that moment, a replica that is not among them closes itself, and one that is alone among them
+     * leads with an outdated ledger.
      */
     private static List<RaftPeer> initialMembers(RaftConfig config, String peer) throws IOException {
-        var stored = new ReplicaVolume(config).storedMembers();
+        RaftConfigurationProto stored;
+        try {
+            stored = new ReplicaVolume(config).storedMembers();
+        } catch (InvalidProtocolBufferException damaged) {
+            // A member's volume with this damage was refused earlier. For a joining replica, Ratis reports it and reads the log.
+            return List.of();
+        }
         if (stored.getPeersCount() == 0 && PeerIds.isFounder(peer)) {
             return config.founders().stream().map(ordinal -> founder(config, ordinal)).toList();
         }
@@ -62,7 +71,7 @@ final class RaftServers {
                 .map(ProtoUtils::toRaftPeer)
                 .distinct()
                 .toList();
-        // Ratis refuses members that lack this replica, as those do that it has stored while it was still joining.
+        // Members that were stored during a join may lack this replica, and Ratis refuses such a list.
         return members.stream().map(RaftPeer::getId).anyMatch(RaftPeerId.valueOf(peer)::equals) ? members : List.of();
     }
 

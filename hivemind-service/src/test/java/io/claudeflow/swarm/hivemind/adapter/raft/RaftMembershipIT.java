@@ -210,20 +210,24 @@ class RaftMembershipIT {
     }
 
     @Test
-    void aJoinerStartsWithStoredMembersThatLackIt() throws Exception {
+    void aJoinerStartsWithStoredMembersThatLackItOrAreDamaged() throws Exception {
         var file = Path.of("raft", GROUP.toString(), "current", "raft-meta.conf");
+        var identity = volumes.resolve("r2/identity");
         found(1);
         want(3);
         var onlyTheFounder = Files.readAllBytes(volumes.resolve("r0").resolve(file));
         join(1);
         join(2);
         awaitVoters(List.of(0, 1, 2));
-        Objects.requireNonNull(replicas.remove(2)).kill();
-        Files.write(volumes.resolve("r2").resolve(file), onlyTheFounder);
+        for (var stored : List.of(onlyTheFounder, new byte[]{-1})) {
+            Objects.requireNonNull(replicas.remove(2)).kill();
+            Files.write(volumes.resolve("r2").resolve(file), stored);
+            Files.writeString(identity, Files.readString(identity).replace("=member", "=joining"));
 
-        join(2);
+            join(2);
 
-        await().until(Objects.requireNonNull(replicas.get(2))::caughtUp);
+            await().until(Objects.requireNonNull(replicas.get(2))::caughtUp);
+        }
     }
 
     @Test
