@@ -179,13 +179,19 @@ final class KubeFixture {
         return operator;
     }
 
+    /** Starts a cluster operator that does not see the swarms that other tests have left. */
+    OperatorVerticle startForNamespace(Path folder, Vertx vertx, String namespace, Map<String, String> settings)
+            throws Exception {
+        var variables = new HashMap<>(CLUSTER_OPERATOR);
+        variables.putAll(Map.of(OperatorVariables.NAMESPACE, namespace, OperatorVariables.LEASE, namespace));
+        variables.putAll(settings);
+        return start(folder, vertx, "swarm-operator-1", "swarm-system", "swarm-operator", variables);
+    }
+
     /** Starts a cluster operator for that namespace only, with one more setting. Closing stops it. */
     AutoCloseable operatorOf(Path folder, String namespace, String setting, String value) throws Exception {
         var vertx = Vertx.vertx();
-        var variables = new HashMap<>(CLUSTER_OPERATOR);
-        variables.putAll(Map.of(OperatorVariables.NAMESPACE, namespace, OperatorVariables.LEASE, namespace, setting,
-                value));
-        var operator = start(folder, vertx, "swarm-operator-1", "swarm-system", "swarm-operator", variables);
+        var operator = startForNamespace(folder, vertx, namespace, Map.of(setting, value));
         return () -> {
             stop(operator);
             vertx.close().await();

@@ -7,6 +7,7 @@ import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Tag;
@@ -23,9 +24,9 @@ class RepeatedApplyIT {
     @Test
     void tenAppliesCauseNoWriteByEitherOperator(Vertx vertx, @TempDir Path folder) throws Exception {
         var kube = KubeFixture.get();
-        var clusterOperator = kube.start(folder, vertx, "swarm-operator-1", "swarm-system", "swarm-operator",
-                KubeFixture.CLUSTER_OPERATOR);
-        try (var swarm = new SwarmFixture(kube, folder)) {
+        var namespace = kube.namespace();
+        var clusterOperator = kube.startForNamespace(folder, vertx, namespace, Map.of());
+        try (var swarm = new SwarmFixture(kube, folder, namespace)) {
             swarm.ready();
             var task = kube.example("word-count-task.yaml", swarm.namespace).getFirst();
             await().until(() -> !swarm.hivemind.tasks().isEmpty());

@@ -37,10 +37,14 @@ final class SwarmFixture implements AutoCloseable {
     final Vertx vertx = Vertx.vertx();
 
     SwarmFixture(KubeFixture kube, Path folder) throws Exception {
+        this(kube, folder, kube.namespace());
+    }
+
+    SwarmFixture(KubeFixture kube, Path folder, String namespace) throws Exception {
         this.kube = kube;
         this.admin = kube.admin;
         this.folder = folder;
-        this.namespace = kube.namespace();
+        this.namespace = namespace;
         kube.example("hivemind-cluster.yaml", namespace);
         await()
                 .until(() -> agents().size() == 3 && admin.rbac()
