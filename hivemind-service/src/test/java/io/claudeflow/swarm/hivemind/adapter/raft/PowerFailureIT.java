@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -68,23 +69,21 @@ class PowerFailureIT {
             }
             if (start == 3) {
                 // As after a kill: closing would write a last snapshot.
-                save(volume);
+                save(volume, replica.files());
             }
             replica.close();
         }
     }
 
-    private static void save(Path volume) throws IOException {
-        try (var files = Files.walk(volume)) {
-            for (var file : files.filter(Files::isRegularFile).toList()) {
-                var bytes = Files.readAllBytes(file);
-                int end = bytes.length;
-                while (end > 0 && bytes[end - 1] == 0) {
-                    end--;
-                }
-                WHOLE.add(new Saved(volume.relativize(file).toString(), Arrays.copyOf(bytes, end),
-                        Math.min(bytes.length, end + 4 * PAGE)));
+    private static void save(Path volume, Set<Path> files) throws IOException {
+        for (var file : files) {
+            var bytes = Files.readAllBytes(file);
+            int end = bytes.length;
+            while (end > 0 && bytes[end - 1] == 0) {
+                end--;
             }
+            WHOLE.add(new Saved(volume.relativize(file).toString(), Arrays.copyOf(bytes, end),
+                    Math.min(bytes.length, end + 4 * PAGE)));
         }
     }
 

@@ -95,11 +95,11 @@ class RaftLedgerIT {
         second.start();
         await().until(second::leads);
         second.submit(task("after"));
-        await("the old log is purged").ignoreExceptions().until(() -> second.bytesOnVolume() < volume / 4);
+        await("the old log is purged").until(() -> second.bytesOnVolume() < volume / 4);
         for (int i = 0; i < 20; i++) {
             second.submit(large);
         }
-        await("the new log is purged").ignoreExceptions().until(() -> second.bytesOnVolume() < volume / 4);
+        await("the new log is purged").until(() -> second.bytesOnVolume() < volume / 4);
         second.close();
 
         var third = replica(GROUP, 0, ports);
@@ -194,8 +194,8 @@ class RaftLedgerIT {
             });
         }
         var state = leader(two).state();
-        try (var files = Files.walk(volumes)) {
-            assertTrue(files.noneMatch(file -> file.getFileName().toString().startsWith("log_0-")),
+        for (var replica : two) {
+            assertTrue(replica.files().stream().noneMatch(file -> file.getFileName().toString().startsWith("log_0-")),
                     "the beginning of the log is left, so no snapshot would be sent");
         }
 

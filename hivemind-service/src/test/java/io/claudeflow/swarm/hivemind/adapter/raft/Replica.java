@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.hivemind.adapter.raft;
 
+import static org.awaitility.Awaitility.await;
+
 import io.claudeflow.swarm.hivemind.ledger.ApplyResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
@@ -14,6 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -26,7 +29,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -185,17 +190,28 @@ final class Replica implements LedgerLog.Listener {
         claimBytes = bytes;
     }
 
-    long bytesOnVolume() throws IOException {
+    /** The files on the volume. It waits until they stop changing, because snapshots and purges go on after a command is answered. */
+    Set<Path> files() {
+        var previous = new AtomicReference<Set<Path>>(Set.of());
+        return await("no snapshot or purge changes the volume").ignoreException(UncheckedIOException.class)
+                .during(Duration.ofMillis(500))
+                .until(this::currentFiles, now -> now.equals(previous.getAndSet(now))
+                        && now.stream().noneMatch(file -> file.toString().endsWith(".tmp")));
+    }
+
+    private Set<Path> currentFiles() throws IOException {
         try (var files = Files.walk(data)) {
-            return files.mapToLong(file -> file.toFile().length()).sum();
+            return files.filter(Files::isRegularFile).collect(Collectors.toSet());
         }
     }
 
+    long bytesOnVolume() {
+        return files().stream().mapToLong(file -> file.toFile().length()).sum();
+    }
+
     /** Number of snapshots on the volume. */
-    long snapshots() throws IOException {
-        try (var files = Files.walk(data)) {
-            return files.filter(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+")).count();
-        }
+    long snapshots() {
+        return files().stream().filter(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+")).count();
     }
 
     /** The tasks in the ledger as text, for comparison. */
