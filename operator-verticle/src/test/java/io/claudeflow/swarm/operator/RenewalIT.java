@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.OperatorVariables;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -46,6 +47,11 @@ class RenewalIT {
 
             await().untilAsserted(() -> assertNotEquals(first, told(kube, namespace)));
             assertEquals(template, hivemind.get().getSpec().getTemplate());
+
+            // Other tests count the writes of an operator for all namespaces, which would renew this swarm's certificate.
+            var swarm = kube.admin.resources(SwarmCluster.class).inNamespace(namespace).withName(SWARM);
+            swarm.delete();
+            await().until(() -> swarm.get() == null);
         }
     }
 
