@@ -5,10 +5,18 @@ import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
+import io.javaoperatorsdk.operator.api.monitoring.Metrics;
+import io.javaoperatorsdk.operator.api.reconciler.Constants;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.processing.Controller;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
@@ -27,6 +35,8 @@ public final class Controllers {
     /** Runs the reconciliations. Work that arrives after the stop is dropped, because the next start reconciles everything. */
     private final ThreadPoolExecutor reconciling;
     private final Operator operator;
+    /** By the name of their controller. */
+    private final Map<String, ReplacementAwareReconciler<?>> reconcilers = new ConcurrentHashMap<>();
     private final String fieldManager;
     private final @Nullable String namespace;
 
@@ -50,6 +60,7 @@ public final class Controllers {
                 .withUseSSAToPatchPrimaryResource(true)
                 .withExecutorService(reconciling)
                 .withWorkflowExecutorService(Executors.newThreadPerTaskExecutor(threads))
+                .withMetrics(new CleanupListener())
                 .withCacheSyncTimeout(CACHE_SYNC)
                 .withReconciliationTerminationTimeout(TERMINATION)
                 .withInformerStoppedHandler((informer, cause) -> {
@@ -61,24 +72,28 @@ public final class Controllers {
 
     /** Adds a controller that is reconciled on every event of its primary resources, deletions included. */
     public <P extends HasMetadata> Controllers add(Reconciler<P> reconciler) {
-        operator.register(reconciler, config -> {
-            config.withFieldManager(fieldManager)
-                    .withGenerationAware(false)
-                    .withInformerListLimit(KubernetesClients.PAGE)
-                    .withTriggerReconcilerOnAllEvents(true)
-                    .withRetry(new GenericRetry().setInitialInterval(200)
-                            .setIntervalMultiplier(2)
-                            .setMaxInterval(10_000)
-                            .withoutMaxAttempts());
-            if (config.build().getResourceClass().equals(SwarmTask.class)) {
-                config.withItemStore(TaskOutlines.store()).withInformerListLimit(TaskOutlines.PAGE);
-            }
-            if (namespace == null) {
-                config.watchingAllNamespaces();
-            } else {
-                config.settingNamespaces(Set.of(namespace));
-            }
-        });
+        var config = ControllerConfigurationOverrider
+                .override(operator.getConfigurationService().getConfigurationFor(reconciler));
+        config.withFieldManager(fieldManager)
+                .withGenerationAware(false)
+                .withInformerListLimit(KubernetesClients.PAGE)
+                .withTriggerReconcilerOnAllEvents(true)
+                .withRetry(new GenericRetry().setInitialInterval(200)
+                        .setIntervalMultiplier(2)
+                        .setMaxInterval(10_000)
+                        .withoutMaxAttempts());
+        if (config.build().getResourceClass().equals(SwarmTask.class)) {
+            config.withItemStore(TaskOutlines.store()).withInformerListLimit(TaskOutlines.PAGE);
+        }
+        if (namespace == null) {
+            config.watchingAllNamespaces();
+        } else {
+            config.settingNamespaces(Set.of(namespace));
+        }
+        var wrapped = new ReplacementAwareReconciler<>(reconciler);
+        var controller = (Controller<P>) operator.register(wrapped, config.build());
+        wrapped.registeredAs(controller);
+        reconcilers.put(controller.getConfiguration().getName(), wrapped);
         return this;
     }
 
@@ -108,5 +123,14 @@ public final class Controllers {
     /** Whether every informer is watching. */
     public boolean healthy() {
         return operator.getRuntimeInfo().allEventSourcesAreHealthy();
+    }
+
+    /** The SDK tells only its metrics when it has discarded the events of a deleted object's name. */
+    private final class CleanupListener implements Metrics {
+        @Override
+        public void cleanupDoneFor(ResourceID id, Map<String, Object> metadata) {
+            var controller = String.valueOf(metadata.get(Constants.CONTROLLER_NAME));
+            Objects.requireNonNull(reconcilers.get(controller), controller).eventsDiscarded(id);
+        }
     }
 }
