@@ -147,6 +147,13 @@ class StoredSwarmIT {
     void anOlderReleasesEtcdKeepsItsEntries(@TempDir Path folder) throws URISyntaxException {
         assumeTrue(Place.realBinaries().isPresent(), "KUBEBUILDER_ASSETS names no folder with etcd");
         try (var swarm = start("swarm-etcd.zip", folder)) {
+            // The stored pods serve for a moment, and then the only etcd is replaced. They have been restarted once, with the node.
+            Awaitility.await("etcd and the gateway of this release")
+                    .atMost(PATIENCE)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> swarm.kubectl("get", "pods", "--selector=component in (memory, memory-gateway)", "-o",
+                            "jsonpath={range .items[*].status.containerStatuses[0]}{.ready} {.restartCount};{end}")
+                            .out(), "true 0;true 0;"::equals);
             Awaitility.await("an entry")
                     .atMost(Duration.ofMinutes(3))
                     .until(() -> swarm.bash("swarm memory get team/n1").out().strip(), "value 2"::equals);
