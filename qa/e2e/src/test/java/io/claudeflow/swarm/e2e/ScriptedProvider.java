@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -32,6 +33,8 @@ final class ScriptedProvider implements AutoCloseable {
 
     final List<Turn> served = new CopyOnWriteArrayList<>();
     final AtomicInteger refused = new AtomicInteger();
+    /** The longest time that a refused request would have had to wait to be within {@link #perMinute}. */
+    final AtomicLong mostMillisTooEarly = new AtomicLong();
     volatile Function<Turn, String> model = ScriptedProvider::followPrompt;
     volatile int perMinute = Integer.MAX_VALUE;
 
@@ -81,7 +84,13 @@ final class ScriptedProvider implements AutoCloseable {
         while (!lastMinute.isEmpty() && now - lastMinute.getFirst() > Duration.ofMinutes(1).toNanos()) {
             lastMinute.removeFirst();
         }
-        return lastMinute.size() >= perMinute || !lastMinute.add(now);
+        if (lastMinute.size() < perMinute) {
+            lastMinute.add(now);
+            return false;
+        }
+        var early = Duration.ofMinutes(1).minusNanos(lastMinute.isEmpty() ? 0 : now - lastMinute.getFirst());
+        mostMillisTooEarly.accumulateAndGet(early.toMillis(), Math::max);
+        return true;
     }
 
     private void serve(HttpExchange exchange) throws IOException {
