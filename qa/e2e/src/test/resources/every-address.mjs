@@ -8,6 +8,7 @@ import EventBus from "@vertx/eventbus-bridge-client.js";
 async function connect(token) {
   const bus = new EventBus(`${process.argv[2]}/eventbus`);
   bus.defaultHeaders = { Authorization: `Bearer ${token}` };
+  bus.onclose = () => assert.fail("the hive-mind has closed the connection");
   await new Promise((opened) => (bus.onopen = opened));
   return {
     ask: async (address, body) => (await promisify(bus.send).call(bus, address, body)).body,
@@ -24,7 +25,8 @@ const agent = await connect(process.env.AGENT_TOKEN);
 const change = person.next("swarm.memory.bus", "swarm.memory.written");
 do {
   const headers = { Authorization: `Bearer ${process.env.SWARM_TOKEN}` };
-  await globalThis.fetch(`${process.argv[3]}/v1/memory/bus/note`, { method: "PUT", headers, body: "seen" });
+  const answer = await globalThis.fetch(`${process.argv[3]}/v1/memory/bus/note`, { method: "PUT", headers, body: "seen" });
+  process.stderr.write(answer.ok ? "" : `the memory answers ${await answer.text()}\n`);
 } while (!(await Promise.race([change, setTimeout(200)])));
 assert.match(JSON.stringify((await change).entry), /note/);
 

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** A command as a person types it, with its answer. */
 record Command(List<String> words, Map<String, String> environment, Path folder) {
@@ -56,24 +56,35 @@ record Command(List<String> words, Map<String, String> environment, Path folder)
     Answer run(Duration deadline, String input) {
         try {
             var process = start(new ProcessBuilder(words));
-            var out = read(process.getInputStream());
-            var err = read(process.getErrorStream());
+            var out = new Output(process.getInputStream());
+            var err = new Output(process.getErrorStream());
             try (var stdin = process.getOutputStream()) {
                 stdin.write(input.getBytes(StandardCharsets.UTF_8));
             } catch (IOException brokenPipe) {
                 // The command ended without reading: its exit code says what happened.
             }
-            if (!process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!endsWithin(deadline, process)) {
+                var children = process.descendants().toList();
+                var running = children.stream().map(child -> child.info().commandLine().orElse("")).toList();
                 process.destroyForcibly();
-                throw new AssertionError("no end within " + deadline + ": " + String.join(" ", words) + "\n"
-                        + out.getNow("") + err.getNow(""));
+                children.forEach(ProcessHandle::destroyForcibly);
+                throw new AssertionError("no end within " + deadline + " or the test's own time limit: "
+                        + new Answer(words, -1, out.soFar(), err.soFar()) + "\n--- still running\n"
+                        + String.join("\n", running));
             }
-            return new Answer(words, process.exitValue(), out.join(), err.join());
+            return new Answer(words, process.exitValue(), out.whole(), err.whole());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** JUnit interrupts a test at its time limit. */
+    private static boolean endsWithin(Duration deadline, Process process) {
+        try {
+            return process.waitFor(deadline);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
+            return false;
         }
     }
 
@@ -98,16 +109,29 @@ record Command(List<String> words, Map<String, String> environment, Path folder)
         return builder.directory(folder.toFile()).start();
     }
 
-    private static CompletableFuture<String> read(InputStream stream) {
-        var text = new CompletableFuture<String>();
-        // A virtual thread that reads a pipe occupies its carrier, which the servers of the test need.
-        Thread.ofPlatform().daemon().start(() -> {
-            try (stream) {
-                text.complete(new String(stream.readAllBytes(), StandardCharsets.UTF_8));
-            } catch (IOException e) {
-                text.complete("");
-            }
-        });
-        return text;
+    /** Collects what a process writes to one of its streams. */
+    private static final class Output {
+        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        private final CompletableFuture<Void> reading;
+
+        Output(InputStream stream) {
+            // A virtual thread that reads a pipe occupies its carrier, which the servers of the test need.
+            reading = CompletableFuture.runAsync(() -> {
+                try (stream) {
+                    stream.transferTo(bytes);
+                } catch (IOException closed) {
+                    // The process was killed, and its output ends here.
+                }
+            }, Thread.ofPlatform().daemon()::start);
+        }
+
+        String soFar() {
+            return bytes.toString(StandardCharsets.UTF_8);
+        }
+
+        String whole() {
+            reading.join();
+            return soFar();
+        }
     }
 }

@@ -157,8 +157,10 @@ class PagesIT {
                         run qa/e2e/src/test/resources/every-address.mjs "$url" "$memory"
 
                         kubectl patch swarmcluster research-swarm --type merge -p '{"spec": {"network": {"tcpBridge": true}}}'
-                        until kubectl get statefulset research-swarm-hivemind -o yaml | grep -q TCP_BRIDGE; do sleep 1; done
-                        until [ "$(kubectl get pods -l component=hivemind -o yaml | grep -c 'name: HIVEMIND_TCP_BRIDGE')" = 3 ]; do sleep 1; done
+                        until [ "$(kubectl get pods -l component=hivemind -o yaml | grep -c 'name: HIVEMIND_TCP_BRIDGE')" = 3 ]; do
+                          [ $SECONDS -lt 270 ] || { kubectl get pods; kubectl logs -l component=hivemind --prefix --tail=8; exit 1; }
+                          sleep 1
+                        done
                         kubectl wait --for=condition=Ready pods -l component=hivemind --timeout=2m
                         kubectl wait --for=condition=Ready swarmcluster/research-swarm --timeout=2m
                         host=$(swarm endpoint hivemind | sed 's|.*//||; s|:.*||')
