@@ -103,6 +103,11 @@ public final class TestSwarm implements AutoCloseable {
         return there == null ? reconcile(reconciler, resource, true) : reconcile(reconciler, there, false);
     }
 
+    /** Reconciles the deletion of a resource, even if another one has its name by now. */
+    public <T extends HasMetadata> void reconcileDeleted(Reconciler<T> reconciler, T resource) {
+        reconcile(reconciler, resource, true);
+    }
+
     /** Reconciles the resource as a cache has it that is behind the API. */
     public <T extends HasMetadata> UpdateControl<T> reconcileOutdated(Reconciler<T> reconciler, T resource) {
         return reconcile(reconciler, resource, false);

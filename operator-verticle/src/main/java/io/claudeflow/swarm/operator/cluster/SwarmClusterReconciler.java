@@ -150,7 +150,9 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
             volumes.forget(cached);
             claims.forget(cached);
             pauses.end(cached.getMetadata().getUid());
-            monitoring.forget(cached, context.getClient());
+            var replacement = clusters.get(cached.getMetadata().getNamespace(), cached.getMetadata().getName())
+                    .filter(present -> !present.getMetadata().getUid().equals(cached.getMetadata().getUid()));
+            monitoring.forget(cached, replacement.isPresent(), context.getClient());
             return UpdateControl.noUpdate();
         }
         var cluster = latest.of(cached);

@@ -79,7 +79,7 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         if (context.isPrimaryResourceDeleted() || cached.isMarkedForDeletion()) {
             latest.forget(cached);
             schedules.runEnded(cached);
-            return deleted(cached);
+            return restoredSince(cached) ? UpdateControl.noUpdate() : deleted(cached);
         }
         var task = latest.of(cached);
         var state = parts.states().get(task.ledgerUid()).orElse(null);
@@ -223,6 +223,15 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         reasons.forget(uid);
         parts.pacing().forget(uid);
         parts.jobs().forget(uid);
+    }
+
+    /** Whether a restore has brought a deleted task back, so that its entry in the ledger now belongs to the new object. */
+    private boolean restoredSince(SwarmTask deleted) {
+        return parts.view()
+                .get(deleted.getMetadata().getNamespace(), deleted.getMetadata().getName())
+                .filter(present -> !present.getMetadata().getUid().equals(deleted.getMetadata().getUid())
+                        && present.ledgerUid().equals(deleted.ledgerUid()))
+                .isPresent();
     }
 
     private UpdateControl<SwarmTask> deleted(SwarmTask task) {

@@ -192,6 +192,24 @@ class SwarmTaskReconcilerTest extends ReconcilerFixture {
     }
 
     @Test
+    void aReplacedTaskIsCancelledUnlessARestoreHasBroughtItBack() {
+        reconciled();
+        var deleted = swarm.now(task);
+        swarm.client.resource(task).delete();
+        var replacement = swarm.apply(SwarmTask.class, deleted.getMetadata().getName(), "{task: echo}");
+        replacement.setStatus(SwarmTaskStatus.builder().ledgerUid(deleted.ledgerUid()).build());
+        replacement = swarm.client.resource(replacement).updateStatus();
+        swarm.reconcileDeleted(reconciler, deleted);
+        assertEquals(List.of(), swarm.ledger.received(CancelTask.class));
+
+        replacement.setStatus(SwarmTaskStatus.builder().build());
+        swarm.client.resource(replacement).updateStatus();
+        swarm.reconcileDeleted(reconciler, deleted);
+        assertEquals(List.of(new CancelTask(deleted.ledgerUid(), "the SwarmTask was deleted")),
+                swarm.ledger.received(CancelTask.class));
+    }
+
+    @Test
     void aTaskThatHasEndedRunsAgainOnlyOnceForEachRerun() {
         ends();
         assertEquals("42", reconciled().result());

@@ -94,10 +94,16 @@ public final class MonitoringSync {
         return last.condition();
     }
 
-    /** A swarm is gone. Kubernetes deletes the objects that it owns, but not its rules in the bundled Prometheus. */
-    public void forget(SwarmCluster cluster, KubernetesClient client) {
+    /**
+     * A swarm is gone. Kubernetes deletes the objects that it owns, but not its rules in the bundled Prometheus.
+     *
+     * @param replaced a new swarm has its name, and therefore overwrites those rules
+     */
+    public void forget(SwarmCluster cluster, boolean replaced, KubernetesClient client) {
         synced.remove(cluster.getMetadata().getUid());
-        var _ = BundledMonitoring.write(client, cluster, null);
+        if (!replaced) {
+            var _ = BundledMonitoring.write(client, cluster, null);
+        }
     }
 
     private Optional<ConditionState> apply(SwarmCluster cluster, KubernetesClient client) {

@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -31,9 +33,11 @@ public final class Controllers {
     /** For the first list of a kind, which may have hundreds of thousands of objects. */
     static final Duration CACHE_SYNC = Duration.ofMinutes(10);
     private static final Duration TERMINATION = Duration.ofSeconds(5);
+    private static final long DELETION_RETRY_SECONDS = 3;
 
     /** Runs the reconciliations. Work that arrives after the stop is dropped, because the next start reconciles everything. */
     private final ThreadPoolExecutor reconciling;
+    private final ScheduledExecutorService retries;
     private final Operator operator;
     /** By the name of their controller. */
     private final Map<String, ReplacementAwareReconciler<?>> reconcilers = new ConcurrentHashMap<>();
@@ -54,6 +58,7 @@ public final class Controllers {
         this.reconciling = new ThreadPoolExecutor(THREADS, THREADS, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
                 threads, new ThreadPoolExecutor.DiscardPolicy());
         reconciling.allowCoreThreadTimeOut(true);
+        this.retries = new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
         this.operator = new Operator(config -> config.withKubernetesClient(client)
                 .withCloseClientOnStop(false)
                 .checkingCRDAndValidateLocalModel(false)
@@ -100,6 +105,9 @@ public final class Controllers {
     /** Blocks until all caches are synced; reconciliation has begun by then. */
     public void start() {
         operator.start();
+        var _ = retries.scheduleWithFixedDelay(
+                () -> reconcilers.values().forEach(ReplacementAwareReconciler::retryDeletions), DELETION_RETRY_SECONDS,
+                DELETION_RETRY_SECONDS, TimeUnit.SECONDS);
     }
 
     /**
@@ -107,6 +115,7 @@ public final class Controllers {
      * would create everything anew.
      */
     public void stop() {
+        retries.shutdown();
         reconciling.getQueue().clear();
         reconciling.shutdown();
         try {
@@ -130,7 +139,7 @@ public final class Controllers {
         @Override
         public void cleanupDoneFor(ResourceID id, Map<String, Object> metadata) {
             var controller = String.valueOf(metadata.get(Constants.CONTROLLER_NAME));
-            Objects.requireNonNull(reconcilers.get(controller), controller).eventsDiscarded(id);
+            Objects.requireNonNull(reconcilers.get(controller), controller).queueIfPresent(id);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.shared.adapter.kube;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.DefaultContext;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -18,21 +19,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lets a reconciler see both the deletion of an object and the new object that takes its name, as after {@code kubectl replace --force}.
  * Any thread.
  *
  * <p>The SDK keeps its events by name, not by UID. If the new object appears before the deletion has been reconciled, the SDK presents it as
- * the deleted one, and then discards all events of that name.
+ * the deleted one, and then discards all events of that name. It also forgets a deletion whose reconciliation fails while another event
+ * arrives. So this class keeps the deletions itself.
  *
  * @param <P> the kind
  */
 final class ReplacementAwareReconciler<P extends HasMetadata> implements Reconciler<P> {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplacementAwareReconciler.class);
+
     private final Reconciler<P> delegate;
     /** The objects whose deletion the delegate has not reconciled yet, the oldest first. No list is empty. */
     private final Map<ResourceID, List<P>> deletions = new ConcurrentHashMap<>();
@@ -59,31 +66,50 @@ final class ReplacementAwareReconciler<P extends HasMetadata> implements Reconci
         var id = ResourceID.fromResource(resource);
         boolean exists = !context.isPrimaryResourceDeleted();
         for (var deleted : deletions.getOrDefault(id, List.of())) {
-            if (exists && sameUid(deleted, resource)) {
-                // It was deleted after this reconciliation began, so another one follows.
-                break;
+            // If the object itself was deleted after this reconciliation began, another reconciliation follows.
+            if (!exists || !sameUid(deleted, resource)) {
+                reconcileDeletion(id, deleted);
             }
-            delegate.reconcile(deleted, new DefaultContext<>(null, controller, deleted, true, false));
-            deletions.computeIfPresent(id, (_, all) -> all.size() == 1 ? null : all.subList(1, all.size()));
         }
         return exists ? delegate.reconcile(resource, context) : UpdateControl.noUpdate();
     }
 
-    /** The SDK has finished a deletion and discarded the events of that name. This sends a new event if there is work left. */
-    void eventsDiscarded(ResourceID id) {
-        var registered = Objects.requireNonNull(controller);
-        var events = registered.getEventProcessor();
-        if (!events.isRunning()) {
-            deletions.remove(id);
-            return;
+    /** A failure does not hold up the new object. */
+    private void reconcileDeletion(ResourceID id, P deleted) throws Exception {
+        try {
+            delegate.reconcile(deleted, new DefaultContext<>(null, controller(), deleted, true, false));
+            deletions.computeIfPresent(id, (_, all) -> {
+                var left = all.stream().filter(other -> !sameUid(other, deleted)).toList();
+                return left.isEmpty() ? null : left;
+            });
+        } catch (RuntimeException e) {
+            LOG.atWarn()
+                    .addKeyValue("kind", deleted.getKind())
+                    .addKeyValue("object", Cache.metaNamespaceKeyFunc(deleted))
+                    .addKeyValue("cause", e.toString())
+                    .log("the cleanup after a deletion has failed; trying again");
         }
-        var replacement = registered.eventSourceContext().getPrimaryCache().get(id);
-        var deleted = deletions.get(id);
-        if (replacement.isPresent()) {
-            events.handleEvent(new ResourceEvent(ResourceAction.ADDED, id, replacement.get()));
-        } else if (deleted != null) {
-            events.handleEvent(new ResourceDeleteEvent(ResourceAction.DELETED, id, deleted.getLast(), false));
-        }
+    }
+
+    /** Queues a reconciliation if an object has this name. Has to be called whenever the SDK has discarded the events of a name. */
+    void queueIfPresent(ResourceID id) {
+        eventOfPresent(id).ifPresent(controller().getEventProcessor()::handleEvent);
+    }
+
+    /** Queues a reconciliation for each name that has deletions left. Has to be called regularly. */
+    void retryDeletions() {
+        deletions.forEach((id, deleted) -> controller().getEventProcessor()
+                .handleEvent(eventOfPresent(id).orElseGet(
+                        () -> new ResourceDeleteEvent(ResourceAction.DELETED, id, deleted.getLast(), false))));
+    }
+
+    private Optional<ResourceEvent> eventOfPresent(ResourceID id) {
+        var cache = controller().eventSourceContext().getPrimaryCache();
+        return cache.get(id).map(present -> new ResourceEvent(ResourceAction.ADDED, id, present));
+    }
+
+    private Controller<P> controller() {
+        return Objects.requireNonNull(controller);
     }
 
     private static boolean sameUid(HasMetadata one, HasMetadata other) {

@@ -1,13 +1,14 @@
 package io.claudeflow.swarm.operator.shared.adapter.kube;
 
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.operator.TestSwarm;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -18,16 +19,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReplacementTest {
     private static final String NAME = "replaced";
 
-    /** Records its calls, and holds the first one that equals {@code busyWith}. */
+    /** Records its calls, holds the first one that equals {@code busyWith}, and fails that call a number of times. */
     private static final class Recorder implements Reconciler<SwarmTask> {
         final List<String> calls = new CopyOnWriteArrayList<>();
         final CountDownLatch otherTaskSeen = new CountDownLatch(1);
         private final String busyWith;
-        private final boolean fails;
+        private final int failures;
 
-        Recorder(String busyWith, boolean fails) {
+        Recorder(String busyWith, int failures) {
             this.busyWith = busyWith;
-            this.fails = fails;
+            this.failures = failures;
         }
 
         @Override
@@ -42,9 +43,9 @@ class ReplacementTest {
             calls.add(call);
             if (held) {
                 otherTaskSeen.await();
-                if (fails) {
-                    throw new IllegalStateException("the first attempt fails");
-                }
+            }
+            if (call.equals(busyWith) && Collections.frequency(calls, call) <= failures) {
+                throw new IllegalStateException("this attempt fails");
             }
             return UpdateControl.noUpdate();
         }
@@ -52,16 +53,16 @@ class ReplacementTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            exists a  | false | false | exists a, deleted a, exists b
-            deleted a | false | false | exists a, deleted a, exists b
-            deleted a | true  | false | exists a, deleted a, deleted a, exists b
-            exists a  | false | true  | exists a, deleted a, deleted b
-            deleted a | false | true  | exists a, deleted a, deleted b
+            exists a  | 0 | false | exists a, deleted a, exists b
+            deleted a | 0 | false | exists a, deleted a, exists b
+            deleted a | 2 | false | exists a, deleted a, deleted a, exists b, deleted a, exists b
+            exists a  | 0 | true  | exists a, deleted a, deleted b
+            deleted a | 1 | true  | exists a, deleted a, deleted a, deleted b
             """)
-    void everyDeletionAndTheNewObjectAreReconciled(String busyWith, boolean fails, boolean deletedAgain,
+    void everyDeletionAndTheNewObjectAreReconciled(String busyWith, int failures, boolean deletedAgain,
             String expected) {
         try (var swarm = new TestSwarm("{topology: mesh}")) {
-            var recorder = new Recorder(busyWith, fails);
+            var recorder = new Recorder(busyWith, failures);
             var controllers = new Controllers(swarm.client, "test", swarm.namespace, swarm.threads,
                     lost -> recorder.calls.add(lost.toString())).add(recorder);
             controllers.start();
@@ -77,7 +78,10 @@ class ReplacementTest {
                 // Events arrive in order, so the controller has all earlier ones when this task ends the wait.
                 swarm.apply(SwarmTask.class, "other", "{task: echo}");
 
-                await().untilAsserted(() -> assertEquals(expected, String.join(", ", recorder.calls)));
+                // A retry may cause one more reconciliation of an object that exists.
+                await().untilAsserted(() -> assertTrue(
+                        String.join(", ", recorder.calls).matches(expected + (deletedAgain ? "" : "(, exists b)*")),
+                        recorder.calls::toString));
             } finally {
                 controllers.stop();
             }
