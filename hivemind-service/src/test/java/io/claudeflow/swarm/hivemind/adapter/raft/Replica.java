@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -201,7 +202,7 @@ final class Replica implements LedgerLog.Listener {
 
     private Set<Path> currentFiles() throws IOException {
         try (var files = Files.walk(data)) {
-            return files.filter(Files::isRegularFile).collect(Collectors.toSet());
+            return files.filter(Files::isRegularFile).collect(Collectors.toCollection(TreeSet::new));
         }
     }
 
