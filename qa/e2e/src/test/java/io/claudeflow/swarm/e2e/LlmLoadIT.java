@@ -22,10 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("thorough")
 class LlmLoadIT {
     private static final int AGENTS = 50;
-    /** The swarm counts a call when it admits it, and the provider when it arrives. On a busy machine, that can be seconds later. */
-    private static final Duration TRANSIT = Duration.ofSeconds(5);
 
-    /** With a stated limit the calls wait for the next minute. Without it, the gateway learns from its refusals. */
+    /** With a stated limit the provider refuses nothing. Without it, the gateway learns from its refusals. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void noTaskSeesA429AndHigherPrioritiesGoFirst(boolean stated, @TempDir Path folder) throws IOException {
@@ -56,7 +54,7 @@ class LlmLoadIT {
                     .forEach(n -> assertEquals("200 200", LlmSwarm.result(llm.ended("task-" + n)).strip()));
             var refusals = "the provider refused %s calls, which came up to %s ms too early".formatted(provider.refused,
                     provider.mostMillisTooEarly);
-            assertEquals(stated, provider.mostMillisTooEarly.get() < TRANSIT.toMillis(), refusals);
+            assertEquals(stated, provider.refused.get() == 0, refusals);
             var waited = provider.served.stream().skip(AGENTS).map(ScriptedProvider.Turn::prompt).toList();
             // Calls that are admitted at the same moment may pass each other on their way.
             int high = Collections.frequency(waited.subList(0, AGENTS / 2), "SAY high");
