@@ -2,6 +2,7 @@ package io.claudeflow.swarm.neural.gateway.adapter.http;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
+import io.claudeflow.swarm.kit.http.TcpKeepAlive;
 import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
@@ -63,7 +64,11 @@ final class Provider {
         if (config.ca() != null) {
             options.setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(config.ca())));
         }
-        client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));
+        client = vertx.httpClientBuilder()
+                .with(options)
+                .with(new PoolOptions().setHttp1MaxSize(CONNECTIONS))
+                .withConnectHandler(TcpKeepAlive.OUTSIDE)
+                .build();
     }
 
     String id() {
