@@ -1426,6 +1426,11 @@ spec:
                           needs close: deadline. Default false.'
                         type: boolean
                     type: object
+                  baseline:
+                    description: 'In a task with inputs: whether the check first runs
+                      on the unchanged inputs and, if it passes there, again with
+                      the winner''s files made invalid. Default true.'
+                    type: boolean
                   candidates:
                     description: 'Agents that each do the task under strategy consensus.
                       Default: the electorate, at most voters.max.'

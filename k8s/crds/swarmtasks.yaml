@@ -109,6 +109,12 @@ spec:
                   type: string
                 maxItems: 32
                 type: array
+              borrow:
+                description: 'On a local swarm: the name of a list of installed toolchains
+                  and dependencies that the steps may read. The option --input and
+                  swarm task borrow write such a list.'
+                pattern: ^[0-9a-f]{64}$
+                type: string
               budget:
                 description: Limits on the task's language model calls.
                 properties:
@@ -119,7 +125,7 @@ spec:
                     type: integer
                   turns:
                     description: Answers of the model in each conversation of executor
-                      llm. Default 40.
+                      llm. Default 40, and 200 with a shell and inputs.
                     maximum: 1000.0
                     minimum: 1.0
                     type: integer
@@ -189,6 +195,11 @@ spec:
                           needs close: deadline. Default false.'
                         type: boolean
                     type: object
+                  baseline:
+                    description: 'In a task with inputs: whether the check first runs
+                      on the unchanged inputs and, if it passes there, again with
+                      the winner''s files made invalid. Default true.'
+                    type: boolean
                   candidates:
                     description: 'Agents that each do the task under strategy consensus.
                       Default: the electorate, at most voters.max.'
@@ -688,6 +699,16 @@ spec:
                 minimum: 0.0
                 pattern: ^(low|medium|high|critical|100|[0-9]{1,2})$
                 x-kubernetes-int-or-string: true
+              protect:
+                description: Patterns in the syntax of .gitignore, such as tests/.
+                  A step or a candidate that adds, changes or deletes such a file
+                  among the inputs fails.
+                items:
+                  maxLength: 512
+                  minLength: 1
+                  type: string
+                maxItems: 32
+                type: array
               queueTimeout:
                 description: 'How long it may wait for an agent, for example 1h. Default:
                   no limit.'
@@ -858,6 +879,13 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              setup:
+                description: A bash script that installs dependencies in the working
+                  directory before each step. Later commands get the variables that
+                  it exports, and its files stay out of the patch.
+                maxLength: 262144
+                minLength: 1
+                type: string
               startTimeout:
                 description: How long an assigned agent may take to begin, for example
                   60s. Default 60s, for a Job 10m.
@@ -1325,29 +1353,30 @@ spec:
             : !has(oldSelf.spec.answer)) && (has(self.spec.approve) ? has(oldSelf.spec.approve)
             && self.spec.approve == oldSelf.spec.approve : !has(oldSelf.spec.approve))
             && (has(self.spec.artifacts) ? has(oldSelf.spec.artifacts) && self.spec.artifacts
-            == oldSelf.spec.artifacts : !has(oldSelf.spec.artifacts)) && (has(self.spec.checkpoint)
-            ? has(oldSelf.spec.checkpoint) && self.spec.checkpoint == oldSelf.spec.checkpoint
-            : !has(oldSelf.spec.checkpoint)) && (has(self.spec.clusterRef) ? has(oldSelf.spec.clusterRef)
-            && self.spec.clusterRef == oldSelf.spec.clusterRef : !has(oldSelf.spec.clusterRef))
-            && (has(self.spec.consensus) ? has(oldSelf.spec.consensus) && self.spec.consensus
-            == oldSelf.spec.consensus : !has(oldSelf.spec.consensus)) && (has(self.spec.continues)
-            ? has(oldSelf.spec.continues) && self.spec.continues == oldSelf.spec.continues
-            : !has(oldSelf.spec.continues)) && (has(self.spec.deadline) ? has(oldSelf.spec.deadline)
-            && self.spec.deadline == oldSelf.spec.deadline : !has(oldSelf.spec.deadline))
-            && (has(self.spec.environment) ? has(oldSelf.spec.environment) && self.spec.environment
-            == oldSelf.spec.environment : !has(oldSelf.spec.environment)) && (has(self.spec.execution)
-            ? has(oldSelf.spec.execution) && self.spec.execution == oldSelf.spec.execution
-            : !has(oldSelf.spec.execution)) && (has(self.spec.executor) ? has(oldSelf.spec.executor)
-            && self.spec.executor == oldSelf.spec.executor : !has(oldSelf.spec.executor))
-            && (has(self.spec.executorImage) ? has(oldSelf.spec.executorImage) &&
-            self.spec.executorImage == oldSelf.spec.executorImage : !has(oldSelf.spec.executorImage))
-            && (has(self.spec.executorRuntime) ? has(oldSelf.spec.executorRuntime)
-            && self.spec.executorRuntime == oldSelf.spec.executorRuntime : !has(oldSelf.spec.executorRuntime))
-            && (has(self.spec.failFast) ? has(oldSelf.spec.failFast) && self.spec.failFast
-            == oldSelf.spec.failFast : !has(oldSelf.spec.failFast)) && (has(self.spec.heartbeatTimeout)
-            ? has(oldSelf.spec.heartbeatTimeout) && self.spec.heartbeatTimeout ==
-            oldSelf.spec.heartbeatTimeout : !has(oldSelf.spec.heartbeatTimeout)) &&
-            (has(self.spec.inputs) ? has(oldSelf.spec.inputs) && self.spec.inputs
+            == oldSelf.spec.artifacts : !has(oldSelf.spec.artifacts)) && (has(self.spec.borrow)
+            ? has(oldSelf.spec.borrow) && self.spec.borrow == oldSelf.spec.borrow
+            : !has(oldSelf.spec.borrow)) && (has(self.spec.checkpoint) ? has(oldSelf.spec.checkpoint)
+            && self.spec.checkpoint == oldSelf.spec.checkpoint : !has(oldSelf.spec.checkpoint))
+            && (has(self.spec.clusterRef) ? has(oldSelf.spec.clusterRef) && self.spec.clusterRef
+            == oldSelf.spec.clusterRef : !has(oldSelf.spec.clusterRef)) && (has(self.spec.consensus)
+            ? has(oldSelf.spec.consensus) && self.spec.consensus == oldSelf.spec.consensus
+            : !has(oldSelf.spec.consensus)) && (has(self.spec.continues) ? has(oldSelf.spec.continues)
+            && self.spec.continues == oldSelf.spec.continues : !has(oldSelf.spec.continues))
+            && (has(self.spec.deadline) ? has(oldSelf.spec.deadline) && self.spec.deadline
+            == oldSelf.spec.deadline : !has(oldSelf.spec.deadline)) && (has(self.spec.environment)
+            ? has(oldSelf.spec.environment) && self.spec.environment == oldSelf.spec.environment
+            : !has(oldSelf.spec.environment)) && (has(self.spec.execution) ? has(oldSelf.spec.execution)
+            && self.spec.execution == oldSelf.spec.execution : !has(oldSelf.spec.execution))
+            && (has(self.spec.executor) ? has(oldSelf.spec.executor) && self.spec.executor
+            == oldSelf.spec.executor : !has(oldSelf.spec.executor)) && (has(self.spec.executorImage)
+            ? has(oldSelf.spec.executorImage) && self.spec.executorImage == oldSelf.spec.executorImage
+            : !has(oldSelf.spec.executorImage)) && (has(self.spec.executorRuntime)
+            ? has(oldSelf.spec.executorRuntime) && self.spec.executorRuntime == oldSelf.spec.executorRuntime
+            : !has(oldSelf.spec.executorRuntime)) && (has(self.spec.failFast) ? has(oldSelf.spec.failFast)
+            && self.spec.failFast == oldSelf.spec.failFast : !has(oldSelf.spec.failFast))
+            && (has(self.spec.heartbeatTimeout) ? has(oldSelf.spec.heartbeatTimeout)
+            && self.spec.heartbeatTimeout == oldSelf.spec.heartbeatTimeout : !has(oldSelf.spec.heartbeatTimeout))
+            && (has(self.spec.inputs) ? has(oldSelf.spec.inputs) && self.spec.inputs
             == oldSelf.spec.inputs : !has(oldSelf.spec.inputs)) && (has(self.spec.nodeSelector)
             ? has(oldSelf.spec.nodeSelector) && self.spec.nodeSelector == oldSelf.spec.nodeSelector
             : !has(oldSelf.spec.nodeSelector)) && (has(self.spec.onExit) ? has(oldSelf.spec.onExit)
@@ -1356,8 +1385,10 @@ spec:
             == oldSelf.spec.parameters : !has(oldSelf.spec.parameters)) && (has(self.spec.persistentVolumes)
             ? has(oldSelf.spec.persistentVolumes) && self.spec.persistentVolumes ==
             oldSelf.spec.persistentVolumes : !has(oldSelf.spec.persistentVolumes))
-            && (has(self.spec.queueTimeout) ? has(oldSelf.spec.queueTimeout) && self.spec.queueTimeout
-            == oldSelf.spec.queueTimeout : !has(oldSelf.spec.queueTimeout)) && (has(self.spec.requiredCapabilities)
+            && (has(self.spec.protect) ? has(oldSelf.spec.protect) && self.spec.protect
+            == oldSelf.spec.protect : !has(oldSelf.spec.protect)) && (has(self.spec.queueTimeout)
+            ? has(oldSelf.spec.queueTimeout) && self.spec.queueTimeout == oldSelf.spec.queueTimeout
+            : !has(oldSelf.spec.queueTimeout)) && (has(self.spec.requiredCapabilities)
             ? has(oldSelf.spec.requiredCapabilities) && self.spec.requiredCapabilities
             == oldSelf.spec.requiredCapabilities : !has(oldSelf.spec.requiredCapabilities))
             && (has(self.spec.resources) ? has(oldSelf.spec.resources) && self.spec.resources
@@ -1371,18 +1402,20 @@ spec:
             : !has(oldSelf.spec.sandbox)) && (has(self.spec.schedule) ? has(oldSelf.spec.schedule)
             && self.spec.schedule == oldSelf.spec.schedule : !has(oldSelf.spec.schedule))
             && (has(self.spec.secrets) ? has(oldSelf.spec.secrets) && self.spec.secrets
-            == oldSelf.spec.secrets : !has(oldSelf.spec.secrets)) && (has(self.spec.startTimeout)
-            ? has(oldSelf.spec.startTimeout) && self.spec.startTimeout == oldSelf.spec.startTimeout
-            : !has(oldSelf.spec.startTimeout)) && (has(self.spec.strategy) ? has(oldSelf.spec.strategy)
-            && self.spec.strategy == oldSelf.spec.strategy : !has(oldSelf.spec.strategy))
-            && (has(self.spec.subtasks) ? has(oldSelf.spec.subtasks) && self.spec.subtasks
-            == oldSelf.spec.subtasks : !has(oldSelf.spec.subtasks)) && (has(self.spec.task)
-            ? has(oldSelf.spec.task) && self.spec.task == oldSelf.spec.task : !has(oldSelf.spec.task))
-            && (has(self.spec.timeout) ? has(oldSelf.spec.timeout) && self.spec.timeout
-            == oldSelf.spec.timeout : !has(oldSelf.spec.timeout)) && (has(self.spec.tolerations)
-            ? has(oldSelf.spec.tolerations) && self.spec.tolerations == oldSelf.spec.tolerations
-            : !has(oldSelf.spec.tolerations)) && (has(self.spec.tools) ? has(oldSelf.spec.tools)
-            && self.spec.tools == oldSelf.spec.tools : !has(oldSelf.spec.tools))'
+            == oldSelf.spec.secrets : !has(oldSelf.spec.secrets)) && (has(self.spec.setup)
+            ? has(oldSelf.spec.setup) && self.spec.setup == oldSelf.spec.setup : !has(oldSelf.spec.setup))
+            && (has(self.spec.startTimeout) ? has(oldSelf.spec.startTimeout) && self.spec.startTimeout
+            == oldSelf.spec.startTimeout : !has(oldSelf.spec.startTimeout)) && (has(self.spec.strategy)
+            ? has(oldSelf.spec.strategy) && self.spec.strategy == oldSelf.spec.strategy
+            : !has(oldSelf.spec.strategy)) && (has(self.spec.subtasks) ? has(oldSelf.spec.subtasks)
+            && self.spec.subtasks == oldSelf.spec.subtasks : !has(oldSelf.spec.subtasks))
+            && (has(self.spec.task) ? has(oldSelf.spec.task) && self.spec.task ==
+            oldSelf.spec.task : !has(oldSelf.spec.task)) && (has(self.spec.timeout)
+            ? has(oldSelf.spec.timeout) && self.spec.timeout == oldSelf.spec.timeout
+            : !has(oldSelf.spec.timeout)) && (has(self.spec.tolerations) ? has(oldSelf.spec.tolerations)
+            && self.spec.tolerations == oldSelf.spec.tolerations : !has(oldSelf.spec.tolerations))
+            && (has(self.spec.tools) ? has(oldSelf.spec.tools) && self.spec.tools
+            == oldSelf.spec.tools : !has(oldSelf.spec.tools))'
     served: true
     storage: true
     subresources:

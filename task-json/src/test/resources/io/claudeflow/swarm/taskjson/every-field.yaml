@@ -26,6 +26,9 @@ artifacts: [counts]
 inputs: [{path: texts, upload: "sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"}]
 sandbox: false
 onExit: ./clean-up
+setup: npm ci
+borrow: cccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc
+protect: [tests/]
 continues: "sha256:bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb"
 subtasks:
   - {name: list, task: ls, executor: shell}

@@ -12,6 +12,10 @@ public record StepKey(String taskUid, String path, int attempt) {
     public static final String CANDIDATE = "candidate/";
     /** The path prefix of steps that check the answer with the same number. */
     public static final String CHECK = "check/";
+    /** The path of the step that runs the check on the unchanged inputs, before any candidate begins. */
+    public static final String BASELINE = CHECK + "baseline";
+    /** The path prefix of the step that runs the check with the winner's changed files made invalid; followed by the winner's number. */
+    public static final String INVALID = CHECK + "invalid-";
     /** The path prefix, instead of {@link #SUB}, of a duplicate step that is started because a subtask's step is slow. */
     public static final String HEDGE = "hedge/";
     /** The path prefix of subtasks' steps. */
@@ -19,4 +23,9 @@ public record StepKey(String taskUid, String path, int attempt) {
 
     /** The path of the step that runs {@link TaskSpec#onExit}. */
     public static final String EXIT = "onExit";
+
+    /** The path of the candidate that a check is about. For the baseline, no step has that path. */
+    public static String checkedBy(String check) {
+        return CANDIDATE + check.substring((check.startsWith(INVALID) ? INVALID : CHECK).length());
+    }
 }

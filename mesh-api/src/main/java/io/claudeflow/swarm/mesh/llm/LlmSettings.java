@@ -10,12 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param approve the tools whose calls a person has to approve: names from {@code tools}, or {@code <server>.<tool>}
  * @param answer the JSON Schema of the result; null: any text
  * @param tokens the limit for the task and the tasks that it submits together; null: none
- * @param turns the limit for each conversation; null: {@value #TURNS}
+ * @param turns the limit for each conversation; null: {@value #TURNS} or {@value #TURNS_WITH_SHELL_AND_INPUTS}
  */
 public record LlmSettings(List<String> tools, List<String> approve, @Nullable String answer, @Nullable Long tokens,
         @Nullable Integer turns) {
     public static final LlmSettings NONE = new LlmSettings(List.of(), List.of(), null, null, null);
     public static final int TURNS = 40;
+    /** The default for a model that has a shell and inputs, because work on a repository takes many commands. */
+    public static final int TURNS_WITH_SHELL_AND_INPUTS = 200;
     /** The built-in tool that runs commands. */
     public static final String SHELL = "shell";
     /** The built-in tool with which a model asks another agent. */

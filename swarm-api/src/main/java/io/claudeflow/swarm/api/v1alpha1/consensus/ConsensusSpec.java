@@ -73,7 +73,26 @@ public record ConsensusSpec(
         @JsonPropertyDescription("Field of a JSON answer by which answers are compared, such as verdict or result.label. Default: the whole answer.") //
         @Size(min = 1, max = 253) @Nullable String compareField,
         @JsonPropertyDescription("Whether the agents' language models judge answers that differ. Default false: equal answers are counted.") //
-        @Nullable Boolean judge) {
+        @Nullable Boolean judge,
+        @JsonPropertyDescription("In a task with inputs: whether the check first runs on the unchanged inputs and, if it passes there, again with the winner's files made invalid. Default true.") //
+        @Nullable Boolean baseline) {
+    /**
+     * Leaves {@code baseline} unset.
+     *
+     * @deprecated use the constructor with all components
+     */
+    @Deprecated
+    public ConsensusSpec(@Nullable Mode mode, @Nullable BigDecimal threshold, @Nullable BigDecimal quorum,
+            @Nullable Integer minBallots, @Nullable QuorumBase quorumBase, @Nullable VotersSpec voters,
+            @Nullable WeightsSpec weights, @Nullable Ranked ranked, @Nullable Poll poll, @Nullable Close close,
+            @Nullable String deadline, @Nullable Integer rounds, @Nullable TieBreak tieBreak,
+            @Nullable String onNoDecision, @Nullable VetoSpec veto, @Nullable BallotsSpec ballots,
+            @Nullable Integer candidates, @Nullable ScriptSpec check, @Nullable ScriptSpec ballot,
+            @Nullable String compareField, @Nullable Boolean judge) {
+        this(mode, threshold, quorum, minBallots, quorumBase, voters, weights, ranked, poll, close, deadline, rounds,
+                tieBreak, onNoDecision, veto, ballots, candidates, check, ballot, compareField, judge, null);
+    }
+
     /**
      * Leaves {@code compareField} and {@code judge} unset.
      *

@@ -158,7 +158,13 @@ public record SwarmTaskSpec(
         @JsonPropertyDescription("An upload with the conversation and the changes of an earlier task, as swarm task continue stores it.") //
         @Pattern(InputSpec.UPLOAD) @Nullable String continues,
         @JsonPropertyDescription("A script that runs once after any end, with SWARM_PHASE, SWARM_REASON and SWARM_MESSAGE. A failed task stays failed.") //
-        @Size(min = 1, max = Patterns.SCRIPT_LENGTH) @Nullable String onExit) {
+        @Size(min = 1, max = Patterns.SCRIPT_LENGTH) @Nullable String onExit,
+        @JsonPropertyDescription("A bash script that installs dependencies in the working directory before each step. Later commands get the variables that it exports, and its files stay out of the patch.") //
+        @Size(min = 1, max = Patterns.SCRIPT_LENGTH) @Nullable String setup,
+        @JsonPropertyDescription("On a local swarm: the name of a list of installed toolchains and dependencies that the steps may read. The option --input and swarm task borrow write such a list.") //
+        @Pattern("^[0-9a-f]{64}$") @Nullable String borrow,
+        @JsonPropertyDescription("Patterns in the syntax of .gitignore, such as tests/. A step or a candidate that adds, changes or deletes such a file among the inputs fails.") //
+        @Size(max = 32) List<@Size(min = 1, max = 512) String> protect) {
     public SwarmTaskSpec {
         requiredCapabilities = Absent.list(requiredCapabilities);
         parameters = Absent.map(parameters);
@@ -173,6 +179,36 @@ public record SwarmTaskSpec(
         artifacts = Absent.list(artifacts);
         unmasked = Absent.list(unmasked);
         inputs = Absent.list(inputs);
+        protect = Absent.list(protect);
+    }
+
+    /**
+     * Leaves the fields after {@code onExit} unset.
+     *
+     * @deprecated use the constructor with all components
+     */
+    @Deprecated
+    public SwarmTaskSpec(@Nullable String task, @Nullable String clusterRef, @Nullable Executor executor,
+            @Nullable Execution execution, @Nullable Strategy strategy, @Nullable IntOrString priority,
+            @Nullable String timeout, @Nullable String queueTimeout, @Nullable String startTimeout,
+            @Nullable String heartbeatTimeout, @Nullable String deadline, @Nullable RetriesSpec retries,
+            List<String> requiredCapabilities, @Nullable String agentType, @Nullable AgentSelector agentSelector,
+            Map<String, String> parameters, List<EnvVar> environment, List<SecretMount> secrets,
+            List<SubtaskSpec> subtasks, @Nullable Boolean failFast, @Nullable ConsensusSpec consensus,
+            @Nullable Boolean resume, @Nullable CheckpointSpec checkpoint, List<PersistentVolumeSpec> persistentVolumes,
+            @Nullable String executorImage, @Nullable ExecutorRuntime executorRuntime, Map<String, String> nodeSelector,
+            List<Toleration> tolerations, @Nullable ResourcesSpec resources, @Nullable Boolean suspend,
+            @Nullable Boolean cancel, @Nullable Integer ttlSecondsAfterFinished, @Nullable ResultSpec result,
+            List<String> tools, List<String> approve, @Nullable Map<String, Object> answer,
+            @Nullable TaskBudgetSpec budget, List<String> artifacts, @Nullable RerunSpec rerun,
+            @Nullable ScheduleSpec schedule, List<String> unmasked, List<InputSpec> inputs, @Nullable Boolean sandbox,
+            @Nullable String continues, @Nullable String onExit) {
+        this(task, clusterRef, executor, execution, strategy, priority, timeout, queueTimeout, startTimeout,
+                heartbeatTimeout, deadline, retries, requiredCapabilities, agentType, agentSelector, parameters,
+                environment, secrets, subtasks, failFast, consensus, resume, checkpoint, persistentVolumes,
+                executorImage, executorRuntime, nodeSelector, tolerations, resources, suspend, cancel,
+                ttlSecondsAfterFinished, result, tools, approve, answer, budget, artifacts, rerun, schedule, unmasked,
+                inputs, sandbox, continues, onExit, null, null, List.of());
     }
 
     /**

@@ -13,5 +13,5 @@ import org.jspecify.annotations.Nullable;
 public record TaskBudgetSpec(
         @JsonPropertyDescription("Input and output tokens of the task and of the tasks that it submits. Default: no limit.") //
         @Min(0) @Nullable Long tokens,
-        @JsonPropertyDescription("Answers of the model in each conversation of executor llm. Default 40.") //
+        @JsonPropertyDescription("Answers of the model in each conversation of executor llm. Default 40, and 200 with a shell and inputs.") //
         @Min(1) @Max(1_000) @Nullable Integer turns) {}
