@@ -23,6 +23,7 @@ final class FeatureLevels {
                 LedgerEntry.DATA_LEVEL;
             case LedgerCommand.Rerun _,LedgerCommand.ListItems _ -> LedgerEntry.RERUN_LEVEL;
             case LedgerCommand.Evict _ -> LedgerEntry.DATA_LEVEL;
+            case LedgerCommand.Elect elect when elect.rules().hasCheckRules() -> LedgerEntry.BASELINE_LEVEL;
             case LedgerCommand.Elect elect when elect.rules().judgedByModels() -> LedgerEntry.DATA_LEVEL;
             case LedgerCommand.WriteRegister write when write.name().equals(Registers.CONVERSATIONS) ->
                 LedgerEntry.DATA_LEVEL;
@@ -51,6 +52,9 @@ final class FeatureLevels {
 
     /** The feature level that a reader needs for that image. */
     static int level(LedgerImage image) {
+        if (image.decisions().decisions().stream().anyMatch(decision -> decision.rules().hasCheckRules())) {
+            return LedgerEntry.BASELINE_LEVEL;
+        }
         if (image.registers().stream().anyMatch(register -> register.name().equals(Registers.CONVERSATIONS))) {
             return LedgerEntry.DATA_LEVEL;
         }

@@ -18,6 +18,7 @@ final class OutputRecords {
                 .addAllMatchedArtifacts(output.matchedArtifacts())
                 .addAllFiles(output.files())
                 .setPatch(output.patch())
+                .setChangedTest(output.changedTest())
                 .setPatchSize(output.patchBytes());
         for (var piece : output.pieces()) {
             record.addPieces(OutputRecord.Piece.newBuilder()
@@ -39,6 +40,6 @@ final class OutputRecords {
         return new StepOutput(record.getAttempt(), record.getSeq(), pieces.toList(), record.getWarningsList(),
                 record.getResultFlaw(),
                 record.getLogTail(), record.getMatchedArtifactsList(), record.getFilesList(), record.getPatch(),
-                record.getPatchSize());
+                record.getPatchSize(), record.getChangedTest());
     }
 }

@@ -50,7 +50,8 @@ public final class AnswerVote {
 
     /** The leader casts all ballots, and a single patch that passes is enough. The rules of the SwarmCluster are about agents, and do not apply. */
     private static VotingRules onPatches(DecisionSettings own) {
-        var allowed = List.of(CANDIDATES, "check.task", VotingRules.JUDGE, "compareField", DEADLINE);
+        var allowed = List.of(CANDIDATES, "check.task", VotingRules.JUDGE, VotingRules.BASELINE, "compareField",
+                DEADLINE);
         own.fields().keySet().stream().filter(field -> !allowed.contains(field)).findFirst().ifPresent(field -> {
             throw new IllegalArgumentException(
                     field + ": does not apply to a task with inputs, which may have " + allowed);

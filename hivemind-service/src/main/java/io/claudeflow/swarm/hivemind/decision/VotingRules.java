@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +40,9 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
     /** Most voters of one decision. */
     public static final int MAX_VOTERS = 10_000;
     public static final String JUDGE = "judge";
+    public static final String BASELINE = "baseline";
     private static final String COMPARE_FIELD = "compareField";
-    /** In the log, the two fields above have this prefix, under which earlier releases accept any field. */
+    /** In the log, the three fields above have this prefix, under which earlier releases accept any field. */
     private static final String LOGGED = "candidates.";
     static final String FAIL = "fail";
     static final String QUEEN = "queen";
@@ -62,7 +64,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
     /** Fields without a default, and prefixes of fields with free names. */
     private static final List<String> FURTHER = List.of("threshold", "voters.types", "voters.selector.",
             "weights.types.",
-            "veto.selector.", "candidates", "check.task", "ballot.task", JUDGE, COMPARE_FIELD);
+            "veto.selector.", "candidates", "check.task", "ballot.task", JUDGE, BASELINE, COMPARE_FIELD);
 
     /**
      * The field with the edition of the rules; absent: the first. Replicas of the previous release know only the first edition, and accept
@@ -70,6 +72,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
      * separates the winners of ranked votes.
      */
     private static final String EDITION = "candidates.edition";
+    private static final String CHECK_RULES = "candidates.checkRules";
 
     /** How ballots are counted. */
     public enum Mode {
@@ -123,9 +126,9 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         if (!Set.of(FAIL, QUEEN, RETRY).contains(rules.onNoDecision) && !rules.onNoDecision.startsWith(OPTION)) {
             reader.wrong("onNoDecision", "fail, queen, retry and option:<name>");
         }
-        if (all.fields().containsKey(JUDGE)) {
-            reader.text(JUDGE, Set.of("true", "false"));
-        }
+        Stream.of(JUDGE, BASELINE)
+                .filter(all.fields()::containsKey)
+                .forEach(field -> reader.text(field, Set.of("true", "false")));
         Electorate.check(reader);
         all.fields().keySet().stream().filter(field -> !known(field)).forEach(reader::unknown);
         reader.finish();
@@ -140,13 +143,23 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
     public static DecisionSettings edition(DecisionSettings said, boolean second) {
         var fields = new HashMap<>(said.fields());
         fields.remove(EDITION);
-        List.of(JUDGE, COMPARE_FIELD)
+        fields.remove(CHECK_RULES);
+        List.of(JUDGE, BASELINE, COMPARE_FIELD)
                 .forEach(field -> Optional.ofNullable(fields.remove(field))
                         .ifPresent(value -> fields.put(LOGGED + field, value)));
         if (second) {
             fields.put(EDITION, "2");
         }
         return new DecisionSettings(fields);
+    }
+
+    /** A copy for a vote on patches that follows the rules of feature level 8. A vote of release 0.2.0 has to be replayed without them. */
+    public VotingRules withCheckRules() {
+        return of(settings.or(CHECK_RULES, "true"));
+    }
+
+    public boolean hasCheckRules() {
+        return settings.fields().containsKey(CHECK_RULES);
     }
 
     /** Whether a round without a result waits for lost voters. */

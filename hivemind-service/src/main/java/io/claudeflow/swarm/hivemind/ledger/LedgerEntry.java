@@ -24,8 +24,10 @@ public record LedgerEntry(int featureLevel, long epoch, long time, long wallMill
     public static final int RERUN_LEVEL = 6;
     /** The first level with evictions, reruns of completed steps whose data is lost, fields that only agents read, changed budgets, judges and {@link Registers#CONVERSATIONS}. */
     public static final int DATA_LEVEL = 7;
+    /** The first level whose votes on patches run a baseline, rank changed tests last, and stop candidates that cannot win. */
+    public static final int BASELINE_LEVEL = 8;
     /** The highest level that this release reads. */
-    public static final int FEATURE_LEVEL = DATA_LEVEL;
+    public static final int FEATURE_LEVEL = BASELINE_LEVEL;
     /** The level of entries without newer features, so that replicas of the previous release can read them too. */
     public static final int COMMON_LEVEL = 2;
 

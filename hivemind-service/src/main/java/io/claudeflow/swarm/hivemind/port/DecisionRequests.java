@@ -64,10 +64,11 @@ public interface DecisionRequests {
      *
      * @param left until its deadline; null: it has none
      */
-    record Seen(Decision decision, @Nullable Duration left, List<PatchVote.Candidate> candidates) {
+    record Seen(Decision decision, @Nullable Duration left, List<PatchVote.Candidate> candidates,
+            @Nullable String baseline) {
         /** Of a decision that is not about patches. */
         public Seen(Decision decision, @Nullable Duration left) {
-            this(decision, left, List.of());
+            this(decision, left, List.of(), null);
         }
     }
 

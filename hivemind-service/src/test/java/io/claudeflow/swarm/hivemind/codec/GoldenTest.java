@@ -5,19 +5,24 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.claudeflow.swarm.hivemind.codec.v1.EntryRecord;
+import io.claudeflow.swarm.hivemind.decision.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import io.claudeflow.swarm.hivemind.ledger.rules.Ledger;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
+import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
+import io.claudeflow.swarm.mesh.hivemind.Workspace;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import io.claudeflow.swarm.mesh.llm.LlmState;
 import io.claudeflow.swarm.mesh.llm.ModelUsage;
@@ -30,6 +35,7 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -142,6 +148,35 @@ class GoldenTest {
     }
 
     @Test
+    void aVoteWithABaselineNeedsLevel8() throws IOException {
+        var spec = TaskSpec.builder()
+                .script("fix")
+                .strategy(Strategy.CONSENSUS)
+                .consensus(new DecisionSettings(Map.of("check.task", "test")))
+                .workspace(new Workspace(List.of(new Workspace.Input("", "sha256:0", null, null, null)), null, null))
+                .build();
+        var rules = AnswerVote.rules(spec, DecisionSettings.NONE).withCheckRules();
+        var commands = new ArrayList<LedgerCommand>(
+                List.of(new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 1)), null),
+                        Samples.submit("t", TaskOrigin.KUBERNETES, spec),
+                        new LedgerCommand.Elect("t", rules, PatchVote.electorate(rules))));
+        for (var key : List.of(new StepKey("t", StepKey.BASELINE, 1), new StepKey("t", "candidate/0", 1))) {
+            commands.add(new LedgerCommand.Assign(key, Samples.assignment("a")));
+            commands.add(new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 1, "x", false, 7, "",
+                    "",
+                    new StepOutput(1, 0, List.of(), List.of(), "", "", List.of(), List.of(), "diff", 4, "test.sh")));
+        }
+        var entry = new LedgerEntry(8, 1, 1, 1, 1, commands);
+        assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-8.bin", EntryCodec.write(entry)))));
+        var ledger = new Ledger(LedgerImage.empty(1));
+        ledger.apply(entry);
+        assertEquals(List.of(8, 6),
+                List.of(FeatureLevels.level(ledger.image()), ledger.image().tasks().getFirst().steps().size()));
+        assertEquals(ledger.image(),
+                SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-8.bin", bytes(ledger.image())))));
+    }
+
+    @Test
     void theEntryHasEveryCommand() {
         var kinds = Stream.of(GoldenSamples.entry3(), LLM_ENTRY, RERUN_ENTRY, dataEntry())
                 .flatMap(entry -> entry.commands().stream())
@@ -243,10 +278,10 @@ class GoldenTest {
 
     @Test
     void aLaterLevelIsRefusedWithASentence() {
-        var later = EntryRecord.newBuilder().setFeatureLevel(8).build();
+        var later = EntryRecord.newBuilder().setFeatureLevel(9).build();
         var refused = assertThrows(UnreadableException.class,
                 () -> EntryCodec.read(ByteBuffer.wrap(later.toByteArray())));
-        assertEquals("the log entry has feature level 8, this release reads 1 to 7: start the release that wrote it",
+        assertEquals("the log entry has feature level 9, this release reads 1 to 8: start the release that wrote it",
                 refused.getMessage());
     }
 

@@ -27,7 +27,7 @@ record DecisionResponse(String id, String state, String question, String kind, L
         @Nullable String task, int round, List<Voter> electorate, @Nullable String closes, Instant openedAt,
         @Nullable String outcome, @Nullable String option, @Nullable String reason, @Nullable Instant decidedAt,
         @Nullable Tally tally, Map<String, String> consensus, long index,
-        @Nullable List<PatchVote.Candidate> candidates) {
+        @Nullable List<PatchVote.Candidate> candidates, @Nullable String baseline) {
     private static final BigDecimal ONE = BigDecimal.valueOf(io.claudeflow.swarm.hivemind.decision.Voter.ONE);
 
     record Option(String name, @Nullable String content) {}
@@ -63,7 +63,7 @@ record DecisionResponse(String id, String state, String question, String kind, L
                 outcome == null || outcome.reason().isEmpty() ? null : outcome.reason(),
                 outcome == null ? null : outcome.at(), decision.open() ? null : tally(decision),
                 decision.rules().settings().fields(), decision.seq(),
-                seen.candidates().isEmpty() ? null : seen.candidates());
+                seen.candidates().isEmpty() ? null : seen.candidates(), seen.baseline());
     }
 
     /** Rounds down to whole seconds, but leaves times below one second as they are. */

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.VariableSource;
+import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
@@ -138,6 +139,7 @@ public final class ScriptRequestHandler {
                 .workspace(new Workspace(List.of(),
                         parent.sandboxed(submit.getStep().getPath()) ? Boolean.TRUE : parent.workspace().sandbox(),
                         null))
+                .agentFields(InheritedFields.of(parent))
                 .resume(Resume.of(llm, null, null))
                 .script(submit.getScript())
                 .parameters(submit.getParametersMap())
@@ -164,5 +166,13 @@ public final class ScriptRequestHandler {
 
     private void answer(String agentUid, TaskSubmitted.Builder answer) {
         sessions.tell(agentUid, GatewayFrame.newBuilder().setTaskSubmitted(answer).build());
+    }
+
+    /** The fields for agents that a submitted task gets from its parent. A script cannot choose them. */
+    record InheritedFields(@Nullable String borrow) {
+        static String of(TaskSpec parent) {
+            var fields = Json.read(parent.agentFields().isEmpty() ? "{}" : parent.agentFields(), InheritedFields.class);
+            return fields.borrow() == null ? "" : Json.write(fields);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.leader.connections;
 
 import io.claudeflow.swarm.hivemind.ledger.step.ResultReaders;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
+import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.task.Results;
 import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The environment of a graph's steps: the step's item, and the results of the subtasks that it depends on. */
 public final class SubtaskVariables {
@@ -69,12 +71,19 @@ public final class SubtaskVariables {
         var inputs = new ArrayList<Input>();
         var reader = task.spec().at(path);
         if (path.startsWith(StepKey.CHECK)) {
-            var answer = task.step(StepKey.CANDIDATE + path.substring(StepKey.CHECK.length()));
+            var answer = task.step(StepKey.checkedBy(path));
             if (answer != null) {
                 inputs.add(input(task, reader, List.of(answer)).setVariable(AgentVariables.ANSWER)
                         .setRequired(true)
                         .build());
             }
+        } else if (path.startsWith(StepKey.CANDIDATE)) {
+            Optional.ofNullable(PatchVote.baseline(task))
+                    .ifPresent(text -> inputs.add(Input.newBuilder()
+                            .setVariable(AgentVariables.BASELINE)
+                            .setFile("baseline")
+                            .addSaid(Said.newBuilder().setText(text))
+                            .build()));
         } else if (!task.spec().workflow().none()) {
             var graph = new SubtaskGraph(task);
             for (var subtask : graph.inputs(path)) {
@@ -128,8 +137,8 @@ public final class SubtaskVariables {
     private static Map<String, String> of(Task task, String path) {
         var workflow = task.spec().workflow();
         if (path.startsWith(StepKey.CHECK)) {
-            var answer = task.step(StepKey.CANDIDATE + path.substring(StepKey.CHECK.length()));
-            return answer == null ? Map.of() : Map.of(AgentVariables.ANSWER, answer.said());
+            var answer = task.step(StepKey.checkedBy(path));
+            return Map.of(AgentVariables.ANSWER, answer == null ? "" : answer.said());
         }
         if (workflow.none()) {
             return Map.of();

@@ -119,7 +119,8 @@ public final class CandidateAnswers {
             due = true;
             return false;
         }
-        log.insist(new LedgerCommand.Elect(task.uid(), logged, electorate));
+        log.insist(new LedgerCommand.Elect(task.uid(),
+                patches && releases.readBaselineLevel() ? logged.withCheckRules() : logged, electorate));
         return true;
     }
 
@@ -132,11 +133,12 @@ public final class CandidateAnswers {
         var decision = view.decision(task.uid());
         var field = decision == null ? null : decision.rules().compareField();
         var checked = key.path().startsWith(StepKey.CHECK)
-                ? task.step(StepKey.CANDIDATE + key.path().substring(StepKey.CHECK.length()))
+                ? task.step(StepKey.checkedBy(key.path()))
                 : null;
         var digest = answers.digest(checked == null ? value : checked.said(), field);
         return task.spec().votesOnPatches()
-                ? PatchVote.content(checked == null ? output : checked.finalOutput(), digest)
+                ? PatchVote.content(checked == null ? output : checked.finalOutput(), digest,
+                        decision != null && decision.rules().hasCheckRules())
                 : digest;
     }
 }

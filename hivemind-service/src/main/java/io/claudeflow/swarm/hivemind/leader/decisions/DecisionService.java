@@ -164,9 +164,10 @@ public final class DecisionService implements DecisionRequests {
 
     private Seen seen(Decision decision) {
         long deadline = decision.round().deadline();
+        var task = Optional.ofNullable(view.task(decision.about().task()));
         return new Seen(decision,
                 deadline == Long.MAX_VALUE ? null : Duration.ofMillis(Math.max(0, deadline - log.now())),
-                Optional.ofNullable(view.task(decision.about().task())).map(PatchVote::candidates).orElse(List.of()));
+                task.map(PatchVote::candidates).orElse(List.of()), task.map(PatchVote::baseline).orElse(null));
     }
 
     private static boolean visible(Decision decision, Caller caller) {

@@ -67,7 +67,8 @@ final class Jury {
                 .stream()
                 .filter(step -> step.path().startsWith(StepKey.CANDIDATE) && PatchVote.passed(task, step.path()))
                 .collect(Collectors.toMap(Step::path, step -> PatchVote.content(step.finalOutput(),
-                        answers.digest(step.said(), decision.rules().compareField()))));
+                        answers.digest(step.said(), decision.rules().compareField()),
+                        decision.rules().hasCheckRules())));
     }
 
     /** What a judge reads of an option. */

@@ -37,7 +37,10 @@ final class LlmAssignments {
                 // Only a rerun leaves a checkpoint without a start.
                 .setRetried(step.checkpoint() != null && step.startedAt() == null)
                 .setAnswer(Objects.toString(settings.answer(), ""))
-                .setTurns(Objects.requireNonNullElse(settings.turns(), LlmSettings.TURNS))
+                .setTurns(Objects.requireNonNullElse(settings.turns(),
+                        task.spec().workspace().hasFiles() && settings.tools().contains(LlmSettings.SHELL)
+                                ? LlmSettings.TURNS_WITH_SHELL_AND_INPUTS
+                                : LlmSettings.TURNS))
                 .setOnlyRepeatable(task.spec().strategy() == Strategy.CONSENSUS);
         var agent = view.agent(Objects.requireNonNull(step.holder()).agentUid());
         if (agent != null && agent.coordinates() && shape instanceof Tree && settings.tools().isEmpty()

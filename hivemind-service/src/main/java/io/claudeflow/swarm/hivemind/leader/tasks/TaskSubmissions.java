@@ -258,6 +258,9 @@ public final class TaskSubmissions {
         if (spec.place() == StepPlace.FOREIGN_JOB && (spec.workspace().hasFiles() || spec.sandboxed(""))) {
             return "inputs, sandbox: need an image with the agent in it; set executorRuntime: inject";
         }
+        if (spec.place() == StepPlace.FOREIGN_JOB && !spec.agentFields().isEmpty()) {
+            return "setup, borrow, protect: need an image with the agent in it; set executorRuntime: inject";
+        }
         if (!spec.resume().paths().isEmpty() && spec.sandboxed(StepKey.CHECK)) {
             // The agent copies those folders from outside the sandbox.
             return "checkpoint.path: does not go with the sandbox; remove it, or set sandbox: false";

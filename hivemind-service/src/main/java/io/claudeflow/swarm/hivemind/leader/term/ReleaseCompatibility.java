@@ -82,6 +82,12 @@ public final class ReleaseCompatibility {
                 || view.tasks().stream().anyMatch(task -> task.spec().hasLaterFields());
     }
 
+    /** Whether all voters are known to read {@link LedgerEntry#BASELINE_LEVEL}: they say so, or the ledger has such a vote already. */
+    public boolean readBaselineLevel() {
+        return List.of().equals(below(LedgerEntry.BASELINE_LEVEL))
+                || view.decisions().stream().anyMatch(decision -> decision.rules().hasCheckRules());
+    }
+
     /** The error while {@link #readLlm} is false. */
     public static SwarmException llmUnreadable() {
         return new SwarmException(ErrorCode.UNAVAILABLE,

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -35,15 +36,19 @@ final class AnswerRules {
 
     private final LedgerState state;
     private final StepLifecycle attempts;
+    private final CheckRules checks;
 
     AnswerRules(LedgerState state, StepLifecycle attempts) {
         this.state = state;
         this.attempts = attempts;
+        checks = new CheckRules(state, attempts);
     }
 
-    /** Whether a check refused the answer. It is not retried: another attempt would give the same verdict. */
+    /** Whether a check refused the answer, or the baseline's set-up failed. It is not retried: another attempt would give the same verdict. */
     static boolean refuses(Step step, StepLifecycle.Why why) {
-        return step.path().startsWith(StepKey.CHECK) && "ExitCode".equals(why.reason());
+        return step.path().startsWith(StepKey.CHECK) && "ExitCode".equals(why.reason())
+                || step.path().equals(StepKey.BASELINE) && "NotStarted".equals(why.reason())
+                        && Objects.requireNonNullElse(step.exitCode(), 0) > 0;
     }
 
     /** Whether a candidate's answer will never come, because its agent is lost. */
@@ -58,9 +63,13 @@ final class AnswerRules {
         }
         var candidates = new ArrayList<Step>();
         boolean patches = task.spec().votesOnPatches();
-        for (var voter : command.electorate()) {
-            var step = attempts.ready(task, Step.blocked(StepKey.CANDIDATE + candidates.size()));
-            candidates.add(patches ? step : step.with(new Assignment(voter.agentUid(), voter.name(), "", "")));
+        if (patches) {
+            candidates.addAll(checks.firstSteps(task, command.rules()));
+        } else {
+            for (var voter : command.electorate()) {
+                candidates.add(attempts.ready(task, Step.blocked(StepKey.CANDIDATE + candidates.size()))
+                        .with(new Assignment(voter.agentUid(), voter.name(), "", "")));
+            }
         }
         var question = new Question(task.about().name(), Question.Kind.ANSWERS, List.of());
         var about = new Decision.About(task.uid(), task.about().submitter(), task.uid(), question, state.wall());
@@ -103,22 +112,45 @@ final class AnswerRules {
         }
     }
 
-    /** A candidate's step, or its check, has ended for good. */
-    void ended(Task task, String path, String digest) {
+    /** A candidate's step, or a check, has ended for good. */
+    void ended(Task task, String path, StepLifecycle.Why why) {
         var decision = state.decision(task.uid());
-        if (task.termination() != null || decision == null) {
+        if (task.termination() == null && path.startsWith(StepKey.INVALID)) {
+            end(task, Decision.Outcome.Kind.SELECTED, PatchVote.message(task));
+        } else if (task.termination() != null || decision == null) {
             attempts.quiet(task);
-            return;
+        } else if (path.equals(StepKey.BASELINE)) {
+            checks.baselineEnded(task, decision.rules(), why);
+        } else {
+            count(task, decision, path, why.digest());
         }
+    }
+
+    /** The time limit of a task's checks has passed. */
+    void checksDue(Task task) {
+        var next = checks.stopOverdue(task);
+        state.put(next);
+        if (next.steps().stream().anyMatch(step -> step.path().startsWith(StepKey.INVALID) && step.end() != null)) {
+            end(next, Decision.Outcome.Kind.SELECTED, PatchVote.message(task));
+        } else {
+            Optional.ofNullable(state.decision(task.uid())).map(this::settled).ifPresent(this::store);
+        }
+    }
+
+    private Task limited(Task task, Decision decision) {
+        return decision.rules().hasCheckRules() ? checks.limit(task) : task;
+    }
+
+    private void count(Task task, Decision decision, String path, String digest) {
         var number = path.substring(path.indexOf('/') + 1);
         var step = Objects.requireNonNull(task.step(path));
         var candidate = Objects.requireNonNull(task.step(StepKey.CANDIDATE + number));
         boolean well = Objects.requireNonNull(step.end()).kind() == Step.End.Kind.COMPLETED;
         if (well && step == candidate && task.spec().checked()) {
-            state.put(task.and(List.of(attempts.ready(task, Step.blocked(StepKey.CHECK + number)))));
+            state.put(limited(task.and(List.of(attempts.ready(task, Step.blocked(StepKey.CHECK + number)))), decision));
             return;
         }
-        state.put(task);
+        state.put(limited(task, decision));
         if (decision.state() == Decision.State.PROVISIONAL) {
             return;
         }
@@ -238,7 +270,12 @@ final class AnswerRules {
                     ? PatchVote.withWinner(task,
                             decision.question().options().get(Objects.requireNonNull(outcome.option())).name())
                     : task;
-            end(decided, outcome, PatchVote.message(decided));
+            var last = checks.lastStep(decided);
+            if (last.isEmpty()) {
+                end(decided, outcome.kind(), PatchVote.message(decided));
+            } else if (task.step(last.get().path()) == null) {
+                state.put(checks.limit(decided.and(List.of(last.get()))));
+            }
             return;
         }
         if (task.birth().choice() != null) {
@@ -256,15 +293,14 @@ final class AnswerRules {
                         : EnumNames.pascal(outcome.kind()) + ": " + tally.cast() + " of " + tally.voters()
                                 + " agents came to "
                                 + decision.question().options().size() + " answers" + advice(decision);
-        end(task, outcome, message);
+        end(task, outcome.kind(), message);
     }
 
-    private void end(Task task, Decision.Outcome outcome, String message) {
-        attempts.end(state.note(task, Decisions.news(outcome.kind()), null, 0, message),
-                new Task.TerminationRequest(
-                        outcome.kind() == Decision.Outcome.Kind.SELECTED
-                                ? Task.TerminationRequest.Kind.DECIDED
-                                : Task.TerminationRequest.Kind.UNDECIDED,
+    private void end(Task task, Decision.Outcome.Kind kind, String message) {
+        attempts.end(state.note(task, Decisions.news(kind), null, 0, message),
+                new Task.TerminationRequest(kind == Decision.Outcome.Kind.SELECTED
+                        ? Task.TerminationRequest.Kind.DECIDED
+                        : Task.TerminationRequest.Kind.UNDECIDED,
                         message));
     }
 

@@ -129,7 +129,9 @@ final class ReportRules {
             case FAILED -> exited(report);
             case TIMED_OUT, NOT_STARTED, BUDGET_SPENT, NO_ANSWER -> report.message();
         };
-        return step.path().startsWith(StepKey.SUB) ? reported.with(new Step.LastAttempt(millis, failure)) : reported;
+        return step.path().startsWith(StepKey.SUB) || step.path().startsWith(StepKey.CHECK)
+                ? reported.with(new Step.LastAttempt(millis, failure))
+                : reported;
     }
 
     /** An agent's message usually begins with the exit code already. */

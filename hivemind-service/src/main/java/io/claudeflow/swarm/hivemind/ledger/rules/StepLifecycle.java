@@ -280,7 +280,7 @@ final class StepLifecycle {
         if (step.path().equals(StepKey.EXIT)) {
             exit.ended(noted, phase == TaskPhase.COMPLETED ? null : why.message);
         } else if (task.spec().strategy() == Strategy.CONSENSUS) {
-            answers.ended(noted, step.path(), why.digest);
+            answers.ended(noted, step.path(), why);
         } else {
             flow.proceed(noted, step.path());
         }

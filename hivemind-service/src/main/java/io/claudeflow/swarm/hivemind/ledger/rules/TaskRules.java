@@ -299,7 +299,9 @@ final class TaskRules {
             // It may still be running: a step that must not run twice cannot go to another agent.
             case CANCELLING -> attempts.lost(task, step,
                     StepLifecycle.Why.of("AgentLost", "its agent did not say that it had stopped it"), false);
-            case BLOCKED, DECIDING, QUEUED, SUSPENDED, FINISHED ->
+            // Only the own step of a vote on patches has a deadline in this phase.
+            case BLOCKED -> attempts.answers().checksDue(task);
+            case DECIDING, QUEUED, SUSPENDED, FINISHED ->
                 throw new IllegalStateException("a step that stands still has no deadline: " + task.uid());
         }
     }

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the last attempt of a step that has reported its end has produced besides its result. Only the leader acts on it, and no rule of the
- * ledger does, so replicas of an older release may drop it.
+ * What the last attempt of a step that has reported its end has produced besides its result. Replicas of an older release may drop it, so the
+ * ledger's rules read it only in a vote that needs feature level 8.
  *
  * @param seq the ledger's sequence number when it was reported
  * @param pieces its data in the shared memory, after the logs of earlier attempts
@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param matchedArtifacts the indexes of the task's artifacts that have matched a file
  * @param files the first few of the files that it has stored
  * @param patch the beginning of a candidate's patch, which has {@code patchBytes} in all
+ * @param changedTest the first file in which a candidate has removed, skipped or changed an existing test; empty: none
  */
 public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<String> warnings, String resultFlaw,
-        String logTail, List<Integer> matchedArtifacts, List<String> files, String patch, long patchBytes) {
+        String logTail, List<Integer> matchedArtifacts, List<String> files, String patch, long patchBytes,
+        String changedTest) {
     private static final int MAX_EARLIER_LOGS = 15;
     /** About what a piece or a text takes in the heap besides its characters. */
     private static final int OBJECT_BYTES = 160;
@@ -33,7 +35,7 @@ public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<Str
     /** Of a step that is no candidate with a patch. */
     public StepOutput(int attempt, long seq, List<DataPiece> pieces, List<String> warnings, String resultFlaw,
             String logTail, List<Integer> matchedArtifacts, List<String> files) {
-        this(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, "", 0);
+        this(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, "", 0, "");
     }
 
     public Stream<DataPiece> pieces(DataPiece.Kind kind) {
@@ -46,12 +48,13 @@ public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<Str
         var kept = logs.stream().skip(Math.max(0, logs.size() - MAX_EARLIER_LOGS));
         return new StepOutput(attempt, now, Stream.concat(kept, pieces.stream()).toList(), warnings, resultFlaw,
                 logTail,
-                matchedArtifacts, files, patch, patchBytes);
+                matchedArtifacts, files, patch, patchBytes, changedTest);
     }
 
     /** About how many bytes it takes. */
     public long size() {
         return OBJECT_BYTES * (1L + pieces.size()) + resultFlaw.length() + logTail.length() + patch.length()
+                + changedTest.length()
                 + Stream.concat(warnings.stream(), files.stream())
                         .mapToLong(text -> OBJECT_BYTES + text.length())
                         .sum();

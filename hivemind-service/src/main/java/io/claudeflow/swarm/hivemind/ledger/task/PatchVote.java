@@ -7,6 +7,8 @@ import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +27,7 @@ public final class PatchVote {
     private static final String CHOSEN = "chosen";
 
     private static final String UNCHANGED = "no changes ";
+    private static final String CHANGES_TESTS = "changes tests ";
 
     private PatchVote() {}
 
@@ -35,7 +38,7 @@ public final class PatchVote {
      * @param message why the candidate or its check has failed
      */
     public record Candidate(String name, @Nullable String agent, long patchBytes, @Nullable String check,
-            @Nullable String message) {}
+            @Nullable String message, @Nullable String changedTest) {}
 
     public static List<Voter> electorate(VotingRules rules) {
         return IntStream.range(0, Integer.parseInt(rules.settings().fields().getOrDefault("candidates", "1")))
@@ -44,26 +47,81 @@ public final class PatchVote {
                 .toList();
     }
 
-    /** The content of a candidate's option. Smaller patches sort first, and answers without any change last. */
-    public static String content(@Nullable StepOutput output, String answerDigest) {
+    /** The content of a candidate's option. Smaller patches sort first, then those that change tests, and answers without any change last. */
+    public static String content(@Nullable StepOutput output, String answerDigest, boolean ranksChangedTests) {
         return Optional.ofNullable(output)
                 .filter(known -> known.patchBytes() > 0)
                 .flatMap(known -> known.pieces(DataPiece.Kind.CHANGES)
                         .findFirst()
-                        .map(changes -> String.format(Locale.ROOT, "%012d bytes %s", known.patchBytes(),
-                                changes.digest())))
+                        .map(changes -> (ranksChangedTests && !known.changedTest().isEmpty() ? CHANGES_TESTS : "")
+                                + String.format(Locale.ROOT, "%012d bytes %s", known.patchBytes(),
+                                        changes.digest())))
                 .orElse(UNCHANGED + answerDigest);
     }
 
-    /** Adds a patch to the options. They stay sorted, because a tie goes to the first. Doing nothing may pass a check, but does not beat a patch that passes. */
+    /** Adds a patch to the options. They stay sorted, because a tie goes to the first. With a check, only those of the best rank stay. */
     public static Question with(Task task, Question question, Question.Option patch) {
         var options = new TreeSet<>(Comparator.comparing(Question.Option::content));
         options.addAll(question.options());
         options.add(patch);
-        if (task.spec().checked() && !options.first().content().startsWith(UNCHANGED)) {
-            options.removeIf(option -> option.content().startsWith(UNCHANGED));
+        if (task.spec().checked()) {
+            int best = rank(options.first().content());
+            options.removeIf(option -> rank(option.content()) > best);
         }
         return new Question(question.text(), question.kind(), List.copyOf(options));
+    }
+
+    /** Changing the tests or doing nothing may pass a check too, but does not beat a fix. */
+    private static int rank(String content) {
+        return content.startsWith(UNCHANGED) ? 2 : content.startsWith(CHANGES_TESTS) ? 1 : 0;
+    }
+
+    /** Whether a patch keeps its majority even if that many further candidates pass with other patches. */
+    public static boolean isCertain(Task task, int unfinished) {
+        var passed = task.steps()
+                .stream()
+                .filter(step -> step.path().startsWith(StepKey.CANDIDATE) && passed(task, step.path()))
+                .map(step -> content(step.finalOutput(), "", true))
+                .filter(content -> !task.spec().checked() || rank(content) == 0)
+                .toList();
+        return passed.stream()
+                .anyMatch(content -> rank(content) == 0
+                        && 2 * Collections.frequency(passed, content) > passed.size() + unfinished);
+    }
+
+    /** Whether the task asks for a run of its check on the unchanged inputs. */
+    public static boolean wantsBaseline(Task task) {
+        return task.spec().checked() && !"false".equals(task.spec().consensus().fields().get(VotingRules.BASELINE));
+    }
+
+    /** How the check has ended on the unchanged inputs, with its last lines; null: it has not. */
+    public static @Nullable String baseline(Task task) {
+        var step = task.step(StepKey.BASELINE);
+        return step == null || step.said().isEmpty() ? null : step.said();
+    }
+
+    /** What the winner's passed check does not show. */
+    static List<String> warnings(Task task) {
+        var warnings = new ArrayList<String>();
+        task.steps().stream().filter(PatchVote::won).findFirst().ifPresent(winner -> {
+            var output = winner.finalOutput();
+            if (output == null || output.patchBytes() == 0) {
+                warnings.add(winner.path() + " was chosen, but has changed no file");
+            } else if (!output.changedTest().isEmpty()) {
+                warnings.add(winner.path() + " removes, skips or changes existing tests in " + output.changedTest()
+                        + "; read the patch, or forbid that with --protect");
+            }
+            var last = task.step(winner.path().replace(StepKey.CANDIDATE, StepKey.INVALID));
+            if (last != null && last.exitCode() == null) {
+                warnings.add(
+                        "it is unknown whether the check tests the patch, because its run with invalid files did not end");
+            }
+            if (wantsBaseline(task) && task.step(StepKey.BASELINE) == null) {
+                warnings.add(
+                        "the check did not run on the unchanged inputs, because a replica of the hive-mind was away or of an older release");
+            }
+        });
+        return warnings;
     }
 
     public static boolean passed(Task task, String candidate) {
@@ -101,8 +159,11 @@ public final class PatchVote {
         boolean passed = passed(task, step.path());
         return new Candidate(step.path(), step.assignment() == null ? null : step.assignment().agentName(),
                 output == null ? 0 : output.patchBytes(),
-                check == null || end == null ? null : passed ? "passed" : "failed",
-                end == null || passed ? null : end.message());
+                check == null || end == null || end.kind() == Step.End.Kind.CANCELLED
+                        ? null
+                        : passed ? "passed" : "failed",
+                end == null || passed ? null : end.message(),
+                output == null || output.changedTest().isEmpty() ? null : output.changedTest());
     }
 
     /** The message of a task whose vote has ended. */
@@ -110,11 +171,17 @@ public final class PatchVote {
         var all = candidates(task);
         var passed = all.stream().filter(one -> passed(task, one.name())).count() + " of " + all.size() + " candidates "
                 + (task.spec().checked() ? "passed the check" : "finished");
+        long stopped = task.steps()
+                .stream()
+                .filter(step -> !step.path().startsWith(StepKey.INVALID))
+                .filter(step -> step.end() != null && step.end().kind() == Step.End.Kind.CANCELLED)
+                .count();
         return task.steps()
                 .stream()
                 .filter(PatchVote::won)
                 .findFirst()
-                .map(winner -> winner.path() + " was chosen; " + passed)
+                .map(winner -> winner.path() + " was chosen; " + passed
+                        + (stopped == 0 ? "" : ", and " + stopped + (stopped == 1 ? " was" : " were") + " stopped"))
                 .orElse(passed + all.stream()
                         .filter(one -> one.message() != null)
                         .findFirst()

@@ -48,6 +48,9 @@ public final class TaskWarnings {
                 warnings.add(
                         "the vote was a tie, so the result is only one of several answers; see swarm decision explain");
             }
+            if (task.spec().votesOnPatches() && task.spec().checked()) {
+                warnings.addAll(PatchVote.warnings(task));
+            }
             if (!task.spec().artifacts().isEmpty()) {
                 artifacts();
             }

@@ -1028,6 +1028,8 @@ components:
               patchBytes: {type: integer}
               check: {enum: [passed, failed]}
               message: {type: string, description: Why the candidate or its check has failed.}
+              changedTest: {type: string, description: "The first file in which it removes, skips or changes an existing test."}
+        baseline: {type: string, description: "In a vote on patches, how the check has ended on the unchanged inputs, with its last lines."}
         closes: {$ref: '#/components/schemas/Duration', description: "How long its round, or its veto, is still open."}
         openedAt: {type: string, format: date-time}
         outcome: {enum: [Approved, Rejected, Selected, Tied, NoMajority, NoQuorum, Vetoed, Cancelled]}
@@ -1202,6 +1204,10 @@ components:
             type: string
           maxItems: 32
           type: array
+        borrow:
+          description: "On a local swarm: the name of a list of installed toolchains and dependencies that the steps may read. The option --input and swarm task borrow write such a list."
+          pattern: "^[0-9a-f]{64}$"
+          type: string
         budget:
           description: Limits on the task's language model calls.
           properties:
@@ -1210,7 +1216,7 @@ components:
               minimum: 0
               type: integer
             turns:
-              description: Answers of the model in each conversation of executor llm. Default 40.
+              description: "Answers of the model in each conversation of executor llm. Default 40, and 200 with a shell and inputs."
               maximum: 1000
               minimum: 1
               type: integer
@@ -1322,6 +1328,14 @@ components:
             - critical
           - type: string
             pattern: "^(100|[0-9]{1,2})$"
+        protect:
+          description: "Patterns in the syntax of .gitignore, such as tests/. A step or a candidate that adds, changes or deletes such a file among the inputs fails."
+          items:
+            maxLength: 512
+            minLength: 1
+            type: string
+          maxItems: 32
+          type: array
         queueTimeout:
           description: "How long it may wait for an agent, for example 1h. Default: no limit."
           maxLength: 32
@@ -1365,6 +1379,11 @@ components:
         sandbox:
           description: "Whether scripts and a model's shell are kept from your files on a local swarm. Default: only a model's shell and its checks, in a task with inputs."
           type: boolean
+        setup:
+          description: "A bash script that installs dependencies in the working directory before each step. Later commands get the variables that it exports, and its files stay out of the patch."
+          maxLength: 262144
+          minLength: 1
+          type: string
         startTimeout:
           description: "How long an assigned agent may take to begin, for example 60s. Default 60s, for a Job 10m."
           maxLength: 32

@@ -1,0 +1,127 @@
+package io.claudeflow.swarm.hivemind.ledger.rules;
+
+import io.claudeflow.swarm.hivemind.decision.VotingRules;
+import io.claudeflow.swarm.hivemind.ledger.step.Step;
+import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
+import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The order of steps in a vote on patches of feature level 8. The check runs on the unchanged inputs first. Then the candidates run, each
+ * followed by its check. If the first run has passed, the check runs once more with the winner's files made invalid. The agents report what these
+ * two further runs have shown.
+ */
+final class CheckRules {
+    private static final int TIME_FACTOR = 10;
+    private static final Duration MIN_TIME_LIMIT = Duration.ofMinutes(2);
+
+    private final LedgerState state;
+    private final StepLifecycle attempts;
+
+    CheckRules(LedgerState state, StepLifecycle attempts) {
+        this.state = state;
+        this.attempts = attempts;
+    }
+
+    List<Step> firstSteps(Task task, VotingRules rules) {
+        return rules.hasCheckRules() && PatchVote.wantsBaseline(task)
+                ? List.of(ready(task, StepKey.BASELINE))
+                : candidates(task, rules);
+    }
+
+    private List<Step> candidates(Task task, VotingRules rules) {
+        return PatchVote.electorate(rules).stream().map(voter -> ready(task, voter.name())).toList();
+    }
+
+    private Step ready(Task task, String path) {
+        return attempts.ready(task, Step.blocked(path));
+    }
+
+    /** Only a check that cannot start ends the task. Any other failure may be the bug that is to be fixed. */
+    void baselineEnded(Task task, VotingRules rules, StepLifecycle.Why why) {
+        if ("NotStarted".equals(why.reason()) || "QueueTimeout".equals(why.reason())) {
+            attempts.end(task, new Task.TerminationRequest(Task.TerminationRequest.Kind.UNDECIDED,
+                    "no candidate has run; " + StepKey.BASELINE + ": " + why.message()));
+        } else {
+            state.put(task.and(candidates(task, rules)));
+        }
+    }
+
+    /** The run with the winner's files made invalid, if it is needed. */
+    Optional<Step> lastStep(Task task) {
+        var baseline = task.step(StepKey.BASELINE);
+        return task.steps()
+                .stream()
+                .filter(PatchVote::won)
+                .filter(winner -> baseline != null && Objects.equals(baseline.exitCode(), 0) && winner.output() != null
+                        && winner.output().patchBytes() > 0)
+                .findFirst()
+                .map(winner -> ready(task, winner.path().replace(StepKey.CANDIDATE, StepKey.INVALID)));
+    }
+
+    /**
+     * Call it when a step has ended. It stops the steps that can no longer change the decision. Once only checks are left and one has passed, the
+     * deadline of the task's own step is their time limit.
+     */
+    Task limit(Task task) {
+        var open = open(task);
+        var next = task;
+        if (task.steps().stream().noneMatch(PatchVote::won) && PatchVote.isCertain(task, open.size())) {
+            for (var step : open) {
+                next = stop(next, step, "it was stopped, because another patch has a majority");
+            }
+        }
+        boolean onlyChecks = open.stream().allMatch(step -> step.path().startsWith(StepKey.CHECK));
+        boolean onePassed = PatchVote.candidates(task).stream().anyMatch(one -> PatchVote.passed(task, one.name()));
+        return withDeadline(next, onlyChecks && onePassed ? state.after(timeLimit(task)) : Step.NEVER);
+    }
+
+    /** Call it at that deadline. A check that had to wait for an agent still gets the whole time. */
+    Task stopOverdue(Task task) {
+        var limit = timeLimit(task);
+        long deadline = state.after(limit);
+        var next = task;
+        for (var step : open(task)) {
+            long due = step.phase() == StepPhase.RUNNING ? step.work().since() + limit.toMillis() : Step.NEVER;
+            if (due <= state.time) {
+                next = stop(next, step, "its check was stopped after " + Durations.format(limit)
+                        + ", because another one has passed much sooner");
+            } else {
+                deadline = Math.min(deadline, due);
+            }
+        }
+        return withDeadline(next, deadline);
+    }
+
+    /** The baseline counts too, because a patch that deletes tests passes quickly. */
+    private static Duration timeLimit(Task task) {
+        long longest = task.steps()
+                .stream()
+                .filter(step -> step.end() != null && step.end().kind() == Step.End.Kind.COMPLETED)
+                .flatMap(step -> Stream.ofNullable(step.last()))
+                .mapToLong(Step.LastAttempt::millis)
+                .max()
+                .orElse(0);
+        return Duration
+                .ofMillis(Math.max(MIN_TIME_LIMIT.toMillis(), TIME_FACTOR * Math.min(longest, Integer.MAX_VALUE)));
+    }
+
+    private static List<Step> open(Task task) {
+        return task.steps().stream().filter(step -> !step.path().isEmpty() && step.end() == null).toList();
+    }
+
+    private static Task withDeadline(Task task, long deadline) {
+        return task.with(task.root().to(StepPhase.BLOCKED, open(task).isEmpty() ? Step.NEVER : deadline));
+    }
+
+    private static Task stop(Task task, Step step, String reason) {
+        return task.with(step.ended(new Step.End(Step.End.Kind.CANCELLED, null, false, reason)));
+    }
+}
