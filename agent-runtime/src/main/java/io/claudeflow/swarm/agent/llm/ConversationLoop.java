@@ -128,9 +128,15 @@ public final class ConversationLoop {
 
     private Optional<End> conclude(Entry.Reply reply) {
         if (reply.raw() == null) {
-            if (notices(Entry.Notice.Kind.INCOMPLETE) + 1 >= MOST_INCOMPLETE && !justRetried()) {
+            long inARow = conversation.recent(Entry.Reply.class)
+                    .toList()
+                    .reversed()
+                    .stream()
+                    .takeWhile(earlier -> earlier.raw() == null)
+                    .count();
+            if (inARow >= MOST_INCOMPLETE && !justRetried()) {
                 throw new NoAnswerException("the model's answer was empty or cut off " + MOST_INCOMPLETE
-                        + " times; raise its limit of tokens in llm.options, or its context");
+                        + " times in a row; raise its limit of tokens in llm.options, or its context");
             }
             conversation.add(new Entry.Notice(Entry.Notice.Kind.INCOMPLETE,
                     "Your last answer was empty or cut off. Answer again, and be brief."));

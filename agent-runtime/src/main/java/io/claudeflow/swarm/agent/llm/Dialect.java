@@ -32,9 +32,6 @@ interface Dialect {
         messages.addObject().put("role", "user").put("content", text);
     }
 
-    /** Asks the provider to cache these messages, if it does not do so by itself. */
-    default void cache(ArrayNode messages) {}
-
     void result(ArrayNode messages, Entry.Call call, String output, boolean error);
 
     /** Describes a tool in an element of {@code tools}. */

@@ -56,6 +56,6 @@ public sealed interface Entry {
         }
     }
 
-    /** The output of tools in the entries before that index is no longer sent, because the context is full. */
+    /** The output and the long arguments of tools in the entries before that index are no longer sent, because the context is full. */
     record Dropped(int before) implements Entry {}
 }

@@ -23,16 +23,6 @@ final class MessagesDialect implements Dialect {
                         .toList());
     }
 
-    @Override
-    public void cache(ArrayNode messages) {
-        var last = (ObjectNode) messages.get(messages.size() - 1);
-        var content = last.path("content");
-        var block = content.isTextual()
-                ? last.putArray("content").addObject().put("type", "text").put("text", content.asText())
-                : (ObjectNode) content.get(content.size() - 1);
-        block.putObject("cache_control").put("type", "ephemeral");
-    }
-
     /** The results of all calls of a reply belong into one message. */
     @Override
     public void result(ArrayNode messages, Entry.Call call, String output, boolean error) {

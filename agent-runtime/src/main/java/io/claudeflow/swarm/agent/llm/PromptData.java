@@ -9,6 +9,8 @@ import java.util.stream.IntStream;
 
 /** Writes the parameters, the item and the earlier results into a prompt, and shortens them if the prompt has too little room. Pure. */
 public final class PromptData {
+    /** The name of the first block that differs between the items of a subtask. */
+    public static final String ITEM = "item";
     private static final Pattern BLOCK = Pattern.compile("(\\n\\n<data name=\"[^\\n]*\">\\n)(.*?)(\\n</data>)",
             Pattern.DOTALL);
     /** Less than this is of no use to a model. */
@@ -46,5 +48,10 @@ public final class PromptData {
             shorter = new Entry.Prompt(prompt.api(), prompt.system(), fitted(prompt.text(), chars), prompt.model());
         }
         return shorter;
+    }
+
+    /** The length of the beginning that all items share; -1: the prompt is not for an item. */
+    static int sharedLength(String text) {
+        return text.indexOf("<data name=" + JsonText.quoted(ITEM) + ">");
     }
 }

@@ -4,10 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
+import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +21,7 @@ final class Turns {
     /** Beyond this share of the context, too little is left for the answer. */
     private static final double FULL = 0.8;
     private static final int HASH_DIGITS = 16;
+    private static final List<Integer> RAISED_LIMITS = List.of(16_384, 32_000);
 
     private final Conversation conversation;
     private final Model model;
@@ -25,6 +30,7 @@ final class Turns {
     private long promptChars;
     /** The {@link Entry.Reply#prefix} of the request that was built last. */
     private String prefix = "";
+    private boolean limitRefused;
 
     Turns(Conversation conversation, Model model, @Nullable Integer context) {
         this.conversation = conversation;
@@ -46,6 +52,10 @@ final class Turns {
             var _ = dropOutput();
         }
         var answer = model.call(prompt.api(), request(dialect, prompt, tools, schema));
+        if (answer.status() == 400 && answer.body().contains("max_tokens") && raisedLimit(prompt).isPresent()) {
+            limitRefused = true;
+            answer = model.call(prompt.api(), request(dialect, prompt, tools, schema));
+        }
         while (answer.status() / 100 == 4
                 && ProviderQuirks.Refusal.of(answer.status(), answer.body()) == ProviderQuirks.Refusal.CONTEXT) {
             if (!dropOutput() && !shortenPrompt(prompt)) {
@@ -65,7 +75,7 @@ final class Turns {
     private ObjectNode request(Dialect dialect, Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNode schema) {
         var request = JsonNodeFactory.instance.objectNode();
         var messages = dialect.begin(request, prompt.system());
-        messages.addObject().put("role", "user").put("content", sent(prompt));
+        var first = messages.addObject().put("role", "user").put("content", sent(prompt));
         tools.forEach(tool -> dialect.tool(request.withArrayProperty("tools").addObject(), tool));
         prefix = "";
         extendPrefix(request.toString());
@@ -76,7 +86,13 @@ final class Turns {
             switch (entries.get(at)) {
                 case Entry.Reply reply when reply.raw() != null -> {
                     boolean same = reply.prefix() == null || reply.prefix().equals(prefix);
-                    dialect.reply(messages, JsonValues.parse(reply.raw()).orElseThrow(), same);
+                    var raw = JsonValues.parse(reply.raw()).orElseThrow();
+                    if (at < dropped && LongArguments.in(reply)) {
+                        LongArguments.shorten(raw);
+                        extendPrefix(Conversation.DROPPED);
+                        same = false;
+                    }
+                    dialect.reply(messages, raw, same);
                     calls = reply.calls();
                 }
                 case Entry.Called called -> {
@@ -91,14 +107,31 @@ final class Turns {
             }
         }
 
-        if (!tools.isEmpty()) {
+        if (CacheMarks.needed(prompt)) {
+            CacheMarks.markShared(first, prompt.system());
             // Without tools there is rarely another turn, and writing to a cache costs more than plain input.
-            dialect.cache(messages);
+            if (!tools.isEmpty()) {
+                CacheMarks.markEnd(messages);
+            }
         }
+        raisedLimit(prompt).ifPresent(tokens -> request.put("max_tokens", tokens));
         if (schema != null) {
             dialect.format(request, schema);
         }
         return request;
+    }
+
+    /** Messages requires a limit for the answer. Unless the user has chosen one, it grows after each answer that was cut off. */
+    private OptionalInt raisedLimit(Entry.Prompt prompt) {
+        long cuts = conversation.all(Entry.Reply.class).filter(reply -> reply.raw() == null).count();
+        boolean chosen = Optional.ofNullable(prompt.model())
+                .map(AgentModel.Choice::options)
+                .flatMap(JsonValues::parse)
+                .filter(options -> options.has("max_tokens"))
+                .isPresent();
+        return prompt.api() != ModelApi.MESSAGES || cuts == 0 || chosen || limitRefused
+                ? OptionalInt.empty()
+                : OptionalInt.of(RAISED_LIMITS.get((int) Math.min(cuts, RAISED_LIMITS.size()) - 1));
     }
 
     private void extendPrefix(String sent) {
@@ -124,10 +157,11 @@ final class Turns {
     }
 
     private static boolean droppable(Entry entry) {
-        return entry instanceof Entry.Called called && called.output().length() > 4 * Conversation.DROPPED.length();
+        return entry instanceof Entry.Called called && called.output().length() > 4 * Conversation.DROPPED.length()
+                || entry instanceof Entry.Reply reply && LongArguments.in(reply);
     }
 
-    /** Drops the older half of the outputs at once, because each change of the prefix empties the provider's cache. False: none is left. */
+    /** Drops the older half of the outputs and long arguments at once, because each change of the prefix empties the provider's cache. False: none is left. */
     private boolean dropOutput() {
         var entries = conversation.entries();
         var kept = IntStream.range(dropped(), entries.size()).filter(at -> droppable(entries.get(at))).toArray();
@@ -158,7 +192,8 @@ final class Turns {
                         + " % of its prompt, because the parameters and earlier results do not fit its context; use a larger context, or combine them in several steps"));
         if (dropped() > 0 || conversation.all(Entry.Called.class)
                 .anyMatch(called -> called.output().equals(Conversation.DROPPED))) {
-            warnings.add("the output of earlier tool calls was dropped from the conversation to make room");
+            warnings.add(
+                    "the output of earlier tool calls was dropped from the conversation to make room, and their long arguments were shortened");
         }
         if (conversation.all(Entry.Called.class).anyMatch(called -> ToolRunner.isCut(called.output()))) {
             warnings.add("the model got only the beginning and the end of a tool's long output; see swarm task chat");

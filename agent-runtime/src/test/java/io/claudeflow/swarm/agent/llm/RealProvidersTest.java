@@ -8,11 +8,14 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What real providers answer, and what they refuse. */
 class RealProvidersTest {
@@ -125,5 +128,45 @@ class RealProvidersTest {
         assertFails(NoAnswerException.class, "cut off", world);
         world.retried = true;
         assertEquals(List.of("done", Map.of("write a", 1)), List.of(world.run(), world.effects));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void sixtyLongEditsFitAContextOf128000Tokens(ModelApi api) {
+        var world = new World(
+                Stream.concat(Collections.nCopies(60, ">write " + "x".repeat(8_000)).stream(), Stream.of("done"))
+                        .toArray(String[]::new));
+        world.api = api;
+        world.turns = 200;
+        world.longestRequest = 3 * 128_000;
+        assertEquals("done", world.run());
+        assertTrue(world.warnings.getFirst().contains("long arguments were shortened"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MESSAGES, claude, 2", "CHAT, anthropic/claude, 2", "CHAT, openai/gpt, 0"})
+    void claudeCachesWhatItemsShare(ModelApi api, String model, int marks) {
+        var world = new World(">read a", "done");
+        world.api = api;
+        world.choice = new AgentModel.Choice("p", model, api, null);
+        world.task = "rule ".repeat(900) + PromptData.block(PromptData.ITEM, "a.txt");
+        world.run();
+        assertEquals(List.of("rule ".repeat(900), "a").subList(0, marks),
+                world.requests.getLast()
+                        .findParents("cache_control")
+                        .stream()
+                        .map(block -> block.path("text").asText(block.path("content").asText()))
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"{}, '[0, 16384, 32000, 32000, 32000, 32000]'", "{\"max_tokens\": 9}, '[0, 0, 0, 0, 0, 0]'"})
+    void onlyCutsInARowCountAndOnlyOurLimitGrows(String options, String limits) {
+        var world = new World("CUT", "CUT", ">read a", "CUT", "CUT", "done");
+        world.api = ModelApi.MESSAGES;
+        world.choice = new AgentModel.Choice("p", null, world.api, options);
+        assertEquals("done", world.run());
+        assertEquals(limits,
+                world.requests.stream().map(request -> request.path("max_tokens").asInt()).toList().toString());
     }
 }

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.mesh.agent.v1.Pause;
 import io.claudeflow.swarm.mesh.agent.v1.PauseEnd;
+import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ final class World implements ConversationStore, Model {
     final Map<String, String> parts = new HashMap<>();
     ModelApi api = ModelApi.CHAT;
     String task = "task";
+    AgentModel.@Nullable Choice choice;
     List<String> warnings = List.of();
     boolean memory = true;
     boolean approves = true;
@@ -75,7 +77,7 @@ final class World implements ConversationStore, Model {
     String run() {
         while (true) {
             try {
-                var work = new Assignment(new Entry.Prompt(api, "system", task),
+                var work = new Assignment(new Entry.Prompt(api, "system", task, choice),
                         List.of(tool("read", true), tool("write", false), tool("docs.delete", false).approved(),
                                 tool("delegate", false)),
                         answer == null ? null : json(answer), turns, context, pauseEnd, retried);
