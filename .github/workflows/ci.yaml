@@ -73,6 +73,10 @@ jobs:
           sudo bash -c 'for address in 127.{16..18}.1.{1..100}; do ifconfig lo0 alias $address up; done'
           ./swarm up --detach -f examples/hivemind-cluster.yaml
           ./swarm task submit --wait --input README.md -- head -n 1 README.md
+          echo marker >~/marker
+          ./swarm task submit --wait --retries 0 --sandbox --input examples/shop - <<END
+          ! cat $HOME/marker && mktemp && mktemp -d -t name && python3 -c 'import multiprocessing; multiprocessing.Manager()'
+          END
           ./swarm down
 
   # Each architecture is built on its own machine, so that its images get a class cache.

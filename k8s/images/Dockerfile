@@ -11,7 +11,7 @@ FROM ${BASE} AS system
 # hadolint ignore=DL3008
 RUN apt-get update \
   && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
-    busybox-static ca-certificates curl git jq procps python3 python3-pip redis-server zip \
+    busybox-static ca-certificates curl git jq procps python3 python3-pip python3-venv redis-server zip \
   && rm -rf /var/lib/apt/lists/* /var/cache/apt/archives/*.deb \
   && PIP_BREAK_SYSTEM_PACKAGES=1 pip install --no-cache-dir uv==0.9.9
 COPY --from=java /opt/java/openjdk /opt/java/openjdk

@@ -3,7 +3,6 @@ package io.claudeflow.swarm.agent.executor;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +33,4 @@ public interface StepInputs {
         return false;
     }
 
-    /** The folders beside its own that a sandboxed command may use. */
-    default List<Path> sharedFolders() {
-        return List.of();
-    }
 }

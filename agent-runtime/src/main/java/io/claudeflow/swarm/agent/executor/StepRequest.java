@@ -2,7 +2,6 @@ package io.claudeflow.swarm.agent.executor;
 
 import io.claudeflow.swarm.agent.script.ScriptApiAccess;
 import io.claudeflow.swarm.kit.text.SecretMask;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -64,10 +63,4 @@ public record StepRequest(String task, String namespace, String taskUid, int att
                 traceparent, scriptApi, inputs, llm, secrets, fields);
     }
 
-    /** A copy for one shell command of a conversation. */
-    public StepRequest command(String command, Duration timeout, StepInputs given) {
-        return new StepRequest(task, namespace, taskUid, attempt, agent, command, parameters, environment,
-                new Limits(timeout, limits.activity(), limits.grace()), lastPercent, traceparent, scriptApi, given, llm,
-                mask, fields);
-    }
 }

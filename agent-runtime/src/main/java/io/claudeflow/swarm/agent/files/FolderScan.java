@@ -8,17 +8,28 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.eclipse.jgit.ignore.FastIgnoreRule;
 import org.eclipse.jgit.ignore.IgnoreNode;
+import org.jspecify.annotations.Nullable;
 
 /** Lists the files and links of a folder by the rules in its {@code .gitignore} and {@code .swarmignore} files. {@code .git} is always left out. */
 public final class FolderScan {
@@ -28,9 +39,14 @@ public final class FolderScan {
     private static final Rules USUAL = new Rules("", Ignored.BY_GIT, new IgnoreNode(
             Stream.of("__pycache__/", "node_modules/", ".venv/", ".DS_Store").map(FastIgnoreRule::new).toList()));
 
+    /** A folder that has changed this recently may change again without getting another time. */
+    private static final Duration CLOCK_TICK = Duration.ofMillis(20);
+
     private final Path root;
+    private final long settledBefore = TimeUnit.MILLISECONDS.toNanos(Instant.now().minus(CLOCK_TICK).toEpochMilli());
+    private final Map<String, Stamp> folders = new HashMap<>();
     private final Filter filter;
-    private final NavigableSet<String> files = new TreeSet<>();
+    private final Map<String, Stamp> stamps = new LinkedHashMap<>();
     private final NavigableSet<String> leftOut = new TreeSet<>();
     private final Set<String> emptyFolders = new TreeSet<>();
 
@@ -48,6 +64,41 @@ public final class FolderScan {
     /** Has the last word. The path of a folder ends with a slash. */
     public interface Filter {
         boolean includes(String path, Ignored ignored);
+
+        /** Whether a file is listed whatever the rules say, which saves the time for matching them. */
+        default boolean tracks(String file) {
+            return false;
+        }
+    }
+
+    /** The attributes of a file, of which one changes whenever it is written. */
+    public record Stamp(int mode, long size, long inode, long modified, long changed) {
+        private static final int TYPE = 0170000;
+
+        /** Null: a process in the background has just deleted the file. */
+        private static @Nullable Stamp of(Path file) throws IOException {
+            try {
+                var all = Files.readAttributes(file, "unix:mode,size,ino,lastModifiedTime,ctime",
+                        LinkOption.NOFOLLOW_LINKS);
+                return new Stamp((int) number(all, "mode"), number(all, "size"), number(all, "ino"),
+                        number(all, "lastModifiedTime"), number(all, "ctime"));
+            } catch (NoSuchFileException e) {
+                return null;
+            }
+        }
+
+        private static long number(Map<String, Object> attributes, String name) {
+            var value = Objects.requireNonNull(attributes.get(name));
+            return value instanceof FileTime time ? time.to(TimeUnit.NANOSECONDS) : ((Number) value).longValue();
+        }
+
+        private boolean isFolder() {
+            return (mode & TYPE) == 0040000;
+        }
+
+        private boolean isFileOrLink() {
+            return (mode & TYPE) == 0100000 || (mode & TYPE) == 0120000;
+        }
     }
 
     private record Rules(String prefix, Ignored kind, IgnoreNode patterns) {}
@@ -64,8 +115,22 @@ public final class FolderScan {
         for (int end = 0; end < start.length(); end = start.indexOf('/', end) + 1) {
             rules = scan.withRulesOf(start.substring(0, end), rules);
         }
+        Optional.ofNullable(Stamp.of(root.resolve(start))).ifPresent(stamp -> scan.folders.put(start, stamp));
         scan.visit(start, rules, Ignored.NO);
         return scan;
+    }
+
+    /** Matches the files that a .gitignore with these lines would ignore. */
+    public static Predicate<String> matcher(List<String> patterns) {
+        var rules = patterns.reversed()
+                .stream()
+                .map(pattern -> new FastIgnoreRule(pattern.replaceFirst("^\\./", "/")))
+                .toList();
+        return path -> rules.stream()
+                .filter(rule -> rule.isMatch(path, false))
+                .findFirst()
+                .map(FastIgnoreRule::getResult)
+                .orElse(false);
     }
 
     /** Whether a set of paths has that file, or a file in that folder. */
@@ -75,7 +140,27 @@ public final class FolderScan {
     }
 
     public NavigableSet<String> files() {
-        return files;
+        return new TreeSet<>(stamps.keySet());
+    }
+
+    /** Whether another scan would find the same. As git does with its index, it lists no folder, and uses all processors. */
+    boolean isCurrent() {
+        return folders.entrySet()
+                .stream()
+                .allMatch(folder -> folder.getValue().changed() < settledBefore && isCurrent(folder))
+                && List.copyOf(stamps.entrySet()).parallelStream().allMatch(this::isCurrent);
+    }
+
+    private boolean isCurrent(Map.Entry<String, Stamp> known) {
+        try {
+            return known.getValue().equals(Stamp.of(root.resolve(known.getKey())));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    Map<String, Stamp> stamps() {
+        return stamps;
     }
 
     public NavigableSet<String> leftOut() {
@@ -91,29 +176,42 @@ public final class FolderScan {
         try (var children = Files.newDirectoryStream(root.resolve(prefix))) {
             for (var child : children) {
                 var name = String.valueOf(child.getFileName());
-                var attributes = Files.readAttributes(child, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-                var path = prefix + name + (attributes.isDirectory() ? "/" : "");
-                var own = ignored(prefix + name, attributes.isDirectory(), rules);
-                var ignored = own == Ignored.BY_SWARM || own == Ignored.INCLUDED || above == Ignored.NO ? own : above;
-                if (name.equalsIgnoreCase(".git") || attributes.isOther() || !filter.includes(path, ignored)) {
-                    leftOut.add(path);
-                } else if (attributes.isDirectory()) {
-                    visit(path, rules, ignored);
-                    if (!covers(files, path)) {
-                        emptyFolders.add(prefix + name);
-                    }
-                } else {
-                    add(path);
+                var stamp = Stamp.of(child);
+                var path = prefix + name;
+                if (stamp != null && stamp.isFileOrLink() && filter.tracks(path)) {
+                    add(path, stamp);
+                } else if (stamp != null) {
+                    var own = ignored(path, stamp.isFolder(), rules);
+                    visit(prefix, name, stamp, rules,
+                            own == Ignored.BY_SWARM || own == Ignored.INCLUDED || above == Ignored.NO ? own : above);
                 }
             }
         }
     }
 
-    private void add(String path) throws IOException {
+    private void visit(String prefix, String name, Stamp stamp, List<Rules> rules, Ignored ignored) throws IOException {
+        var path = prefix + name + (stamp.isFolder() ? "/" : "");
+        if (name.equalsIgnoreCase(".git") || !stamp.isFolder() && !stamp.isFileOrLink()
+                || !filter.includes(path, ignored)) {
+            leftOut.add(path);
+        } else if (stamp.isFolder()) {
+            int before = stamps.size();
+            folders.put(path, stamp);
+            visit(path, rules, ignored);
+            if (stamps.size() == before) {
+                emptyFolders.add(prefix + name);
+            }
+        } else {
+            add(path, stamp);
+        }
+    }
+
+    private void add(String path, Stamp stamp) throws IOException {
         if (path.indexOf('\uFFFD') >= 0) {
             throw new IOException("the name of " + path + " is not UTF-8; rename it");
         }
-        if (files.add(path) && files.size() > ArtifactFiles.MOST_FILES) {
+        stamps.put(path, stamp);
+        if (stamps.size() > ArtifactFiles.MOST_FILES) {
             throw new IOException("there are more than " + ArtifactFiles.MOST_FILES + " files, such as " + path
                     + "; list what is not needed in a .swarmignore");
         }

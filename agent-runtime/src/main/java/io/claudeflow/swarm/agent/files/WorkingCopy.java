@@ -1,24 +1,33 @@
 package io.claudeflow.swarm.agent.files;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** A folder that began with known files, and finds what has changed since. It reads only the files whose attributes differ. */
 public final class WorkingCopy {
     private final Folder folder;
     private final NavigableMap<String, FileVersion> base;
-    private final NavigableMap<String, String> initial = new TreeMap<>();
+    private final Map<String, FolderScan.Stamp> initial = new HashMap<>();
+    /** The files with which the folder began. */
+    private final NavigableSet<String> given = new TreeSet<>();
+    /** The files and folders that were borrowed or set up, without a slash at their end. */
+    private final Set<String> installed = new TreeSet<>();
+    private @Nullable FolderScan lastScan;
+    private Set<Path> lastTracked = Set.of();
 
     /**
      * The state of the folder.
@@ -26,7 +35,7 @@ public final class WorkingCopy {
      * @param stamps by path; a file's stamp changes whenever it is written
      * @param ignored the paths that are not tracked
      */
-    public record State(NavigableMap<String, String> stamps, NavigableSet<String> ignored, Set<String> emptyFolders) {}
+    public record State(Map<String, FolderScan.Stamp> stamps, NavigableSet<String> ignored, Set<String> emptyFolders) {}
 
     /** Writes the files into the empty folder. They are dated back, so that even a write within the same tick of the clock changes their time. */
     public WorkingCopy(Folder folder, NavigableMap<String, FileVersion> base) throws IOException {
@@ -47,7 +56,42 @@ public final class WorkingCopy {
 
     /** Takes all that the folder has now as unchanged, including the artifacts of earlier steps. */
     public void begin(State now) {
+        initial.clear();
         initial.putAll(now.stamps());
+        given.addAll(initial.keySet());
+    }
+
+    /**
+     * Takes all that has happened since {@link #begin} as the work of an installer. The files and folders that it has added are never changes,
+     * unless a folder is empty.
+     */
+    public void keepOutOfChanges() throws IOException {
+        var scan = FolderScan.of(folder.root(), "", (path, _) -> FolderScan.covers(given, path));
+
+        for (var path : scan.leftOut()) {
+            try (var below = Files.walk(folder.root().resolve(path))) {
+                if (below.anyMatch(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))) {
+                    installed.add(withoutSlash(path));
+                }
+            } catch (UncheckedIOException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        }
+        begin(new State(scan.stamps(), scan.leftOut(), scan.emptyFolders()));
+        lastScan = null;
+    }
+
+    /** The same for one path that is known. */
+    public void keepOutOfChanges(String path) {
+        installed.add(path);
+    }
+
+    public Set<String> installed() {
+        return Collections.unmodifiableSet(installed);
+    }
+
+    private static String withoutSlash(String path) {
+        return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
     }
 
     /** A file with which the folder began is tracked even if a rule ignores it. */
@@ -57,24 +101,31 @@ public final class WorkingCopy {
 
     /** The same with further files that are tracked. */
     public State state(Set<Path> tracked) throws IOException {
-        var further = tracked.stream().map(Path::toString).collect(Collectors.toCollection(TreeSet::new));
-        var scan = FolderScan.of(folder.root(), "",
-                (path, ignored) -> !ignored.excludes() || FolderScan.covers(further, path)
-                        || FolderScan.covers(base.navigableKeySet(), path)
-                        || FolderScan.covers(initial.navigableKeySet(), path));
-        var stamps = new TreeMap<String, String>();
-        for (var path : scan.files()) {
-            stamps.put(path, stamp(folder.root().resolve(path)));
+        if (lastScan == null || !tracked.equals(lastTracked) || !lastScan.isCurrent()) {
+            lastScan = scan(tracked);
+            lastTracked = tracked;
         }
-        return new State(stamps, scan.leftOut(), scan.emptyFolders());
+        var ignored = new TreeSet<>(lastScan.leftOut());
+        ignored.removeIf(path -> installed.contains(withoutSlash(path)));
+        return new State(lastScan.stamps(), ignored, lastScan.emptyFolders());
     }
 
-    private static String stamp(Path file) throws IOException {
-        return Files.readAttributes(file, "unix:size,mode,ino,lastModifiedTime,ctime", LinkOption.NOFOLLOW_LINKS)
-                .values()
-                .stream()
-                .map(value -> String.valueOf(value instanceof FileTime time ? time.to(TimeUnit.NANOSECONDS) : value))
-                .collect(Collectors.joining(" "));
+    private FolderScan scan(Set<Path> tracked) throws IOException {
+        var further = tracked.stream().map(Path::toString).collect(Collectors.toCollection(TreeSet::new));
+        return FolderScan.of(folder.root(), "", new FolderScan.Filter() {
+            @Override
+            public boolean includes(String path, FolderScan.Ignored ignored) {
+                return !ignored.excludes() && !installed.contains(withoutSlash(path))
+                        || FolderScan.covers(further, path) || FolderScan.covers(base.navigableKeySet(), path)
+                        || FolderScan.covers(given, path);
+            }
+
+            @Override
+            public boolean tracks(String file) {
+                return initial.containsKey(file) || base.containsKey(file);
+            }
+        });
+
     }
 
     /** Their new versions are read from the folder. The old version of a deleted artifact is empty. */
@@ -83,7 +134,7 @@ public final class WorkingCopy {
         for (var file : state.stamps().entrySet()) {
             if (!file.getValue().equals(initial.get(file.getKey()))) {
                 changes.put(file.getKey(), base.get(file.getKey()),
-                        FileVersion.of(folder.root().resolve(file.getKey())));
+                        new ConfinedFile(folder, file.getKey()).version());
             }
         }
         for (var path : initial.keySet()) {
@@ -96,6 +147,8 @@ public final class WorkingCopy {
 
     /** The changes against the base alone, without these files unless the base has them. */
     public Changes changesWithout(Set<Path> artifacts) throws IOException {
+        // The result does not rely on the times of folders, which some file systems keep only roughly.
+        lastScan = null;
         var changes = changes(state());
         changes.before().keySet().retainAll(base.keySet());
         changes.after().keySet().removeIf(path -> !base.containsKey(path) && artifacts.contains(Path.of(path)));

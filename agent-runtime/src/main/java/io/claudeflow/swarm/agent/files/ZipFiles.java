@@ -3,12 +3,16 @@ package io.claudeflow.swarm.agent.files;
 import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,15 +31,21 @@ public final class ZipFiles {
     private static final long MAX_UNPACKED_BYTES = 8L << 30;
     private static final LocalDateTime TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
+    /** An upload has an empty folder of this name if its files are from a git repository. */
+    public static final String REPOSITORY = ".git/";
+
     private ZipFiles() {}
 
-    /** Closes the stream. */
+    /** @param emptyFolders each ends with a slash */
+    public record Index(NavigableMap<String, FileVersion> files, List<String> emptyFolders) {}
+
+    /** Closes the stream. A name that ends with a slash is an empty folder. */
     public static void write(SortedMap<String, FileVersion> files, OutputStream target) throws IOException {
         try (var zip = new ZipArchiveOutputStream(new BufferedOutputStream(target))) {
             zip.setLevel(Deflater.BEST_SPEED);
             for (var file : files.entrySet()) {
                 var entry = new ZipArchiveEntry(file.getKey());
-                entry.setUnixMode(file.getValue().mode().bits());
+                entry.setUnixMode(entry.isDirectory() ? 040755 : file.getValue().mode().bits());
                 entry.setSize(file.getValue().size());
                 entry.setTime(TIME.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli());
                 zip.putArchiveEntry(entry);
@@ -47,21 +57,30 @@ public final class ZipFiles {
 
     /** Reads its index. The content is read from the archive when it is needed, so that has to stay. */
     public static NavigableMap<String, FileVersion> read(Path archive) throws IOException {
+        return index(archive).files();
+    }
+
+    /** The same with its empty folders. */
+    public static Index index(Path archive) throws IOException {
+        var folders = new ArrayList<String>();
         var files = new TreeMap<String, FileVersion>();
         long bytes = 0;
         try (var zip = ZipFile.builder().setPath(archive).get()) {
             for (var entry : Collections.list(zip.getEntries())) {
                 bytes += entry.getSize();
-                if (bytes > MAX_UNPACKED_BYTES || files.size() > 2 * ArtifactFiles.MOST_FILES) {
+                if (bytes > MAX_UNPACKED_BYTES || files.size() + folders.size() > 2 * ArtifactFiles.MOST_FILES) {
                     throw new IOException("the archive has too many files, or more than 8 GiB when it is unpacked");
                 }
-                if (!entry.isDirectory()) {
+                if (entry.isDirectory()) {
+                    folders.add(entry.getName());
+                } else {
                     Folder.check(entry.getName());
                     files.put(entry.getName(), version(archive, entry));
                 }
             }
         }
-        return files;
+        folders.removeIf(folder -> FolderScan.covers(files.navigableKeySet(), folder));
+        return new Index(Collections.unmodifiableNavigableMap(files), folders);
     }
 
     private static FileVersion version(Path archive, ZipArchiveEntry entry) throws IOException {
@@ -72,13 +91,7 @@ public final class ZipFiles {
         long offset = entry.getDataOffset();
         long length = entry.getCompressedSize();
         return new FileVersion(FileVersion.Mode.of(entry.getUnixMode()), entry.getSize(), () -> {
-            var channel = FileChannel.open(archive);
-            var raw = new BoundedSeekableByteChannelInputStream(offset, length, channel) {
-                @Override
-                public void close() throws IOException {
-                    channel.close();
-                }
-            };
+            var raw = range(FileChannel.open(archive), offset, length);
             return stored ? raw : new InflaterInputStream(raw, new Inflater(true), 8 << 10) {
                 @Override
                 public void close() throws IOException {
@@ -87,5 +100,15 @@ public final class ZipFiles {
                 }
             };
         });
+    }
+
+    /** Closing the stream closes the channel. */
+    static InputStream range(SeekableByteChannel channel, long offset, long length) {
+        return new BoundedSeekableByteChannelInputStream(offset, length, channel) {
+            @Override
+            public void close() throws IOException {
+                channel.close();
+            }
+        };
     }
 }

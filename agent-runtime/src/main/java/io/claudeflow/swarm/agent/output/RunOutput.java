@@ -58,8 +58,8 @@ public final class RunOutput {
         files.limit(OutputLimits.MAX_ELEMENTS).forEach(file -> output.addFiles(mask.on(file.toString())));
     }
 
-    public synchronized void patch(String head, long bytes) {
-        output.setPatch(mask.on(head)).setPatchSize(bytes);
+    public synchronized void patch(String head, long bytes, String changedTest) {
+        output.setChangedTest(mask.on(changedTest)).setPatch(mask.on(head)).setPatchSize(bytes);
     }
 
     public synchronized void logTail(String lines) {

@@ -117,8 +117,9 @@ final class RunningStep implements ScriptCalls {
                 .of(assign.getInputsList());
         this.variables = new ReferencedVariables(context, step, out);
         var files = assign.hasLlm() || assign.getArtifactsCount() > 0 || !assign.getWorkspace().isEmpty()
-                ? files(context, key)
-                : null;
+                || !assign.getAgentFields().isEmpty()
+                        ? files(context, key)
+                        : null;
         var request = Frames.request(assign, agent, trace, activity, scriptApi, new StepInputs() {
             @Override
             public Optional<CheckpointData> prepare() throws IOException {

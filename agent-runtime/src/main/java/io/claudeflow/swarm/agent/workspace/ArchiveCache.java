@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +33,7 @@ public final class ArchiveCache {
         private final Path file;
         private volatile @Nullable NavigableMap<String, FileVersion> files;
         private volatile long bytes;
+        private volatile List<String> emptyFolders = List.of();
         private int users;
 
         Cached(Path file) {
@@ -46,7 +46,9 @@ public final class ArchiveCache {
                 Files.deleteIfExists(file);
                 source.fetch(file);
                 bytes = Files.size(file);
-                known = Collections.unmodifiableNavigableMap(ZipFiles.read(file));
+                var index = ZipFiles.index(file);
+                emptyFolders = index.emptyFolders();
+                known = index.files();
                 files = known;
             }
             return known;
@@ -69,6 +71,11 @@ public final class ArchiveCache {
         NavigableMap<String, FileVersion> read(String key, Source source) throws IOException {
             held.add(acquire(key));
             return held.getLast().read(source);
+        }
+
+        /** Those of the archive that was read last. */
+        List<String> emptyFolders() {
+            return held.getLast().emptyFolders;
         }
 
         @Override

@@ -12,6 +12,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,8 @@ public final class InputSources implements AutoCloseable {
     private final String taskUid;
     private final Supplier<Map<String, String>> referenced;
     private final RunOutput output;
+    private final List<String> emptyFolders = new ArrayList<>();
+    private boolean fromRepository;
 
     /** What all runs of an agent share. */
     public record Shared(ArchiveCache cache, GitSource git) {}
@@ -51,6 +54,11 @@ public final class InputSources implements AutoCloseable {
         for (int index = 0; index < inputs.size(); index++) {
             var files = read(inputs.get(index), index);
             var prefix = inputs.get(index).prefix();
+            fromRepository |= inputs.get(index).gitUrl() != null || cache.emptyFolders().contains(ZipFiles.REPOSITORY);
+            cache.emptyFolders()
+                    .stream()
+                    .filter(folder -> !folder.contains(ZipFiles.REPOSITORY))
+                    .forEach(folder -> emptyFolders.add(prefix + folder.substring(0, folder.length() - 1)));
             if (inputs.size() == 1 && prefix.isEmpty()) {
                 return files;
             }
@@ -62,6 +70,16 @@ public final class InputSources implements AutoCloseable {
             }
         }
         return all;
+    }
+
+    /** Those of the inputs that were read. */
+    List<String> emptyFolders() {
+        return emptyFolders;
+    }
+
+    /** Whether one of the inputs that were read is from a git repository. */
+    boolean fromRepository() {
+        return fromRepository;
     }
 
     private NavigableMap<String, FileVersion> read(Workspace.Input input, int index) throws IOException {

@@ -2,9 +2,11 @@ package io.claudeflow.swarm.agent.workspace;
 
 import io.claudeflow.swarm.agent.artifact.ArchiveClient;
 import io.claudeflow.swarm.agent.artifact.RunArtifacts;
+import io.claudeflow.swarm.agent.files.ChangedTests;
 import io.claudeflow.swarm.agent.files.Changes;
 import io.claudeflow.swarm.agent.files.FileVersion;
 import io.claudeflow.swarm.agent.files.Folder;
+import io.claudeflow.swarm.agent.files.FolderScan;
 import io.claudeflow.swarm.agent.files.PatchHead;
 import io.claudeflow.swarm.agent.files.PatchWriter;
 import io.claudeflow.swarm.agent.files.SavedFolder;
@@ -21,13 +23,16 @@ import io.claudeflow.swarm.mesh.hivemind.Workspace;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -42,6 +47,9 @@ public final class RunFiles implements AutoCloseable {
     /** Packing more after each command would slow a conversation down too much. */
     private static final long MAX_CHECKPOINT_BYTES = 128 << 20;
     private static final int ZIP_ENTRY_BYTES = 128;
+    /** No programming language or format of data accepts this text. */
+    private static final FileVersion INVALID = FileVersion.of(
+            ")]} This file was made invalid to see whether the check notices. \"'<\n".getBytes(StandardCharsets.UTF_8));
     private static final String ADVICE = "; write temporary files to $TMPDIR, or list them in a .swarmignore";
 
     private final StepKey key;
@@ -55,6 +63,7 @@ public final class RunFiles implements AutoCloseable {
     private final RunOutput output;
     private final Changes earlier = new Changes();
     private final List<String> conflicts = new ArrayList<>();
+    private NavigableMap<String, FileVersion> inputs = Collections.emptyNavigableMap();
     private @Nullable NavigableMap<String, FileVersion> base;
 
     public RunFiles(StepKey key, Assign assign, ArchiveClient memory, InputSources sources, RunOutput output) {
@@ -94,9 +103,15 @@ public final class RunFiles implements AutoCloseable {
     /** The inputs with the changes of earlier steps. Nothing is unpacked for this. */
     public NavigableMap<String, FileVersion> base() throws IOException {
         if (base == null) {
-            var files = sources.read(workspace.inputs());
+            inputs = sources.read(workspace.inputs());
+            var files = inputs;
             for (var archive : earlierChanges()) {
                 conflicts.addAll(earlier.add(Changes.of(sources.stored(archive))));
+            }
+            if (key.path().equals(StepKey.BASELINE)) {
+                conflicts.addAll(earlier.add(Changes.of(continued())));
+            } else if (key.path().startsWith(StepKey.INVALID)) {
+                invalidate();
             }
             if (!conflicts.isEmpty()) {
                 output.warn(conflict() + ", and it got only the last version");
@@ -111,11 +126,37 @@ public final class RunFiles implements AutoCloseable {
         return base;
     }
 
+    /** An invalid test would fail the check whether or not the other files are tested. */
+    private void invalidate() {
+        boolean onlyTests = earlier.paths().stream().allMatch(ChangedTests::isTest);
+        earlier.after().replaceAll((path, file) -> onlyTests || !ChangedTests.isTest(path) ? INVALID : file);
+    }
+
+    /** The path of its step. */
+    public String step() {
+        return key.path();
+    }
+
+    /** The inputs without any changes, if they are from a git repository. Call it after {@link #base}. */
+    public Optional<Map<String, FileVersion>> commit() {
+        return sources.fromRepository() ? Optional.of(inputs) : Optional.empty();
+    }
+
+    /** The files that earlier steps have changed, or for a check its candidate. Call it after {@link #base}. */
+    public NavigableSet<String> changedEarlier() {
+        return earlier.paths();
+    }
+
+    /** Whether the folder begins without anything that another step has produced. Call it after {@link #base}. */
+    public boolean unchanged() {
+        return earlier.isEmpty() && (earlierSubtasks.isEmpty() || !hasArtifacts());
+    }
+
     private List<StoredArchive> earlierChanges() throws IOException {
         if (!workspace.hasFiles() || earlierSubtasks.isEmpty() && !isCheck()) {
             return List.of();
         }
-        var candidate = StoredArchive.step(key.path().replace(StepKey.CHECK, StepKey.CANDIDATE));
+        var candidate = StoredArchive.step(isCheck() ? StepKey.checkedBy(key.path()) : key.path());
         return memory.list(key.taskUid(), "changes=true&of=" + String.join(",", earlierSubtasks))
                 .stream()
                 .filter(archive -> !isCheck() || archive.producer().equals(candidate))
@@ -126,7 +167,7 @@ public final class RunFiles implements AutoCloseable {
         return "steps that ran side by side have each changed " + conflicts.getFirst();
     }
 
-    private boolean isCheck() {
+    public boolean isCheck() {
         return key.path().startsWith(StepKey.CHECK);
     }
 
@@ -139,6 +180,11 @@ public final class RunFiles implements AutoCloseable {
     /** Fills an empty folder, which is given as a real path. */
     public WorkingCopy checkOut(Path work) throws IOException {
         var copy = new WorkingCopy(new Folder(work), base());
+        for (var empty : sources.emptyFolders()) {
+            if (earlier.after().keySet().stream().noneMatch(file -> (empty + "/").startsWith(file + "/"))) {
+                Files.createDirectories(copy.folder().resolve(empty));
+            }
+        }
         artifacts.fetch(work);
         if (conversation || workspace.hasFiles()) {
             copy.begin(state(copy));
@@ -157,14 +203,29 @@ public final class RunFiles implements AutoCloseable {
     }
 
     /** Stores what a step has produced. Without inputs, only a task's own conversation has changes, and it does not depend on them. */
-    public void store(WorkingCopy copy) throws IOException {
+    public void store(WorkingCopy copy, @Nullable List<String> protect) throws IOException {
         artifacts.store(copy.folder().root());
+        for (var pattern : Objects.requireNonNullElse(protect, List.<String>of())) {
+            if (!pattern.startsWith("!") && inputs.keySet().stream().noneMatch(FolderScan.matcher(List.of(pattern)))) {
+                output.warn("protect: " + pattern + " matches none of the inputs");
+            }
+        }
         boolean required = workspace.hasFiles() && !isCheck() && !key.path().equals(StepKey.EXIT);
         try {
             if (required
                     || conversation && memory.available() && key.path().isEmpty() && owner().equals(key.taskUid())) {
-                storeChanges(copy.changesWithout(artifacts.find(copy.folder().root())));
+                var changes = copy.changesWithout(artifacts.find(copy.folder().root()));
+                var forbidden = changes.paths()
+                        .stream()
+                        .filter(FolderScan.matcher(Objects.requireNonNullElse(protect, List.of())))
+                        .findFirst();
+                if (forbidden.isPresent()) {
+                    throw new ProtectedFileException(forbidden.get());
+                }
+                storeChanges(changes);
             }
+        } catch (ProtectedFileException e) {
+            throw e;
         } catch (IOException e) {
             if (required) {
                 throw new IOException(e.getMessage() + ADVICE, e);
@@ -188,7 +249,7 @@ public final class RunFiles implements AutoCloseable {
         output.stored(DataPiece.Kind.CHANGES, Objects.requireNonNull(stored.digest()), stored.bytes());
         if (key.path().startsWith(StepKey.CANDIDATE) && !changes.sameAs(Changes.of(continued()))) {
             var patch = PatchHead.of(changes, OutputLimits.MAX_PATCH_CHARS);
-            output.patch(patch.text(), patch.bytes());
+            output.patch(patch.text(), patch.bytes(), ChangedTests.first(changes).orElse(""));
         }
     }
 

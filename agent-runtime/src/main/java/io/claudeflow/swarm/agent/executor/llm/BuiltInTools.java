@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.agent.executor.LlmStep;
+import io.claudeflow.swarm.agent.executor.shell.ModelShell;
 import io.claudeflow.swarm.agent.llm.NoAnswerException;
 import io.claudeflow.swarm.agent.llm.Tool;
 import io.claudeflow.swarm.agent.script.Submission;
@@ -56,7 +57,7 @@ final class BuiltInTools {
         return switch (group) {
             case SHELL -> List.of(
                     tool(SHELL,
-                            "Runs a bash command, and returns its output. Files in the working directory stay for later commands.",
+                            ModelShell.DESCRIPTION,
                             false,
                             texts("command"), arguments -> shell.apply(arguments.path("command").asText())));
             case LlmSettings.AGENTS ->

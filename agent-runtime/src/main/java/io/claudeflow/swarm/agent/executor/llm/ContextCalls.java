@@ -28,6 +28,11 @@ final class ContextCalls {
         current.cancel(false);
     }
 
+    /** Runs the action at once if the run is stopped already. */
+    void onStop(Runnable action) {
+        var _ = stopped.thenRun(action);
+    }
+
     /** The outcome of the first {@link #stop}, if there was one. */
     Optional<StepOutcome> stopped() {
         return Optional.ofNullable(stopped.getNow(null));

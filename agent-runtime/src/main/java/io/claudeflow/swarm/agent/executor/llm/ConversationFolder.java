@@ -1,8 +1,7 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
 import io.claudeflow.swarm.agent.executor.StepRequest;
-import io.claudeflow.swarm.agent.executor.shell.SharedFolder;
-import io.claudeflow.swarm.agent.executor.shell.ShellConfig;
+import io.claudeflow.swarm.agent.executor.shell.ModelShell;
 import io.claudeflow.swarm.agent.files.Changes;
 import io.claudeflow.swarm.agent.files.SavedFolder;
 import io.claudeflow.swarm.agent.files.WorkingCopy;
@@ -16,6 +15,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,13 +27,13 @@ final class ConversationFolder implements Closeable {
     private static final int NAMED_PATHS = 10;
     private static final int MAX_EMPTY_FOLDERS = 50;
 
-    private final ShellConfig config;
+    private final Opener opener;
     private final StepRequest request;
     private final RunFiles files;
     private final Conversation conversation;
     private final RunOutput output;
     private final Changes restored;
-    private volatile @Nullable SharedFolder shared;
+    private volatile @Nullable ModelShell shell;
     private @Nullable WorkingCopy copy;
     private WorkingCopy.@Nullable State saved;
     /** The checkpoint refers to it until the entry after a call is stored. */
@@ -41,10 +41,14 @@ final class ConversationFolder implements Closeable {
     /** What the model has to be told with the next output. */
     private String note = "";
 
+    interface Opener {
+        ModelShell open() throws IOException;
+    }
+
     /** Throws NoAnswerException if the files of the checkpoint are lost. */
-    ConversationFolder(ShellConfig config, StepRequest request, RunFiles files, Conversation conversation,
+    ConversationFolder(Opener opener, StepRequest request, RunFiles files, Conversation conversation,
             RunOutput output) throws IOException {
-        this.config = config;
+        this.opener = opener;
         this.request = request;
         this.files = files;
         this.conversation = conversation;
@@ -71,16 +75,45 @@ final class ConversationFolder implements Closeable {
         }
     }
 
-    SharedFolder shared() throws IOException {
+    private ModelShell shell() throws IOException {
         var _ = copy();
-        return Objects.requireNonNull(shared);
+        return Objects.requireNonNull(shell);
+    }
+
+    Path work() throws IOException {
+        return shell().work();
+    }
+
+    /** Call it before the model is asked, so that a set-up that fails costs no tokens. */
+    void prepareShell() throws IOException {
+        var _ = copy(true);
+    }
+
+    Tool.Output run(String command) {
+        return use(() -> {
+            var result = shell().run(command);
+            return new Tool.Output(result.text(), result.failed());
+        });
+    }
+
+    /** Any thread. */
+    void kill(String reason) {
+        Optional.ofNullable(shell).ifPresent(running -> running.kill(reason));
     }
 
     WorkingCopy copy() throws IOException {
+        return copy(false);
+    }
+
+    /** The set-up runs before the model's changes are restored, as it did in the first attempt. */
+    private WorkingCopy copy(boolean forCommands) throws IOException {
         if (copy == null) {
-            var created = new SharedFolder(config, request);
-            shared = created;
+            var created = opener.open();
+            shell = created;
             copy = files.checkOut(created.work().toRealPath());
+            if (forCommands) {
+                created.prepare(copy);
+            }
             restored.applyTo(copy.folder());
             for (var empty : Optional.ofNullable(conversation.folder())
                     .map(SavedFolder::emptyFolders)
@@ -116,10 +149,10 @@ final class ConversationFolder implements Closeable {
         var last = conversation.folder();
         try {
             var state = files.state(folder);
-            state.ignored().addAll(shared().usedBesideWork());
+            state.ignored().addAll(shell().usedBesideWork());
             state.emptyFolders().stream().skip(MAX_EMPTY_FOLDERS).forEach(state.ignored()::add);
             if (!state.equals(saved)) {
-                saved = state;
+
                 discardReplaced();
                 var ignored = state.ignored().stream().limit(NAMED_PATHS).collect(Collectors.joining(", "));
                 conversation.folder(
@@ -127,12 +160,14 @@ final class ConversationFolder implements Closeable {
                                 state.emptyFolders().stream().limit(MAX_EMPTY_FOLDERS).toList(),
                                 ignored.isEmpty() ? "" : "ignored files such as " + ignored));
                 replaced = last;
+                saved = state;
             }
         } catch (IOException e) {
             if (!files.wanted()) {
                 // The step is being stopped, so this call must not count as done.
                 throw new UncheckedIOException(e);
             }
+            saved = null;
             output.say("the files would not survive a pause or a crash: " + e.getMessage());
             conversation.folder(new SavedFolder(last == null ? null : last.archive(),
                     last == null ? null : last.inline(), List.of(), SavedFolder.UNSAVED + e.getMessage()));
@@ -150,13 +185,14 @@ final class ConversationFolder implements Closeable {
     void store() throws IOException {
         discardReplaced();
         if (copy != null || !restored.isEmpty()) {
-            files.store(copy());
+            shell().endProcesses();
+            files.store(copy(), request.fields().protect());
         }
     }
 
     @Override
     public void close() throws IOException {
-        var created = shared;
+        var created = shell;
         if (created != null) {
             created.close();
         }

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.agent.files.FileVersion;
+import io.claudeflow.swarm.agent.files.ConfinedFile;
 import io.claudeflow.swarm.agent.llm.Tool;
 import io.claudeflow.swarm.kit.text.SecretMask;
 import java.io.IOException;
@@ -51,7 +51,7 @@ final class FileTools {
                 tool("edit_file", "Replaces the text old, which has to occur exactly once in the file, with new.",
                         BuiltInTools.texts("path", "old", "new"), this::edit),
                 tool("delete_file", "Deletes a file.", BuiltInTools.texts("path"), arguments -> {
-                    Files.delete(resolve(path(arguments)));
+                    file(path(arguments)).delete();
                     return "Deleted.";
                 }));
     }
@@ -94,7 +94,7 @@ final class FileTools {
     private String path(JsonNode arguments) throws IOException {
         return arguments.path("path")
                 .asText()
-                .replaceFirst("^" + Pattern.quote(folder.shared().work().toString()) + "(/|$)", "")
+                .replaceFirst("^" + Pattern.quote(folder.work().toString()) + "(/|$)", "")
                 .replaceFirst("^\\.(/|$)", "");
     }
 
@@ -102,13 +102,17 @@ final class FileTools {
         return folder.copy().folder().resolve(path);
     }
 
+    private ConfinedFile file(String path) throws IOException {
+        return new ConfinedFile(folder.copy().folder(), path);
+    }
+
     private String read(String path) throws IOException {
-        return FileVersion.of(resolve(path)).text(path, MAX_FILE_BYTES);
+        return file(path).version().text(path, MAX_FILE_BYTES);
     }
 
     private String list(JsonNode arguments) throws IOException {
         var path = path(arguments).replaceFirst("/$", "");
-        var listed = path.isEmpty() ? folder.shared().work() : resolve(path);
+        var listed = path.isEmpty() ? folder.work() : resolve(path);
         if (!Files.isDirectory(listed, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(path + " is not a folder");
         }
@@ -121,12 +125,13 @@ final class FileTools {
 
     private String search(JsonNode arguments) throws IOException {
         var wanted = arguments.path("text").asText().toLowerCase(Locale.ROOT);
-        return page(folder.copy().state().stamps().keySet().stream().flatMap(path -> matches(path, wanted)), arguments);
+        return page(folder.copy().state().stamps().keySet().stream().sorted().flatMap(path -> matches(path, wanted)),
+                arguments);
     }
 
     private Stream<String> matches(String path, String wanted) {
         try {
-            if (FileVersion.of(resolve(path)).size() > MAX_FILE_BYTES) {
+            if (file(path).version().size() > MAX_FILE_BYTES) {
                 return Stream.of(path + ": too long to be searched");
             }
             var lines = mask.on(read(path)).lines().toList();
@@ -152,11 +157,7 @@ final class FileTools {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(path + " is a folder or a symbolic link");
         }
-        folder.copy()
-                .folder()
-                .write(path,
-                        new FileVersion(Files.isExecutable(file) ? FileVersion.Mode.EXECUTABLE : FileVersion.Mode.PLAIN,
-                                content.length, FileVersion.of(content).content()));
+        file(path).write(content);
         return "Written.";
     }
 
@@ -164,7 +165,7 @@ final class FileTools {
     private String edit(JsonNode arguments) throws IOException {
         var path = path(arguments);
         var _ = read(path);
-        var text = new String(FileVersion.of(resolve(path)).bytes(), StandardCharsets.UTF_8);
+        var text = new String(file(path).version().bytes(), StandardCharsets.UTF_8);
         var given = arguments.path("old").asText();
         var newline = text.contains("\r\n") && text.contains(given.replaceAll("\r?\n", "\r\n")) ? "\r\n" : "\n";
         var old = given.replaceAll("\r?\n", newline);

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.executor.StepRun;
 import io.claudeflow.swarm.agent.executor.shell.ShellConfig;
+import io.claudeflow.swarm.agent.executor.shell.ShellExecutor;
 import io.claudeflow.swarm.agent.llm.Schemas;
 import io.claudeflow.swarm.agent.result.ResultStore;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
@@ -16,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the steps whose script is a prompt. */
 public final class LlmExecutor implements StepExecutor {
-    public static final String NO_MODEL = "this agent has no language model; give its SwarmCluster spec.agentTemplate.llm, or see the agent's condition LlmReady";
+    public static final String NO_MODEL = "this agent has no language model; connect one with swarm llm use PROVIDER/MODEL, give its SwarmCluster spec.agentTemplate.llm, or see the agent's condition LlmReady";
 
     private final @Nullable Parts parts;
 
     /** What all conversations of an agent share. The stores are null if the swarm has no shared memory. */
-    public record Parts(Vertx vertx, AgentModel model, Gateway gateway, Schemas schemas, StepExecutor shell,
+    public record Parts(Vertx vertx, AgentModel model, Gateway gateway, Schemas schemas, ShellExecutor shell,
             ShellConfig shellConfig,
             @Nullable ResultStore results, @Nullable SharedEntries entries) {}
 

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.executor.StepRun;
+import io.claudeflow.swarm.agent.executor.shell.ModelShell;
 import io.claudeflow.swarm.agent.files.Changes;
 import io.claudeflow.swarm.agent.llm.Assignment;
 import io.claudeflow.swarm.agent.llm.Conversation;
@@ -17,6 +18,7 @@ import io.claudeflow.swarm.agent.llm.NoAnswerException;
 import io.claudeflow.swarm.agent.llm.Tool;
 import io.claudeflow.swarm.agent.llm.Transcript;
 import io.claudeflow.swarm.agent.result.InlineResult;
+import io.claudeflow.swarm.agent.workspace.ProtectedFileException;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.config.Durations;
@@ -63,7 +65,7 @@ final class LlmRun implements StepRun {
     private final Transcript transcript = new Transcript();
     private final RunFiles files;
     private final List<ConversationFolder> folders = new CopyOnWriteArrayList<>();
-    private volatile @Nullable ShellTool shell;
+
     private volatile @Nullable String checkpoint;
     private int turn;
     /** Whether this attempt has added an entry. */
@@ -92,7 +94,14 @@ final class LlmRun implements StepRun {
         }
         Thread.ofVirtual().name("llm-" + request.task() + "-" + request.attempt()).start(() -> {
             var ended = run();
-            agent.run(() -> cleanUp().onComplete(_ -> outcome.complete(ended)));
+            closeFolders();
+            agent.run(() -> archive()
+                    .onFailure(
+                            cause -> listener
+                                    .output()
+                                    .warn("the conversation can be read only while the hive-mind keeps the task: "
+                                            + cause.getMessage()))
+                    .onComplete(_ -> outcome.complete(ended)));
         });
         return this;
     }
@@ -106,6 +115,8 @@ final class LlmRun implements StepRun {
                 case ConversationLoop.Paused(var pause) ->
                     new StepOutcome(StepOutcome.End.PAUSED, -1, "", false, duration(), "", pause, "");
             };
+        } catch (ProtectedFileException e) {
+            return ended(StepOutcome.End.NO_ANSWER, request.mask().on(String.valueOf(e.getMessage())));
         } catch (IOException | UncheckedIOException e) {
             var cause = e instanceof UncheckedIOException wrapped ? Objects.requireNonNull(wrapped.getCause()) : e;
             return agent.stopped()
@@ -139,7 +150,7 @@ final class LlmRun implements StepRun {
                 .map(data -> new String(data.bytes(), StandardCharsets.UTF_8))
                 .filter(json -> !json.isEmpty());
         var results = request.inputs().results();
-        shell = new ShellTool(agent, parts, request, listener, results);
+
         var work = PromptFiles.withTools(step.work(), files, request.environment().get(AgentVariables.ITEM));
         var prompt = new StepPrompt(parts, request, files, listener.output()).of(work, results);
         var store = new DurableStore(parts.vertx(), agent, step, parts.results(), listener.output()::say);
@@ -171,15 +182,15 @@ final class LlmRun implements StepRun {
     }
 
     private List<Tool> tools(LlmWork work, ConversationFolder folder) throws IOException {
-        var commands = Objects.requireNonNull(shell);
+
         var builtIn = new BuiltInTools(agent, step, parts.entries(),
-                command -> folder.use(() -> commands.run(command, folder.shared())),
+                folder::run,
                 new FileTools(folder, request.mask(), Assignment.maxOutput(parts.model().context())));
         var tools = new Toolbox(work, builtIn, this::exchange).tools(files.workspace().hasFiles(),
                 listener.output()::warn);
         for (var tool : tools) {
             if (tool.name().equals(BuiltInTools.SHELL)) {
-                commands.requireSandbox();
+                folder.prepareShell();
                 if (parts.shellConfig().local() && !tool.approve() && !request.inputs().sandboxed()
                         && files.workspace().sandbox() == null) {
                     listener.output()
@@ -187,7 +198,17 @@ final class LlmRun implements StepRun {
                 }
             }
         }
+        if (request.fields().setup() != null && files.step().isEmpty()
+                && !work.getToolsList().contains(BuiltInTools.SHELL) && request.inputs().results().isEmpty()) {
+            listener.output().warn("setup has not run, because the model has no shell; add --tool shell");
+        }
         return tools;
+    }
+
+    private ModelShell openShell() throws IOException {
+        var shell = parts.shell().open(request, listener);
+        agent.onStop(shell::stop);
+        return shell;
     }
 
     private ConversationLoop.End converse(Conversation conversation, LlmWork work, Entry.Prompt prompt)
@@ -203,7 +224,7 @@ final class LlmRun implements StepRun {
         conversation.entries().forEach(this::follow);
         var began = conversation.all(Entry.Prompt.class).findFirst().orElse(prompt).model();
         agent.run(() -> step.calls().gateway().began(began));
-        var folder = new ConversationFolder(parts.shellConfig(), request, files, conversation, listener.output());
+        var folder = new ConversationFolder(this::openShell, request, files, conversation, listener.output());
         folders.add(folder);
         var assignment = new Assignment(prompt, tools(work, folder), JsonValues.parse(work.getAnswer()).orElse(null),
                 work.getTurns(), parts.model().context(), work.getPauseEnd(), work.getRetried());
@@ -250,24 +271,17 @@ final class LlmRun implements StepRun {
         }
     }
 
-    /** Waits for a command that was stopped, removes the folder, and leaves the conversation where it can be read after the task's end. */
-    private Future<?> cleanUp() {
-        var commands = shell;
-        var removed = commands == null
-                ? Future.succeededFuture()
-                : commands.idle().compose(_ -> parts.vertx().executeBlocking(() -> {
-                    for (var folder : folders) {
-                        folder.close();
-                    }
-                    return true;
-                }, false));
-        return Future.join(
-                removed.onFailure(cause -> listener.output().say("after the conversation: " + cause.getMessage())),
-                archive().onFailure(cause -> listener.output()
-                        .warn("the conversation can be read only while the hive-mind keeps the task: "
-                                + cause.getMessage())));
+    private void closeFolders() {
+        for (var folder : folders) {
+            try {
+                folder.close();
+            } catch (IOException e) {
+                agent.run(() -> listener.output().say("after the conversation: " + e.getMessage()));
+            }
+        }
     }
 
+    /** Leaves the conversation where it can be read after the task's end. */
     private Future<?> archive() {
         var last = checkpoint;
         var key = step.calls().gateway().step();
@@ -304,6 +318,6 @@ final class LlmRun implements StepRun {
     @Override
     public void kill(String reason) {
         cancel(reason, Duration.ZERO);
-        Optional.ofNullable(shell).ifPresent(commands -> commands.kill(reason));
+        folders.forEach(folder -> folder.kill(reason));
     }
 }

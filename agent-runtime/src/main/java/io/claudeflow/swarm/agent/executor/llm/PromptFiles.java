@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
+import io.claudeflow.swarm.agent.executor.AgentFields;
 import io.claudeflow.swarm.agent.files.FileVersion;
 import io.claudeflow.swarm.agent.llm.NoAnswerException;
 import io.claudeflow.swarm.agent.output.RunOutput;
@@ -50,7 +51,8 @@ final class PromptFiles {
     }
 
     /** The lines for the system prompt: what the folder has, what it should get, and the project's instructions. */
-    static List<String> instructions(LlmWork work, RunFiles files, RunOutput output) throws IOException {
+    static List<String> instructions(LlmWork work, AgentFields fields, RunFiles files, RunOutput output)
+            throws IOException {
         var lines = new ArrayList<String>();
 
         var names = reachesFiles(work)
@@ -63,8 +65,17 @@ final class PromptFiles {
                         .toList()
                 : List.<String>of();
         if (!names.isEmpty()) {
-            lines.add("Your working directory has a copy of the user's files, without .git: " + JsonText.array(names)
+            lines.add("Your working directory has a copy of the user's files, without their history: "
+                    + JsonText.array(names)
                     + (names.size() > LISTED ? " and more." : "."));
+        }
+        if (fields.protect() != null && !fields.protect().isEmpty()) {
+            lines.add("Your work is rejected if it adds, changes or deletes files that match "
+                    + JsonText.array(fields.protect()) + ".");
+        }
+        if (fields.setup() != null && work.getToolsList().contains(BuiltInTools.SHELL)) {
+            lines.add(
+                    "A set-up has installed the dependencies. Changes in the files and folders that it has added are not kept.");
         }
         if (files.hasArtifacts()) {
             lines.add("Files at these paths are passed on between the steps of the task, and to the user: "

@@ -29,7 +29,9 @@ record StepPrompt(LlmExecutor.Parts parts, StepRequest request, RunFiles files, 
     Entry.Prompt of(LlmWork work, List<EarlierResult> results) throws IOException {
         var plain = Prompts.of(parts.model(), type(), request.script(), data(work, results),
                 JsonValues.parse(work.getAnswer()).orElse(null), work.getToolsCount() > 0);
-        var system = Stream.concat(Stream.of(plain.system()), PromptFiles.instructions(work, files, output).stream())
+        var system = Stream
+                .concat(Stream.of(plain.system()),
+                        PromptFiles.instructions(work, request.fields(), files, output).stream())
                 .collect(Collectors.joining("\n"));
         return storable(new Entry.Prompt(plain.api(), system, plain.text(), plain.model()));
     }
@@ -56,13 +58,15 @@ record StepPrompt(LlmExecutor.Parts parts, StepRequest request, RunFiles files, 
 
     private Map<String, String> data(LlmWork work, List<EarlierResult> results) throws IOException {
         var data = new LinkedHashMap<>(new TreeMap<>(request.parameters()));
+        results.forEach(result -> data.put("result of " + result.file(), result.value()));
+        // The item comes last, so that providers can cache what all items share.
         var item = request.environment().get(AgentVariables.ITEM);
         if (item != null) {
-            data.put("item", item);
+            data.put(PromptData.ITEM, item);
             PromptFiles.text(work, files, item)
                     .ifPresent(text -> data.put("content of the item", request.mask().on(text)));
         }
-        results.forEach(result -> data.put("result of " + result.file(), result.value()));
+
         return data;
     }
 }

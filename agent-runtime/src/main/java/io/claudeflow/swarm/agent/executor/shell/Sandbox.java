@@ -1,11 +1,15 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
+import io.claudeflow.swarm.agent.environment.FileTrees;
+import io.claudeflow.swarm.agent.files.Folder;
+import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Keeps commands from the user's files on a local swarm. On a cluster, the pod does that. Any thread; blocks. */
@@ -20,19 +24,27 @@ final class Sandbox {
     }
 
     /**
-     * The command line that runs the command in a sandbox. Fails if this machine cannot make one. The agent's token is not in it, so a step
-     * submits tasks only through its agent, and these get a sandbox too.
-     *
-     * @param variables those of the command
-     */
-    List<String> wrap(List<String> command, StepFolder folder, List<Path> shared, Map<String, String> variables)
+    * Plans the sandbox for all commands of a step, and adapts their variables. Call it before the first one runs. Fails if this machine cannot make a
+    * sandbox. The agent's token is not in it, so a step submits tasks only through its agent, and these get a sandbox too.
+    *
+    * @param hidden the user's projects, of which only the borrowed paths can be read
+    */
+    Isolation of(StepFolder folder, Map<String, String> variables, List<Path> hidden, List<Path> borrowed)
             throws IOException {
-        // The working directory is a mount of its own, so that it cannot be replaced by a link.
-        var writable = new ArrayList<>(List.of(folder.root(), folder.work()));
-        writable.addAll(shared);
+        // The inner folders are mounts of their own, so that they cannot be replaced by links.
+        var writable = new ArrayList<>(
+                List.of(folder.root(), folder.work(), Files.createDirectory(folder.sandboxTemporary())));
         config.volumes().paths().forEach(volume -> writable.add(config.volumes().real(volume.toString())));
-        var plan = SandboxPlan.of(config.privateFolders(), variables.getOrDefault("PATH", ""),
-                List.of(CaBundle.file(config.workspace())), writable);
+        var plan = SandboxPlan.of(Stream.concat(config.privateFolders().stream(), hidden.stream()).toList(),
+                variables.getOrDefault("PATH", ""),
+                Stream.concat(Stream.of(CaBundle.file(config.workspace())), borrowed.stream()).toList(), writable);
+        variables.keySet().removeAll(Set.of(AgentVariables.SHARED_WORKSPACE, AgentVariables.SCRIPT_TOKEN_FILE));
+        variables.putIfAbsent("CLAUDE_CODE_TMPDIR", folder.temporary().toString());
+        if (Files.isExecutable(SEATBELT)) {
+            var programs = Files.createDirectory(folder.root().resolve("bin"));
+            ScriptRuntime.writeCommand("mktemp", programs, config.path());
+            variables.put("PATH", programs + ":" + variables.get("PATH"));
+        }
         if (!tried) {
             var problem = IsolationProbe.failure(wrap(List.of("true"), plan, folder), config.path());
             if (problem.isPresent()) {
@@ -40,7 +52,7 @@ final class Sandbox {
             }
             tried = true;
         }
-        return wrap(command, plan, folder);
+        return (command, _, _) -> wrap(command, plan, folder);
     }
 
     private List<String> wrap(List<String> command, SandboxPlan plan, StepFolder folder) throws IOException {
@@ -48,8 +60,15 @@ final class Sandbox {
             return Stream.concat(Stream.of(SEATBELT.toString(), "-p", plan.seatbeltProfile()), command.stream())
                     .toList();
         }
+        var options = plan.bubblewrapOptions(config.volumes(), folder);
+        // Bubblewrap creates its mount points, and would follow a link that an earlier command has left in their place.
+        for (var option : options) {
+            if (option.startsWith("/tmp/")) {
+                FileTrees.remove(new Folder(folder.sandboxTemporary()).resolve(Path.of(option).getName(1).toString()));
+            }
+        }
         return new Bubblewrap(config.volumes(), program("bwrap"), program("bash"), program("env"), false)
-                .run(plan.bubblewrapOptions(config.volumes()), command, folder.work());
+                .run(options, command, folder.work());
     }
 
     private Path program(String name) throws IOException {

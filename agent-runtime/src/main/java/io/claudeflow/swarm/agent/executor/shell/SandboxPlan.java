@@ -46,6 +46,8 @@ record SandboxPlan(List<Path> system, List<Path> hidden, List<Path> readable, Li
                 .filter(Path::isAbsolute)
                 .map(Path::normalize)
                 .filter(visible.negate())
+                // The links in these folders may be from a model.
+                .filter(folder -> writable.stream().noneMatch(folder::startsWith))
                 .filter(Files::isDirectory)
                 .forEach(folder -> {
                     wanted.add(folder);
@@ -72,6 +74,10 @@ record SandboxPlan(List<Path> system, List<Path> hidden, List<Path> readable, Li
             found.add(file);
             found.addAll(installation(Objects.requireNonNull(file.getParent())));
         }
+        // pipx and uv link to a script, whose interpreter is beside it.
+        if (!found.isEmpty() && !program.endsWith("python") && Files.exists(file.resolveSibling("../pyvenv.cfg"))) {
+            found.addAll(targets(file.resolveSibling("python"), machine));
+        }
         return found;
     }
 
@@ -86,9 +92,12 @@ record SandboxPlan(List<Path> system, List<Path> hidden, List<Path> readable, Li
     }
 
     /** The options of bubblewrap. The command gets no capabilities, sees only its own processes, and keeps the network. */
-    List<String> bubblewrapOptions(Volumes volumes) {
+    List<String> bubblewrapOptions(Volumes volumes, StepFolder folder) {
         var options = new ArrayList<>(List.of("--unshare-pid", "--unshare-ipc", "--cap-drop", "ALL", "--proc", "/proc",
-                "--dev", "/dev", "--tmpfs", "/tmp"));
+                "--dev", "/dev", "--bind", folder.sandboxTemporary().toString(), "/tmp"));
+        if (!folder.shortRoot().equals(folder.root())) {
+            options.addAll(List.of("--symlink", folder.root().toString(), folder.shortRoot().toString()));
+        }
         system.forEach(path -> options.addAll(List.of("--ro-bind", path.toString(), path.toString())));
         hidden.stream()
                 .filter(path -> system.stream().anyMatch(path::startsWith))
@@ -115,7 +124,10 @@ record SandboxPlan(List<Path> system, List<Path> hidden, List<Path> readable, Li
                 (allow file-read-data (subpath "/dev")%s)
                 (allow file-read-data file-write* (subpath "/dev")%s)
                 """
-                .formatted(subpaths(hidden), subpaths(readable), subpaths(writable));
+                .formatted(subpaths(hidden), subpaths(readable), subpaths(writable))
+                + writable.stream()
+                        .map(path -> "(allow network-outbound (remote unix-socket" + subpaths(List.of(path)) + "))\n")
+                        .collect(Collectors.joining());
     }
 
     private static String subpaths(List<Path> paths) {

@@ -4,15 +4,22 @@ import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.result.InlineResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Collects a script's output: standard output becomes the result, and both streams are logged line by line. Called by two reader threads.
  */
 final class ScriptOutput {
     private static final int LAST_LINE = 1_024;
+    private static final int TAIL_CHARS = 4_000;
+    private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]");
+    private static final List<String> PORT_IN_USE = List.of("already in use", "EADDRINUSE", "AddrInUse",
+            "BindException");
 
     private final StepListener listener;
     private final BoundedResult result = new BoundedResult();
+    private final StringBuilder tail = new StringBuilder();
+    private boolean portInUse;
     private String lastErrorLine = "";
 
     ScriptOutput(StepListener listener) {
@@ -31,13 +38,13 @@ final class ScriptOutput {
                 keep(piece.bytes());
             }
         }
-        listener.lines(shown);
+        log(shown);
     }
 
     void standardError(List<LineSplitter.Piece> pieces) {
         var shown = pieces.stream().map(LineSplitter.Piece::text).toList();
         shown.stream().filter(line -> !line.isBlank()).forEach(this::keepErrorLine);
-        listener.lines(shown);
+        log(shown);
     }
 
     private synchronized void keep(byte[] bytes) {
@@ -55,5 +62,28 @@ final class ScriptOutput {
     /** The last non-blank line on standard error; empty when there is none. */
     synchronized String lastErrorLine() {
         return lastErrorLine;
+    }
+
+    private void log(List<String> lines) {
+        keepTail(lines);
+        listener.lines(lines);
+    }
+
+    private synchronized void keepTail(List<String> lines) {
+        lines.forEach(line -> tail.append(line).append('\n'));
+        portInUse |= PORT_IN_USE.stream().anyMatch(words -> tail.indexOf(words) >= 0);
+        if (tail.length() > TAIL_CHARS) {
+            tail.delete(0, tail.offsetByCodePoints(tail.length() - TAIL_CHARS, 1));
+        }
+    }
+
+    /** The end of both streams as plain text. */
+    synchronized String tail() {
+        return COLOUR.matcher(tail).replaceAll("").replaceAll("[\\p{Cc}&&[^\n\t]]", "").strip();
+    }
+
+    /** Whether a line has said that a port was taken. */
+    synchronized boolean portInUse() {
+        return portInUse;
     }
 }

@@ -26,27 +26,27 @@ record ScriptRuntime(Optional<Path> verbs, Isolation isolation, String outgoing,
         var folder = config.workspace().toAbsolutePath().resolve(FOLDER);
         var verbs = Files.createDirectories(folder.resolve("bin"));
         Files.createDirectories(folder.resolve("root"));
-        writeCommand(verbs, config.path());
+        writeCommand(COMMAND, verbs, config.path());
         var found = new IsolationProbe(config, folder).find();
         return new ScriptRuntime(Optional.of(verbs), found.isolation(), found.outgoing(),
                 Executables.find("bash", config.path()));
     }
 
     /** Replaces the file atomically, because scripts of the agent's previous process may still read it. */
-    private static void writeCommand(Path verbs, String path) throws IOException {
+    static void writeCommand(String name, Path verbs, String path) throws IOException {
         String text;
-        try (var resource = ScriptRuntime.class.getResourceAsStream(COMMAND)) {
+        try (var resource = ScriptRuntime.class.getResourceAsStream(name)) {
             if (resource == null) {
-                throw new IOException("the resource " + COMMAND + " is missing from the agent");
+                throw new IOException("the resource " + name + " is missing from the agent");
             }
             text = new String(resource.readAllBytes(), StandardCharsets.UTF_8);
         }
         var bash = Executables.find("bash", path).map(Path::toString).orElse("/usr/bin/env bash");
-        var fresh = verbs.resolve(COMMAND + "-" + UUID.randomUUID());
+        var fresh = verbs.resolve(name + "-" + UUID.randomUUID());
         Files.writeString(fresh, "#!" + bash + text.substring(text.indexOf('\n')));
         if (!fresh.toFile().setExecutable(true, false)) {
             throw new IOException(fresh + " cannot be made executable");
         }
-        Files.move(fresh, verbs.resolve(COMMAND), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(fresh, verbs.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     }
 }

@@ -37,4 +37,9 @@ public record ShellConfig(Path workspace, String path, String language, String a
     public boolean local() {
         return !privateFolders.isEmpty();
     }
+
+    /** The folder that the agents on this machine share: the data directory of a local swarm, or else one of this agent alone. */
+    Path machineFolder() {
+        return local() ? privateFolders.getLast() : workspace.toAbsolutePath().resolve(".swarm");
+    }
 }

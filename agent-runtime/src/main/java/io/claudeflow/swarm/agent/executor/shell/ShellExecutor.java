@@ -11,6 +11,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
@@ -56,7 +57,8 @@ public final class ShellExecutor implements StepExecutor {
     public StepRun start(StepRequest request, StepListener listener) {
         var context = vertx.getOrCreateContext();
         Promise<StepOutcome> outcome = Promise.promise();
-        var run = new ShellRun(config, scriptRuntime, sandbox, request, listener);
+        var commands = new StepCommands(request, listener);
+        var run = new ShellRun(new StepEnvironment.Shared(config, scriptRuntime, sandbox), request, commands);
         Thread.ofVirtual().name("step-" + request.task() + "-" + request.attempt()).start(() -> {
             var ended = run(context, run, request);
             try {
@@ -65,7 +67,12 @@ public final class ShellExecutor implements StepExecutor {
                 // The agent was killed and its event loop is closed, so the outcome is not needed.
             }
         });
-        return new Started(run, outcome.future());
+        return new Started(commands, outcome.future());
+    }
+
+    /** Creates the folder of one attempt of a conversation. Blocks. */
+    public ModelShell open(StepRequest request, StepListener listener) throws IOException {
+        return new ModelShell(new StepEnvironment.Shared(config, scriptRuntime, sandbox), request, listener);
     }
 
     private static StepOutcome run(Context context, ShellRun run, StepRequest request) {
@@ -78,15 +85,15 @@ public final class ShellExecutor implements StepExecutor {
         }
     }
 
-    private record Started(ShellRun run, Future<StepOutcome> outcome) implements StepRun {
+    private record Started(StepCommands commands, Future<StepOutcome> outcome) implements StepRun {
         @Override
         public void cancel(String reason, Duration grace) {
-            run.stop(new ShellRun.Stop(StepOutcome.End.CANCELLED, reason, grace));
+            commands.stop(new StepCommands.Stop(StepOutcome.End.CANCELLED, reason, grace));
         }
 
         @Override
         public void kill(String reason) {
-            run.kill(reason);
+            commands.kill(reason);
         }
     }
 }

@@ -5,29 +5,42 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * The folder of one run of a step, below the agent's workspace: the script, an empty working directory, a home directory, a folder for
  * temporary files, and the result file. Blocking.
  *
  * @param marker a UUID, unique per run
+ * @param shortRoot the root, or a link to it if its path is long or has a space
  */
-record StepFolder(Path root, String marker) {
+record StepFolder(Path root, String marker, Path shortRoot) {
+    /** Programs create sockets below $TMPDIR, and the path of a socket has at most 104 bytes. */
+    private static final Pattern SHORT = Pattern.compile("[!-~]{1,48}");
     private static final int NAME = 40;
 
     static StepFolder create(Path workspace, String task, int attempt, String script) throws IOException {
         var marker = UUID.randomUUID().toString();
         var name = task.replaceAll("[^A-Za-z0-9.-]", "_");
-        var folder = new StepFolder(workspace.toAbsolutePath()
+        var root = Files.createDirectories(workspace.toAbsolutePath()
                 .resolve(name.substring(0, Math.min(NAME, name.length())) + "-" + attempt + "-"
-                        + marker.substring(0, 8)),
-                marker);
-        Files.createDirectories(folder.root());
+                        + marker.substring(0, 8)));
+        var folder = new StepFolder(root, marker, shorten(root, marker));
         Files.createDirectory(folder.work());
         Files.createDirectory(folder.home());
         Files.createDirectory(folder.temporary());
         Files.writeString(folder.script(), script);
         return folder;
+    }
+
+    private static Path shorten(Path root, String marker) {
+        try {
+            return SHORT.matcher(root.toString()).matches()
+                    ? root
+                    : Files.createSymbolicLink(Path.of("/tmp", "swarm-" + marker.substring(0, 13)), root);
+        } catch (IOException readOnly) {
+            return root;
+        }
     }
 
     Path script() {
@@ -43,7 +56,12 @@ record StepFolder(Path root, String marker) {
     }
 
     Path temporary() {
-        return root.resolve("tmp");
+        return shortRoot.resolve("tmp");
+    }
+
+    /** What a sandbox shows as /tmp. */
+    Path sandboxTemporary() {
+        return root.resolve("sandbox-tmp");
     }
 
     Path result() {
@@ -67,6 +85,9 @@ record StepFolder(Path root, String marker) {
 
     /** Deletes the folder; throws for the first file that cannot be deleted. */
     void remove() throws IOException {
+        if (!shortRoot.equals(root)) {
+            Files.deleteIfExists(shortRoot);
+        }
         new Folder(root).remove();
     }
 }

@@ -60,17 +60,20 @@ final class StepProcesses {
      * Starts a step's main process, in a session of its own if the system allows that.
      *
      * @param path on which setsid is searched
+    * @param input whether the agent writes to its standard input
      */
-    static StepProcesses start(List<String> command, Map<String, String> variables, StepFolder folder, String path)
+    static StepProcesses start(List<String> command, Map<String, String> variables, StepFolder folder, String path,
+            boolean input)
             throws IOException {
-        var direct = SessionProcess.start(command, variables, folder.work());
+        var direct = input ? null : SessionProcess.start(command, variables, folder.work());
         if (direct != null) {
             return new StepProcesses(direct, true, folder.marker());
         }
         var setsid = NewSession.prefix(program -> Executables.find(program, path));
         var builder = new ProcessBuilder(Stream.concat(setsid.stream(), command.stream()).toList())
                 .directory(folder.work().toFile())
-                .redirectInput(new File("/dev/null"));
+                .redirectInput(
+                        input ? ProcessBuilder.Redirect.PIPE : ProcessBuilder.Redirect.from(new File("/dev/null")));
         builder.environment().clear();
         builder.environment().putAll(variables);
         return new StepProcesses(builder.start(), !setsid.isEmpty(), folder.marker());

@@ -1,0 +1,196 @@
+package io.claudeflow.swarm.agent.executor.shell;
+
+import io.claudeflow.swarm.agent.environment.FileTrees;
+import io.claudeflow.swarm.agent.environment.MachineLock;
+import io.claudeflow.swarm.agent.executor.StepListener;
+import io.claudeflow.swarm.agent.executor.StepOutcome;
+import io.claudeflow.swarm.agent.executor.StepRequest;
+import io.claudeflow.swarm.agent.files.WorkingCopy;
+import io.claudeflow.swarm.kit.text.TextDecoder;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The folder and the shell of one attempt of a conversation. One bash runs all commands, each in a subshell, so that they share one sandbox with
+ * its background processes. Blocks; {@link #stop} and {@link #kill} may be called on any thread.
+ */
+public final class ModelShell implements Closeable {
+    public static final String DESCRIPTION = "Runs a bash command of up to 10 minutes without input, and returns its output. Each command begins in the working directory,"
+            + " and its cd and variables do not last. Files there stay. Processes in the background, $HOME and temporary files (use $TMPDIR) stay until"
+            + " you wait for an approval or for other agents, or are interrupted.";
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration LAST_OUTPUT = Duration.ofSeconds(2);
+    /** The line after a command. It has no letters or digits that could be a masked secret, apart from the exit code. */
+    private final String endMark = ThreadLocalRandom.current()
+            .ints(24, 0x10, 0x18)
+            .mapToObj(Character::toString)
+            .collect(Collectors.joining());
+
+    private final StepRequest request;
+    private final StepFolder folder;
+    private final StepCommands commands;
+    private final StepEnvironment environment;
+    private final MachineLock presence;
+    private StepCommands.@Nullable Launch launch;
+    private @Nullable Session session;
+    /** It also gets what background processes print between two commands. */
+    private ScriptOutput output;
+    private volatile CompletableFuture<Result> current = new CompletableFuture<>();
+
+    public record Result(String text, boolean failed) {}
+
+    private record Session(StepProcesses processes, OutputReader out, OutputReader err,
+            CompletableFuture<Process> exit) {}
+
+    ModelShell(StepEnvironment.Shared shared, StepRequest request, StepListener listener) throws IOException {
+        this.request = request;
+        folder = StepFolder.create(shared.config().workspace(), request.task(), request.attempt(), "");
+        commands = new StepCommands(request, listener);
+        environment = new StepEnvironment(shared, request, folder, commands);
+        presence = environment.lock();
+        output = new ScriptOutput(commands.listener());
+    }
+
+    public Path work() {
+        return folder.work();
+    }
+
+    /** Call it once before the first command. Fails if the set-up does, or if this machine cannot make a sandbox that is needed. */
+    public void prepare(WorkingCopy copy) throws IOException {
+        try {
+            launch = environment.prepare(copy, false);
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+    }
+
+    /** Fails if the step is stopped meanwhile. */
+    public Result run(String command) throws IOException {
+        if (command.contains("\0")) {
+            return new Result("A command cannot contain a NUL character.", true);
+        }
+        try {
+            var running = session();
+            var result = new CompletableFuture<Result>();
+            current = result;
+            OutputReader.THREADS
+                    .execute(() -> send(running.processes().main().getOutputStream(), TextDecoder.plain(command)));
+            var why = commands.await(CompletableFuture.anyOf(result, running.exit()), TIMEOUT);
+            if (why == null && result.isDone()) {
+                return result.join();
+            }
+            running.processes().terminate(why == null ? Duration.ZERO : why.grace());
+            endProcesses();
+            if (commands.stopped() != null) {
+                throw new InterruptedIOException("the step was stopped");
+            }
+            finish("");
+            return new Result((result.join().text() + "\n" + (why == null ? "The shell was killed" : why.reason())
+                    + ". All background processes have ended.").strip(), true);
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+    }
+
+    private Session session() throws IOException {
+        if (session == null || session.exit().isDone()) {
+            endProcesses();
+            var prepared = Objects.requireNonNull(launch);
+            var _ = presence.acquire(MachineLock.Mode.PRESENT, () -> false);
+            var loop = "exec 2>&1; while IFS= read -rd '' swarm_command; do (eval \"$swarm_command\") </dev/null; printf '\\n%s%s\\n' '"
+                    + endMark + "' $?; done";
+            var started = commands.start(prepared, List.of(prepared.bash(), "-c", loop, "bash"), true);
+            var main = started.main();
+            session = new Session(started, OutputReader.start(main.getInputStream(), request.mask(), this::read),
+                    OutputReader.start(main.getErrorStream(), request.mask(), this::read), main.onExit());
+        }
+        return session;
+    }
+
+    private static void send(OutputStream shell, String command) {
+        try {
+            shell.write((command + "\0").getBytes(StandardCharsets.UTF_8));
+            shell.flush();
+        } catch (IOException ended) {
+            // The caller also waits for the end of the shell.
+        }
+    }
+
+    private synchronized void read(List<LineSplitter.Piece> pieces) {
+        int from = 0;
+        for (int at = 0; at < pieces.size(); at++) {
+            var line = pieces.get(at).text();
+            if (line.startsWith(endMark)) {
+                output.standardOutput(
+                        pieces.subList(from, at > from && pieces.get(at - 1).text().isEmpty() ? at - 1 : at));
+                finish(line.equals(endMark + request.mask().on("0"))
+                        ? ""
+                        : "exit code " + line.substring(endMark.length()));
+                from = at + 1;
+            }
+        }
+        if (from < pieces.size()) {
+            output.standardOutput(pieces.subList(from, pieces.size()));
+        }
+    }
+
+    private synchronized void finish(String failure) {
+        var text = output.result().value().stripTrailing();
+        output = new ScriptOutput(commands.listener());
+        current.complete(new Result(failure.isEmpty() ? text : (text + "\n" + failure).strip(), !failure.isEmpty()));
+    }
+
+    /** Those of $HOME and $TMPDIR that have files. */
+    public List<String> usedBesideWork() {
+        return Stream.of("$HOME", "$TMPDIR")
+                .filter(name -> !FileTrees.children(name.equals("$HOME") ? folder.home() : folder.temporary())
+                        .isEmpty())
+                .toList();
+    }
+
+    public void stop() {
+        commands.stop(
+                new StepCommands.Stop(StepOutcome.End.CANCELLED, "the step was stopped", request.limits().grace()));
+    }
+
+    public void kill(String reason) {
+        commands.kill(reason);
+    }
+
+    /** Afterwards nothing changes the folder. */
+    public void endProcesses() throws IOException {
+        var running = session;
+        session = null;
+        try (presence) {
+            if (running != null) {
+                var _ = running.processes().killAll();
+                var _ = running.out().await(LAST_OUTPUT) & running.err().await(LAST_OUTPUT);
+            }
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+    }
+
+    private static IOException interrupted(InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return new IOException("the agent was interrupted", cause);
+    }
+
+    @Override
+    public void close() throws IOException {
+        endProcesses();
+        folder.remove();
+    }
+}

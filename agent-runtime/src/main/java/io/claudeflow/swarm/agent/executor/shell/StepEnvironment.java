@@ -1,0 +1,246 @@
+package io.claudeflow.swarm.agent.executor.shell;
+
+import io.claudeflow.swarm.agent.environment.Borrowed;
+import io.claudeflow.swarm.agent.environment.BorrowedFiles;
+import io.claudeflow.swarm.agent.environment.DownloadCache;
+import io.claudeflow.swarm.agent.environment.FileTrees;
+import io.claudeflow.swarm.agent.environment.MachineLock;
+import io.claudeflow.swarm.agent.executor.StepRequest;
+import io.claudeflow.swarm.agent.files.TemporaryRepository;
+import io.claudeflow.swarm.agent.files.WorkingCopy;
+import io.claudeflow.swarm.agent.output.RunOutput;
+import io.claudeflow.swarm.agent.workspace.RunFiles;
+import io.claudeflow.swarm.kit.text.TextDecoder;
+import io.claudeflow.swarm.mesh.agent.AgentVariables;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prepares the folder of one attempt for its commands: cached downloads, borrowed dependencies, a git repository, variables, the sandbox, and
+ * the set-up. The set-up comes last, because the agent must not write to paths that sandboxed code has had a chance to replace by links.
+ */
+final class StepEnvironment {
+    private static final int SETUP_ERROR_LINES = 5;
+    private static final String RUN_SETUP = "set -e; swarm_save() { export -n PWD OLDPWD SHLVL; export -p >\"$0.exports\"; }; trap swarm_save EXIT; . \"$0\"; swarm_save";
+    /** This runs inside the sandbox, where a variable such as LD_PRELOAD can do no harm. */
+    private static final String LOAD_EXPORTS = "[ ! -e \"$0.exports\" ] || . \"$0.exports\"; exec \"$@\"";
+
+    private final Shared shared;
+    private final StepRequest request;
+    private final StepFolder folder;
+    private final StepCommands commands;
+    private final RunOutput output;
+    private final boolean sandboxed;
+    private final @Nullable RunFiles files;
+    private final @Nullable String setup;
+    private final Map<String, String> defaults = new HashMap<>();
+    private final List<Path> projects = new ArrayList<>();
+    private final List<Path> readable = new ArrayList<>();
+    private @Nullable BorrowedFiles borrowed;
+
+    /** What all steps of an agent share. */
+    record Shared(ShellConfig config, ScriptRuntime runtime, Sandbox sandbox) {
+        String bash() throws IOException {
+            return runtime.bash()
+                    .or(() -> Executables.find("bash", config.path()))
+                    .orElseThrow(() -> new IOException("bash was not found on the PATH (" + config.path()
+                            + "); install the package bash in the agent's image, or on this machine"))
+                    .toString();
+        }
+    }
+
+    StepEnvironment(Shared shared, StepRequest request, StepFolder folder, StepCommands commands) {
+        this.shared = shared;
+        this.request = request;
+        this.folder = folder;
+        this.commands = commands;
+        output = commands.listener().output();
+        sandboxed = shared.config().local() && request.inputs().sandboxed();
+        files = request.inputs().files();
+        setup = cleansUp() ? null : request.fields().setup();
+    }
+
+    /** onExit has to run also when the set-up is what has failed. */
+    private boolean cleansUp() {
+        return files != null && files.step().equals(StepKey.EXIT);
+    }
+
+    /** @param resumes whether the folder has a file with the last checkpoint's data */
+    StepCommands.Launch prepare(@Nullable WorkingCopy copy, boolean resumes) throws IOException, InterruptedException {
+        if (setup != null || request.fields().borrow() != null) {
+            cache().restore();
+            // Java does not take its home folder from $HOME.
+            var home = folder.shortRoot().resolve("home");
+            defaults.put("MAVEN_OPTS",
+                    (shared.config().inherited().getOrDefault("MAVEN_OPTS", "") + " -Duser.home=" + home).strip());
+            defaults.put("GRADLE_USER_HOME", home + "/.gradle");
+            borrow();
+        }
+        if (copy != null && borrowed != null && borrowed.hasWorkFiles()) {
+            copy.keepOutOfChanges();
+        }
+        if (copy != null) {
+            createRepository(copy);
+        }
+        var variables = variables(resumes);
+        var isolation = sandboxed
+                ? shared.sandbox().of(folder, variables, projects, readable)
+                : shared.runtime().isolation();
+        notes(LongVariables.move(variables, folder.variables()));
+        var launch = new StepCommands.Launch(folder, variables, isolation, sandboxed, shared.bash(),
+                shared.config().path());
+        var ready = setup == null ? launch : setUp(launch, setup);
+        if (copy != null && setup != null) {
+            copy.keepOutOfChanges();
+        }
+        return ready;
+    }
+
+    private void borrow() throws IOException {
+        var name = request.fields().borrow();
+        if (name == null) {
+            return;
+        }
+        var list = shared.config().local() ? Borrowed.read(shared.config().machineFolder(), name).orElse(null) : null;
+        if (list == null) {
+            output.warn(
+                    "nothing is borrowed, because spec.borrow is from another swarm; submit the task again with --input, or with --setup");
+            return;
+        }
+        var installer = new BorrowedFiles(folder.root(), list.projects(), sandboxed);
+        borrowed = installer;
+        list.projects().keySet().forEach(project -> projects.add(Path.of(project)));
+        boolean all = setup == null && files != null && files.workspace().hasFiles() && !cleansUp();
+        var path = new LinkedHashSet<String>();
+        for (var part : all ? List.of(list.dependencies(), list.toolchains()) : List.of(list.toolchains())) {
+            for (var item : part.items()) {
+                installer.add(item);
+            }
+            path.addAll(part.path());
+            part.readable().forEach(file -> readable.add(Path.of(file)));
+            part.variables()
+                    .forEach((variable, value) -> defaults.merge(variable, value, (first, more) -> first + " " + more));
+        }
+        path.addAll(List.of(shared.config().path().split(":", -1)));
+        defaults.put("PATH", String.join(":", path));
+        defaults.replaceAll((_, value) -> value.replace(Borrowed.STEP, folder.root().toString()));
+    }
+
+    /** A script that neither borrows nor has a set-up gets none, because each of thousands of items would pay for it. */
+    private void createRepository(WorkingCopy copy) throws IOException {
+        if (files == null || files.commit().isEmpty() || setup == null && borrowed == null && request.llm() == null
+                && !files.isCheck() && !files.step().startsWith(StepKey.CANDIDATE)) {
+            return;
+        }
+        var git = Executables.find("git", shared.config().path());
+        try {
+            if (git.isPresent()) {
+                new TemporaryRepository(git.get(), folder.work()).create(files.commit().orElseThrow(),
+                        copy.installed());
+                copy.keepOutOfChanges(".git");
+            }
+        } catch (IOException e) {
+            FileTrees.remove(folder.work().resolve(".git"));
+            output.warn("the working directory is no git repository: " + e.getMessage());
+        }
+
+    }
+
+    private Map<String, String> variables(boolean resumes) throws IOException {
+        defaults.keySet().removeAll(request.environment().keySet());
+        defaults.putAll(ResultFiles.write(request.inputs().results(), folder.results()));
+        var variables = ScriptEnvironment.of(shared.config(), shared.runtime().verbs(), request.with(defaults), folder,
+                resumes);
+        PodHostResolver.replace(variables);
+        if (files != null && files.workspace().hasFiles() && request.script().contains(AgentVariables.PATCH)) {
+            var patch = folder.root().resolve("changes.patch");
+            files.writePatch(patch);
+            variables.put(AgentVariables.PATCH, patch.toString());
+        }
+        return variables;
+    }
+
+    /** Logs hints about this run for the task's author. */
+    private void notes(List<String> moved) {
+        if (!shared.runtime().outgoing().isEmpty()) {
+            commands.say(shared.runtime().outgoing());
+        }
+        if (!moved.isEmpty()) {
+            commands.say(
+                    "too long for programs that a script starts, so only bash itself has " + String.join(", ", moved));
+        }
+        for (var name : moved) {
+            if (LongVariables.readByProgram(request.script(), name)) {
+                output.warn(name
+                        + " is too long for programs other than bash, which see it as unset; read the file in $SWARM_RESULTS instead");
+            }
+        }
+    }
+
+    private StepCommands.Launch setUp(StepCommands.Launch launch, String script)
+            throws IOException, InterruptedException {
+        var file = Files.writeString(folder.root().resolve("setup.sh"), TextDecoder.plain(script)).toString();
+        commands.say("the set-up runs");
+        var exit = commands.run(launch, "set-up", List.of(launch.bash(), "-c", RUN_SETUP, file), null);
+        if (!exit.succeeded()) {
+            var lines = exit.output().tail().replace(file + ": ", "").lines().filter(line -> !line.isBlank()).toList();
+            throw new SetupFailedException("the set-up has failed"
+                    + (exit.stop() == null ? " with exit code " + exit.code() : ", because " + exit.stop().reason())
+                    + lines.stream()
+                            .skip(Math.max(0, lines.size() - SETUP_ERROR_LINES))
+                            .map(line -> "\n" + line)
+                            .collect(Collectors.joining()),
+                    exit.code());
+        }
+        saveDownloads();
+        Isolation exported = (command, work, root) -> launch.isolation()
+                .wrap(Stream.concat(Stream.of(launch.bash(), "-p", "-c", LOAD_EXPORTS, file), command.stream())
+                        .toList(), work, root);
+        return new StepCommands.Launch(folder, launch.variables(), exported, sandboxed, launch.bash(), launch.path());
+    }
+
+    /** Without a set-up, it is the baseline that fills the caches of Go and Maven. */
+    void baselineEnded() {
+        if (setup == null && borrowed != null) {
+            saveDownloads();
+        }
+    }
+
+    /** In a changed copy, code from a model may have written them. */
+    private void saveDownloads() {
+        try {
+            if (files == null || files.unchanged()) {
+                cache().save();
+            }
+        } catch (IOException e) {
+            output.warn("its downloads are not cached: " + e.getMessage());
+        }
+    }
+
+    /** What a sandbox has written never runs outside one. */
+    private DownloadCache cache() {
+        return new DownloadCache(shared.config().machineFolder(),
+                sandboxed + " " + (setup == null ? "borrow " + request.fields().borrow() : "setup " + setup),
+                folder.root(), DownloadCache.MAX_BYTES);
+    }
+
+    List<String> outdatedBuildOutput() throws IOException {
+        return borrowed == null || files == null ? List.of() : borrowed.outdated(files.changedEarlier());
+    }
+
+    /** The lock between the steps that work on the same inputs, and so may use the same ports. */
+    MachineLock lock() {
+        return new MachineLock(shared.config().machineFolder(),
+                files == null ? "" : files.workspace().inputs().toString());
+    }
+}

@@ -1,0 +1,79 @@
+package io.claudeflow.swarm.agent.files;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+import org.eclipse.jgit.diff.HistogramDiff;
+import org.eclipse.jgit.diff.RawText;
+import org.eclipse.jgit.diff.RawTextComparator;
+import org.jspecify.annotations.Nullable;
+
+/** Finds changes that may make a check pass by weakening its tests, from the conventions of common test runners. Adding a test is no such change. */
+public final class ChangedTests {
+    private static final int MAX_TEXT_BYTES = 4 << 20;
+    private static final Pattern TEST_FILE = Pattern.compile(
+            "(^|/)(tests?|spec|__tests__|__snapshots__|testdata)/|(^|/)(tests?([_.-][^/]*)?|conftest\\.py|check\\.sh)$"
+                    + "|[_.-](tests?|spec)\\.\\w+$|(Tests?|IT)\\.(java|kt|scala|cs|php|swift)$");
+    private static final Pattern SKIP = Pattern.compile(
+            "\\.(skip|skipif|skipIf|skipUnless|skipTest|SkipTest|xfail|expectedFailure|only|todo|Skip|Skipf|SkipNow)\\b"
+                    + "|@(skip|Disabled|Ignore)|#\\[(ignore|should_panic)|\\bx(it|describe)\\(|//go:build|__test__|\\A\\s*(return|(sys\\.|process\\.)?exit)\\b|\\A\\s*(/\\*|\"\"\")\\s*\\z");
+    private static final Pattern SETTINGS_FILE = Pattern.compile(
+            "(^|/)(conftest\\.py|pytest\\.(ini|toml)|tox\\.ini|setup\\.cfg|pyproject\\.toml|package\\.json|pom\\.xml|Cargo\\.toml"
+                    + "|build\\.gradle.*|Makefile|\\.mocharc.*|(jest|vitest)\\.config.*|maven\\.config)$");
+    private static final Pattern SELECTS_TESTS = Pattern.compile(
+            "addopts|testpaths|--deselect|ignore|Ignore|exclude|skip|pytest_(collection|runtest|sessionfinish)|\"test\"\\s*:|tests?\\s*=\\s*false|(?m:^\\t.*test)");
+    private static final Pattern IMPORT_OR_COMMENT = Pattern
+            .compile("\\s*((import|from|use) .*|.*\\brequire\\(.*|//.*|# .*)?");
+    private static final String RUST_TESTS = "#[cfg(test)]";
+
+    private ChangedTests() {}
+
+    public static boolean isTest(String path) {
+        return TEST_FILE.matcher(path).find();
+    }
+
+    /** The first file with such a change. */
+    public static Optional<String> first(Changes changes) throws IOException {
+        for (var path : changes.paths()) {
+            var before = changes.before().get(path);
+            var after = changes.after().get(path);
+            if (before != null && isTest(path)
+                    && (after == null || before.size() > MAX_TEXT_BYTES || weakens(text(before), text(after)))
+                    || path.endsWith(".rs") && text(before).contains(RUST_TESTS)
+                            && weakens(inlineTests(text(before)), inlineTests(text(after)))
+                    || SETTINGS_FILE.matcher(path).find() && anyEdit(text(before), text(after),
+                            (removed, added) -> SELECTS_TESTS.matcher(removed + added).find())) {
+                return Optional.of(path);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean weakens(String before, String after) {
+        return anyEdit(before, after,
+                (removed, added) -> !removed.lines().allMatch(IMPORT_OR_COMMENT.asMatchPredicate())
+                        || SKIP.matcher(added).find());
+    }
+
+    /** By convention, they are at the end of a file. */
+    private static String inlineTests(String source) {
+        return source.contains(RUST_TESTS) ? source.substring(source.lastIndexOf(RUST_TESTS)) : "";
+    }
+
+    private static boolean anyEdit(String before, String after, BiPredicate<String, String> removedAndAdded) {
+        var old = new RawText(before.getBytes(StandardCharsets.UTF_8));
+        var now = new RawText(after.getBytes(StandardCharsets.UTF_8));
+        return new HistogramDiff().diff(RawTextComparator.WS_IGNORE_TRAILING, old, now)
+                .stream()
+                .anyMatch(edit -> removedAndAdded.test(old.getString(edit.getBeginA(), edit.getEndA(), false),
+                        now.getString(edit.getBeginB(), edit.getEndB(), false)));
+    }
+
+    private static String text(@Nullable FileVersion file) throws IOException {
+        return file == null || file.size() > MAX_TEXT_BYTES
+                ? ""
+                : new String(file.bytes(), StandardCharsets.ISO_8859_1);
+    }
+}
