@@ -52,7 +52,7 @@ record UnsupportedFields(Predicate<SwarmTaskSpec> asked, String reason, String s
     /** Condition Accepted of a task that needs a language model in a swarm without one. */
     static Optional<ConditionState> missingModel(SwarmTaskSpec task, SwarmClusterSpec cluster) {
         return Optional.of(ConditionState.no(ConditionCatalog.ACCEPTED, ConditionCatalog.INVALID,
-                "spec.executor is llm, but the SwarmCluster has no language model; set its spec.agentTemplate.llm, where {} runs a local one."))
+                "spec.executor is llm, but the SwarmCluster has no language model; connect one with swarm llm use PROVIDER/MODEL, or set its spec.agentTemplate.llm, where {} runs a local one."))
                 .filter(_ -> TaskSpecMapper.usesLlm(task) && !cluster.usesLlm());
     }
 

@@ -40,6 +40,7 @@ public final class LanguageModels {
     private static final int MAX_LOCAL_SLOTS = 4;
     private static final int CONVERSATIONS = 16;
     private static final int ID_DIGITS = 12;
+    private static final String BOUND_SECRET = "-key-for-";
     /** The options are part of a request's headers. */
     private static final int LONGEST_OPTIONS = 2_048;
 
@@ -107,6 +108,17 @@ public final class LanguageModels {
                 .map(llm -> new Local(source(llm), Objects.requireNonNullElse(llm.context(), LOCAL_CONTEXT)));
     }
 
+    /** The name of a Secret whose key is sent only to that endpoint, even if a manifest that is applied later replaces the endpoint alone. */
+    public static String boundSecret(String cluster, String endpoint) {
+        return cluster + BOUND_SECRET + Sha256.hex(endpoint).substring(0, ID_DIGITS);
+    }
+
+    private static boolean hasForeignKey(LlmSpec llm) {
+        return llm.endpoint() != null && llm.secretRef() != null
+                && llm.secretRef().name().matches(".*" + BOUND_SECRET + "[0-9a-f]{" + ID_DIGITS + "}")
+                && !llm.secretRef().name().endsWith(boundSecret("", llm.endpoint()));
+    }
+
     private static String source(LlmSpec llm) {
         return Objects.requireNonNullElse(llm.model(), LOCAL_MODEL);
     }
@@ -143,7 +155,8 @@ public final class LanguageModels {
         return llm.endpoint() == null
                 ? new GatewayConfig.Provider("http://" + names.host(names.llm()) + ":" + MeshPorts.LLM + "/v1", null,
                         Map.of(), null, true, Map.of(), prices, local().orElseThrow().slots())
-                : new GatewayConfig.Provider(llm.endpoint(), key(llm.secretRef(), "apiKey"), llm.headers(), llm.ca(),
+                : new GatewayConfig.Provider(llm.endpoint(), hasForeignKey(llm) ? null : key(llm.secretRef(), "apiKey"),
+                        llm.headers(), llm.ca(),
                         false, models, prices, 0);
     }
 
@@ -222,6 +235,10 @@ public final class LanguageModels {
         if (llm.endpoint() == null && !local().map(Local::source).equals(Optional.of(source(llm)))) {
             return Optional.of(
                     "a swarm runs one local model, the first that its SwarmCluster names; use that one, or set an endpoint");
+        }
+        if (hasForeignKey(llm)) {
+            return Optional
+                    .of("secretRef: that Secret has the key of another endpoint; remove it, or run: swarm llm use");
         }
         if (!isNamed(llm) || !fallbacks(llm).allMatch(this::isNamed)) {
             return Optional.of(

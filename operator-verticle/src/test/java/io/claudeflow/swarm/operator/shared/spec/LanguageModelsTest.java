@@ -109,4 +109,13 @@ class LanguageModelsTest {
                         models("topology: mesh\nagentTemplate: {llm: {}}").conversations(plain),
                         models("---\ntopology: mesh").conversations(plain)));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"one", "two"})
+    void aSecretOfLlmUseGoesOnlyToItsOwnEndpoint(String host) {
+        var models = models("topology: mesh\nagentTemplate: {llm: {endpoint: 'https://%s', secretRef: {name: %s}}}"
+                .formatted(host, LanguageModels.boundSecret("c", "https://one")));
+        assertEquals(host.equals("two"), models.gateway(new ClusterNames("n", "c")).keys().isEmpty());
+        assertEquals(host.equals("two"), models.problem().isPresent());
+    }
 }
