@@ -34,6 +34,7 @@ import io.claudeflow.swarm.cli.command.KnowledgeShowCommand;
 import io.claudeflow.swarm.cli.command.KnowledgeVoteCommand;
 import io.claudeflow.swarm.cli.command.LlmCheckCommand;
 import io.claudeflow.swarm.cli.command.LlmCommand;
+import io.claudeflow.swarm.cli.command.LlmUseCommand;
 import io.claudeflow.swarm.cli.command.LogsCommand;
 import io.claudeflow.swarm.cli.command.McpCommand;
 import io.claudeflow.swarm.cli.command.MemoryCommand;
@@ -61,6 +62,7 @@ import io.claudeflow.swarm.cli.command.ProxyCommand;
 import io.claudeflow.swarm.cli.command.ScaleCommand;
 import io.claudeflow.swarm.cli.command.StatusCommand;
 import io.claudeflow.swarm.cli.command.TaskApprovalCommand;
+import io.claudeflow.swarm.cli.command.TaskBorrowCommand;
 import io.claudeflow.swarm.cli.command.TaskCancelCommand;
 import io.claudeflow.swarm.cli.command.TaskChatCommand;
 import io.claudeflow.swarm.cli.command.TaskCommand;
@@ -144,6 +146,7 @@ final class SwarmCommand implements Callable<Integer> {
                 .addSubcommand(new TaskContinueCommand(context))
                 .addSubcommand(new TaskDiffCommand(context))
                 .addSubcommand(new TaskDownloadCommand(context))
+                .addSubcommand(new TaskBorrowCommand(context))
                 .addSubcommand(new TaskGraphCommand(context))
                 .addSubcommand(new TaskChatCommand(context))
                 .addSubcommand(new TaskApprovalCommand.Approve(context))
@@ -188,7 +191,8 @@ final class SwarmCommand implements Callable<Integer> {
                 .addSubcommand(new ModelRoundsCommand(context))
                 .addSubcommand(new ModelRollbackCommand(context))
                 .addSubcommand(new ModelDeleteCommand(context)));
-        commands.put("llm", () -> new CommandLine(new LlmCommand()).addSubcommand(new LlmCheckCommand(context)));
+        commands.put("llm", () -> new CommandLine(new LlmCommand()).addSubcommand(new LlmUseCommand(context))
+                .addSubcommand(new LlmCheckCommand(context)));
         commands.put("usage", () -> new UsageCommand(context));
         commands.put("topology", () -> new TopologyCommand(context));
         commands.put("monitoring", () -> new CommandLine(new MonitoringCommand())

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.Applier;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
+import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.Clusters;
@@ -60,14 +61,16 @@ public final class ApplyCommand implements Callable<Integer> {
                         var cluster = new Clusters(api,
                                 manifest.namespace().isEmpty() ? namespace : manifest.namespace())
                                 .choose(spec.path("clusterRef").textValue());
-                        InputOptions.upload(inputs.read(context), spec, api, cluster, context.terminal());
+                        var read = inputs.read(context);
+                        InputOptions.upload(read, spec, api, cluster, context.terminal());
+                        inputs.borrow(read, spec, true, where.server.target(context), context);
                     } else if (manifest.kind().equals("SwarmTask")
                             && manifest.json().path("spec") instanceof ObjectNode spec && !spec.has("inputs")) {
                         new Tasks(api, manifest.namespace().isEmpty() ? namespace : manifest.namespace())
                                 .find(manifest.name())
                                 .ifPresent(earlier -> keepUploads(earlier, spec));
                     }
-                    var applied = applier.apply(manifest, namespace, dryRun);
+                    var applied = new ModelSetting(api).apply(applier, manifest, namespace, dryRun);
                     context.terminal().line(applied.sentence() + (dryRun ? " (dry run)" : ""));
                 } catch (SwarmException e) {
                     if (e.code().equals(ErrorCode.UNAVAILABLE)) {
@@ -89,6 +92,9 @@ public final class ApplyCommand implements Callable<Integer> {
                 .filter(input -> input.has("upload"))
                 .forEach(input -> spec.withArrayProperty("inputs").add(input));
         if (spec.has("inputs")) {
+            if (!earlier.text("spec.borrow").isEmpty() && !inputs.replacesBorrowed()) {
+                spec.put("borrow", earlier.text("spec.borrow"));
+            }
             context.terminal()
                     .say(earlier.name()
                             + " keeps its uploaded files; --input replaces them, and 'inputs: []' removes them");

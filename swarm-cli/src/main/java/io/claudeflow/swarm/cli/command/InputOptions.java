@@ -3,19 +3,30 @@ package io.claudeflow.swarm.cli.command;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.borrow.Borrowing;
 import io.claudeflow.swarm.cli.files.InputFiles;
 import io.claudeflow.swarm.cli.files.Uploader;
+import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The option {@code --input}. */
+/** The options {@code --input} and {@code --borrow}. */
 final class InputOptions {
     @Option(names = "--input", paramLabel = "PATH", description = "A file or folder for the working directory of every step; may be repeated. .gitignore and .swarmignore apply.")
     private List<Path> paths = List.of();
+
+    @Option(names = "--borrow", negatable = true, description = "On a local swarm, let commands use the toolchains and dependencies that are installed for the inputs. Default: on, unless the task has items.")
+    private @Nullable Boolean borrow;
 
     boolean given() {
         return !paths.isEmpty();
@@ -33,7 +44,42 @@ final class InputOptions {
         try (var memory = new MemoryClient(ServiceOptions.open(api, cluster, "memory", null))) {
             spec.withArrayProperty("inputs")
                     .addObject()
-                    .put("upload", new Uploader(memory, cluster, terminal).upload(inputs.files()));
+                    .put("upload", new Uploader(memory, cluster, terminal).upload(inputs.archive()));
         }
+    }
+
+    /**
+     * Adds the field {@code borrow} to that spec if it applies. Each of many items would pay for a copy of the dependencies.
+     *
+     * @param runsCommands false for a prompt without a shell and a check
+     */
+    void borrow(InputFiles inputs, ObjectNode spec, boolean runsCommands, KubeTarget target, CommandContext context)
+            throws InterruptedException {
+        var local = target.localSwarm();
+        if (Boolean.TRUE.equals(borrow) && local.isEmpty()) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "--borrow needs a local swarm; on a cluster, install dependencies with --setup");
+        }
+        boolean items = spec.path("subtasks")
+                .valueStream()
+                .anyMatch(subtask -> subtask.has("items") || subtask.has("itemsFrom"));
+        if (local.isEmpty() || !Objects.requireNonNullElse(borrow, runsCommands && !items)) {
+            return;
+        }
+        try {
+            var borrowing = new Borrowing(context, inputs);
+            spec.put("borrow", borrowing.list().store(local.get().path()));
+            context.terminal()
+                    .say("borrowed: " + borrowing.summary(spec.hasNonNull("setup")) + "; --no-borrow turns that off");
+        } catch (IOException | UncheckedIOException e) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "the installed dependencies cannot be borrowed (" + e + "); use --no-borrow, or --setup with it",
+                    e);
+        }
+    }
+
+    /** Whether the task must not keep what an earlier one has borrowed. */
+    boolean replacesBorrowed() {
+        return given() || Boolean.FALSE.equals(borrow);
     }
 }

@@ -1,6 +1,9 @@
 package io.claudeflow.swarm.cli.command;
 
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.llm.ModelCheck;
+import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -34,21 +37,26 @@ public final class LlmCheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var api = where.api(context)) {
-            var cluster = where.cluster(api);
-            var ready = cluster.condition("LlmReady")
-                    .orElseThrow(() -> new SwarmException(ErrorCode.INVALID,
-                            "the SwarmCluster " + cluster.name()
-                                    + " has no language model; give it spec.agentTemplate.llm"));
-            context.terminal().say("LlmReady is " + ready.status() + ": " + ready.message());
-            if (!ready.status().equals("True") && !ready.reason().equals("Invalid")) {
-                return ExitCode.FAILED;
-            }
-            context.terminal().say("Calling the model…");
-            try (var hivemind = ServiceOptions.hivemind(api, cluster)) {
-                var check = ModelCheck.run(hivemind, type);
-                context.terminal().line(check.message());
-                return check.passed() ? ExitCode.OK : ExitCode.FAILED;
-            }
+            return check(api, where.cluster(api), type, context);
         }
+    }
+
+    static int check(KubeApi api, KubeObject cluster, @Nullable String type, CommandContext context)
+            throws InterruptedException {
+
+        var ready = cluster.condition("LlmReady")
+                .orElseThrow(() -> new SwarmException(ErrorCode.INVALID,
+                        ModelSetting.missing(cluster)));
+        context.terminal().say("LlmReady is " + ready.status() + ": " + ready.message());
+        if (!ready.status().equals("True") && !ready.reason().equals("Invalid")) {
+            return ExitCode.FAILED;
+        }
+        context.terminal().say("Calling the model…");
+        try (var hivemind = ServiceOptions.hivemind(api, cluster)) {
+            var check = ModelCheck.run(hivemind, type);
+            context.terminal().line(check.message());
+            return check.passed() ? ExitCode.OK : ExitCode.FAILED;
+        }
+
     }
 }

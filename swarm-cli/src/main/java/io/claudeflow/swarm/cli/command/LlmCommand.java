@@ -3,5 +3,5 @@ package io.claudeflow.swarm.cli.command;
 import picocli.CommandLine.Command;
 
 /** {@code swarm llm}. */
-@Command(name = "llm", description = "Check the settings of a swarm's language models.")
+@Command(name = "llm", description = "Connect a language model to a swarm, and check it.")
 public final class LlmCommand extends CommandGroup {}

@@ -19,6 +19,10 @@ final class ServerOptions {
     Path kubeconfig;
 
     KubeApi open(CommandContext context) {
-        return KubeApi.open(KubeTarget.choose(context, kubeconfig, swarm.name, swarm.dataDirectory));
+        return KubeApi.open(target(context));
+    }
+
+    KubeTarget target(CommandContext context) {
+        return KubeTarget.choose(context, kubeconfig, swarm.name, swarm.dataDirectory);
     }
 }

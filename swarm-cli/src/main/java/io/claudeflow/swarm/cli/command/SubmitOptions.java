@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.command;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.local.DataDirectory;
 import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.cli.local.RunRecord;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -31,7 +30,11 @@ final class SubmitOptions {
     String namespace;
 
     KubeApi open(CommandContext context) {
-        return KubeApi.open(KubeTarget.choose(context, kubeconfig, swarm, dataDirectory));
+        return KubeApi.open(target(context));
+    }
+
+    KubeTarget target(CommandContext context) {
+        return KubeTarget.choose(context, kubeconfig, swarm, dataDirectory);
     }
 
     String of(KubeApi api) {
@@ -40,11 +43,8 @@ final class SubmitOptions {
 
     /** Where the swarm was started, if it is a local one. */
     Optional<Path> startDirectory(CommandContext context) {
-        var data = new DataDirectory(KubeTarget.choose(context, kubeconfig, swarm, dataDirectory)
-                .kubeconfigs()
-                .getFirst()
-                .resolveSibling(""), "");
-        return RunRecord.running(data.runRecord())
+        return target(context).localSwarm()
+                .flatMap(data -> RunRecord.running(data.runRecord()))
                 .map(RunRecord::directory)
                 .filter(directory -> !directory.isEmpty())
                 .map(Path::of);

@@ -56,7 +56,9 @@ final class TaskOutput {
             return ExitCode.OK;
         }
         terminal.say("swarmtask/" + task.name() + ": submitted");
-        return print(api, () -> swarm, new TaskWait(api, terminal).await(task.namespace(), task.name(), timeout),
+        return print(api, () -> swarm,
+                new TaskWait(api, terminal).observedBy(new BaselinePrinter(api, swarm, terminal))
+                        .await(task.namespace(), task.name(), timeout),
                 terminal);
     }
 

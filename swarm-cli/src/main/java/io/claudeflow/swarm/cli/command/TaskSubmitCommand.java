@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.http.Json;
 import io.claudeflow.swarm.cli.files.InputFiles;
+import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.Clusters;
 import io.claudeflow.swarm.cli.task.NamedTask;
@@ -57,8 +58,8 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     @Parameters(arity = "0..*", paramLabel = "SCRIPT-FILE or COMMAND", description = "A script file (- for standard input), or -- followed by a command and its arguments, which runs where the swarm "
             + "was started, or among its inputs.")
     private List<String> words = List.of();
-    @Option(names = "--prompt", paramLabel = "TEXT", description = "A prompt for the swarm's language model, instead of a script.")
-    private @Nullable String prompt;
+    @Mixin
+    private PromptOptions model = new PromptOptions();
 
     @Option(names = "--from", paramLabel = "TASK", description = "Copy this SwarmTask, or run this schedule now. A script and other options replace its own, and --param single parameters.")
     private @Nullable String from;
@@ -72,14 +73,20 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     @Option(names = "--on-exit", paramLabel = "SCRIPT", description = "Runs once after any end, with $SWARM_PHASE and $SWARM_MESSAGE.")
     private @Nullable String onExit;
 
-    @Option(names = "--tool", paramLabel = "NAME", description = "A tool that the model may use, such as shell, files or memory; may be repeated.")
-    private List<String> tools = List.of();
-
     @Option(names = "--candidates", paramLabel = "N", description = "How many agents answer independently. If the answers to a prompt differ, their models judge them.")
     private @Nullable Integer candidates;
 
     @Option(names = "--check", paramLabel = "SCRIPT", description = "Has to succeed for a candidate to count. It gets $ANSWER, and a copy of the inputs with that candidate's changes.")
     private @Nullable String check;
+
+    @Option(names = "--no-baseline", description = "Run the check only on the candidates' patches, for a check with side effects.")
+    private boolean noBaseline;
+
+    @Option(names = "--protect", paramLabel = "GLOB", description = "Reject a patch that adds, changes or deletes such a file, written as in .gitignore; may be repeated.")
+    private List<String> protect = List.of();
+
+    @Option(names = "--setup", paramLabel = "SCRIPT", description = "Installs dependencies in each copy of the inputs, instead of borrowing them. Later commands get the variables that it exports.")
+    private @Nullable String setup;
 
     @Mixin
     private InputOptions inputs = new InputOptions();
@@ -136,15 +143,27 @@ public final class TaskSubmitCommand implements Callable<Integer> {
             var clusters = new Clusters(api, where.of(api));
             var original = from == null ? null : tasks.get(from);
             var swarm = original != null && cluster == null ? clusters.of(original) : clusters.choose(cluster);
+            if (model.given() && !ModelSetting.exists(swarm)) {
+                if (wait) {
+                    throw new SwarmException(ErrorCode.INVALID, ModelSetting.missing(swarm));
+                }
+                context.terminal().say("swarm: the task waits, because " + ModelSetting.missing(swarm));
+            }
+            if (original != null && inputs.replacesBorrowed()) {
+                original.json().withObject("/spec").remove("borrow");
+            }
             if (files != null) {
                 InputOptions.upload(files, fields, api, swarm, context.terminal());
-            } else if (from == null && prompt == null && isCommand() && !Boolean.TRUE.equals(sandbox)) {
+                inputs.borrow(files, fields, !model.given() || model.tools.contains("shell") || check != null,
+                        where.target(context), context);
+            } else if (from == null && !model.given() && isCommand() && !Boolean.TRUE.equals(sandbox)) {
                 where.startDirectory(context)
                         .filter(start -> !start.equals(context.directory()))
                         .ifPresent(start -> context.terminal()
                                 .say("swarm: the command runs in " + start
                                         + ", where the swarm was started; --input . gives it a copy of this folder"));
             }
+            model.hintAtUnreadInput(context.terminal());
             return TaskOutput.submitted(api, swarm,
                     original == null
                             ? tasks.submit(draft, fields)
@@ -159,13 +178,25 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     }
 
     private ObjectNode moreFields(TaskDraft draft, @Nullable InputFiles files) {
-        var fields = JsonNodeFactory.instance.objectNode().put("sandbox", sandbox).put("onExit", onExit);
+        var fields = JsonNodeFactory.instance.objectNode()
+                .put("sandbox", sandbox)
+                .put("onExit", onExit)
+                .put("setup", setup);
+        if (noBaseline && (check == null || files == null) || !protect.isEmpty() && files == null && from == null) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "--protect needs --input, and --no-baseline needs --input and --check");
+        }
+        model.addTo(fields);
+        protect.forEach(glob -> fields.withArrayProperty("protect").add(glob));
         artifacts.forEach(path -> fields.withArrayProperty("artifacts").add(path));
         if (candidates != null || check != null) {
             var consensus = fields.put("strategy", "consensus")
                     .putObject("consensus")
                     .put("candidates", Objects.requireNonNullElse(candidates, files == null ? 3 : 1))
-                    .put("judge", prompt != null);
+                    .put("judge", model.given());
+            if (noBaseline) {
+                consensus.put("baseline", false);
+            }
             Optional.ofNullable(check).ifPresent(script -> consensus.putObject("check").put("task", script));
         }
         var step = fields;
@@ -182,7 +213,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
                     .put("task", draft.script());
             items.forEach(step.putArray("items")::add);
             if (each != null && files != null) {
-                files.matching(each, prompt != null && !tools.contains("shell"))
+                files.matching(each, model.given() && !model.tools.contains("shell"))
                         .forEach(step.withArrayProperty("items")::add);
             }
         }
@@ -195,7 +226,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     private JsonNode schema(String file) {
         try {
             var schema = Json.read(ScriptFile.text(file, context.read(file, 1 << 20)).getBytes(StandardCharsets.UTF_8));
-            if (prompt != null && Stream.of("type", "properties", "enum", "const", "anyOf", "oneOf", "allOf", "$ref")
+            if (model.given() && Stream.of("type", "properties", "enum", "const", "anyOf", "oneOf", "allOf", "$ref")
                     .anyMatch(schema::has)) {
                 return schema;
             }
@@ -213,6 +244,8 @@ public final class TaskSubmitCommand implements Callable<Integer> {
 
     private TaskDraft draft() {
         parametersOnce();
+        var prompt = model.text(context);
+        var tools = model.tools;
         if (from == null ? failed : each != null || candidates != null || check != null || failed && !items.isEmpty()) {
             throw new SwarmException(ErrorCode.INVALID,
                     "--failed needs --from and no --item, and --from goes with neither --each, --candidates nor --check");

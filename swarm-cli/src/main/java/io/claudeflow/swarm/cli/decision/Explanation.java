@@ -70,6 +70,7 @@ public final class Explanation {
         var tally = decision.path("tally");
         var rules = decision.path("consensus");
         var lines = new ArrayList<String>();
+        decision.path("baseline").asText().lines().limit(1).forEach(lines::add);
         decision.path("candidates").forEach(candidate -> lines.add(candidate(candidate)));
         if (decision.has("candidates")) {
             var chosen = decision.path("option").asText("no patch");
@@ -77,7 +78,15 @@ public final class Explanation {
                 lines.add("The most votes win, and in a tie the smaller patch: " + votes(decision) + ".");
             }
             lines.add("So " + chosen + " is chosen"
-                    + (decision.path("options").size() == 1 ? ", because no different patch has passed." : "."));
+                    + (decision.path("options").size() == 1
+                            ? decision.path("candidates")
+                                    .valueStream()
+                                    .anyMatch(one -> one.has("changedTest")
+                                            && one.path("check").asText().equals("passed")
+                                            && !one.path("name").asText().equals(chosen))
+                                                    ? ", because a patch that changes tests ranks after all others."
+                                                    : ", because no different patch has passed."
+                            : "."));
             return lines;
         }
         lines.add("%s of %s voters voted, %s of them abstained, %s were lost.".formatted(tally.path("cast").asText(),
@@ -96,6 +105,9 @@ public final class Explanation {
         long bytes = candidate.path("patchBytes").asLong();
         return candidate.path("name").asText() + " on " + candidate.path("agent").asText("no agent") + ": "
                 + (bytes == 0 ? "no patch" : "a patch of " + bytes + " bytes")
+                + (candidate.has("changedTest")
+                        ? " that changes tests in " + candidate.path("changedTest").asText().replaceAll("\\p{Cc}", "?")
+                        : "")
                 + (candidate.has("check") ? ", check " + candidate.path("check").asText() : "")
                 + (candidate.has("message") ? " (" + candidate.path("message").asText() + ")" : "");
     }

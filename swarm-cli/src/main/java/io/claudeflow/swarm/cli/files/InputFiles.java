@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.files;
 import io.claudeflow.swarm.agent.files.FileVersion;
 import io.claudeflow.swarm.agent.files.Folder;
 import io.claudeflow.swarm.agent.files.FolderScan;
+import io.claudeflow.swarm.agent.files.ZipFiles;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Progress;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,6 +41,10 @@ public final class InputFiles {
     private final Set<String> leftOut = new TreeSet<>(
             Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
     private final Map<String, Path> origins = new HashMap<>();
+    private final Map<Path, String> folders = new TreeMap<>();
+    private final List<Path> ignored = new ArrayList<>();
+    private final Set<String> emptyFolders = new TreeSet<>();
+    private final Map<String, Path> links = new TreeMap<>();
     private boolean outside;
 
     /** A path below the directory keeps its place, and any other one keeps only its last name. Throws Invalid. */
@@ -70,12 +76,23 @@ public final class InputFiles {
         var tracked = repository.tracked();
 
         var excluded = repository.ignored();
-        var scan = FolderScan.of(root, start, (path, ignored) -> {
+        var scan = FolderScan.of(root, start, (path, rule) -> {
             var inside = path.substring(start.length());
-            return ignored == FolderScan.Ignored.INCLUDED || ignored != FolderScan.Ignored.BY_SWARM
-                    && (FolderScan.covers(tracked, inside) || !ignored.excludes() && !excluded.contains(inside)
-                            && !ENVIRONMENT.matcher(path).matches());
+            return rule == FolderScan.Ignored.INCLUDED
+                    || rule != FolderScan.Ignored.BY_SWARM && (FolderScan.covers(tracked, inside)
+                            || !rule.excludes() && !excluded.contains(inside) && !ENVIRONMENT.matcher(path).matches()
+                                    && !Files.exists(root.resolve(path).resolve("pyvenv.cfg")));
         });
+        var real = named.toRealPath();
+        folders.put(real, start);
+        scan.leftOut().forEach(path -> ignored.add(real.resolve(path.substring(start.length()))));
+        scan.emptyFolders().forEach(folder -> emptyFolders.add(folder + "/"));
+        if (scan.files().isEmpty() && !start.isEmpty()) {
+            emptyFolders.add(start);
+        }
+        if (!tracked.isEmpty() || Files.exists(named.resolve(".git"))) {
+            emptyFolders.add(ZipFiles.REPOSITORY);
+        }
         for (var path : scan.files()) {
             put(path, root.resolve(path));
         }
@@ -92,6 +109,31 @@ public final class InputFiles {
             throw new IOException("another input has " + path + " too");
         }
         files.put(path, FileVersion.of(file));
+        if (Files.isSymbolicLink(file)) {
+            links.put(path, Path.of(path).resolveSibling(Files.readSymbolicLink(file)).normalize());
+        }
+    }
+
+    /** The files and the empty folders. */
+    public NavigableMap<String, FileVersion> archive() {
+        var archive = new TreeMap<>(files);
+        emptyFolders.forEach(folder -> archive.put(folder, FileVersion.of(new byte[0])));
+        return archive;
+    }
+
+    /** By the real path of each folder that was named, its place in the working directory. */
+    public Map<Path, String> folders() {
+        return folders;
+    }
+
+    /** Where the files are on this machine. */
+    public Collection<Path> origins() {
+        return origins.values();
+    }
+
+    /** What is left out, below the real paths of the folders. */
+    public List<Path> ignored() {
+        return ignored;
     }
 
     public NavigableMap<String, FileVersion> files() {
@@ -101,12 +143,23 @@ public final class InputFiles {
     /** How much there is, and what is left out. */
     public String summary() {
         var missing = leftOut.stream().filter(path -> !FolderScan.covers(files.navigableKeySet(), path)).toList();
+        var leaving = links.entrySet()
+                .stream()
+                .filter(link -> !has(link.getValue().toString()))
+                .map(Map.Entry::getKey)
+                .toList();
         return Phrases.counted(origins.size(), "file") + ", "
                 + Progress.size(files.values().stream().mapToLong(FileVersion::size).sum())
                 + (missing.isEmpty() ? "" : "; left out: " + some(missing))
+                + (leaving.isEmpty() ? "" : "; links whose targets are not among the inputs: " + some(leaving))
                 + (outside
                         ? "; a path outside this folder keeps its last name, so apply a patch in it with: git apply -p2"
                         : "");
+    }
+
+    private boolean has(String path) {
+        return path.isEmpty() || files.containsKey(path) || emptyFolders.contains(path + "/")
+                || FolderScan.covers(files.navigableKeySet(), path + "/");
     }
 
     private static String some(Collection<String> paths) {

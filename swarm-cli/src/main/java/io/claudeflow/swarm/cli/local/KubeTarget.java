@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.local;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.File;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,14 +17,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kubeconfigs files that are merged, at least one
  * @param unreachable message for when it does not answer
+ * @param option the option that has selected it, with a leading blank; empty: none
  */
-public record KubeTarget(List<Path> kubeconfigs, String unreachable) {
+public record KubeTarget(List<Path> kubeconfigs, String unreachable, String option) {
     public KubeTarget {
         kubeconfigs = List.copyOf(kubeconfigs);
     }
 
     public KubeTarget(Path kubeconfig, String unreachable) {
-        this(List.of(kubeconfig), unreachable);
+        this(List.of(kubeconfig), unreachable, "");
     }
 
     /**
@@ -51,8 +54,8 @@ public record KubeTarget(List<Path> kubeconfigs, String unreachable) {
         if (!Files.exists(data.kubeconfig()) || RunRecord.running(data.runRecord()).isEmpty()) {
             throw new SwarmException(ErrorCode.UNAVAILABLE, sentence);
         }
-        return new KubeTarget(data.kubeconfig(), "the local swarm in " + data.path()
-                + " does not answer; see 'swarm status' and " + data.log());
+        return new KubeTarget(List.of(data.kubeconfig()), "the local swarm in " + data.path()
+                + " does not answer; see 'swarm status' and " + data.log(), data.option());
     }
 
     /** Uses the files that exist. */
@@ -66,6 +69,13 @@ public record KubeTarget(List<Path> kubeconfigs, String unreachable) {
                             + ", which cannot be read; name a kubeconfig, or leave it out to talk to the local swarm");
                 });
         return new KubeTarget(there, "the API server of " + there.getFirst()
-                + " does not answer; is it running? For a local swarm: swarm up");
+                + " does not answer; is it running? For a local swarm: swarm up",
+                from.startsWith("--") ? " " + from + " " + Phrases.quoted(there.getFirst().toString()) : "");
+    }
+
+    /** The data directory of the local swarm that this kubeconfig belongs to; empty for any other cluster. */
+    public Optional<DataDirectory> localSwarm() {
+        return Optional.of(new DataDirectory(kubeconfigs.getFirst().resolveSibling(""), ""))
+                .filter(data -> RunRecord.running(data.runRecord()).isPresent());
     }
 }

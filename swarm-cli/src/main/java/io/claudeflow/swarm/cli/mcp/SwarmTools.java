@@ -81,8 +81,8 @@ public record SwarmTools(CapturedCommand swarm, Path folder) {
             throw new IllegalArgumentException("give either script or prompt");
         }
         var name = "mcp-" + UUID.randomUUID().toString().substring(0, 8);
-        var words = new ArrayList<>(List.of("--sandbox", "--name=" + name));
-        options(arguments, "prompt", "each", "candidates", "check", "timeout").forEach(words::add);
+        var words = new ArrayList<>(List.of("--sandbox", "--no-stdin", "--name=" + name));
+        options(arguments, "prompt", "each", "candidates", "check", "setup", "timeout").forEach(words::add);
         arguments.path("items").forEach(item -> words.add("--item=" + item.asText()));
         for (var input : arguments.path("inputs")) {
             words.add("--input=" + inside(input.asText()));

@@ -52,10 +52,23 @@ public final class ScriptFile {
         }
     }
 
+    /** @param advice what to do if it is too long */
+    public static String standardInput(String advice) {
+        try {
+            return text("standard input", System.in.readNBytes(MAX_SCRIPT + 1), advice);
+        } catch (IOException e) {
+            throw new SwarmException(ErrorCode.INVALID, "standard input cannot be read: " + e.getMessage(), e);
+        }
+    }
+
     public static String text(String file, byte[] saved) {
+        return text(file, saved, "let a short script call it");
+    }
+
+    private static String text(String file, byte[] saved, String advice) {
         if (saved.length > MAX_SCRIPT) {
             throw new SwarmException(ErrorCode.INVALID, file + " is larger than " + (MAX_SCRIPT >> 10)
-                    + " KiB, the most that a task may hold; let a short script call it");
+                    + " KiB, the most that a task may hold; " + advice);
         }
         try {
             return TextDecoder.plain(TextDecoder.read(saved));

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Waits for a task and prints its progress on standard error. */
@@ -23,11 +24,18 @@ public final class TaskWait {
 
     private final KubeApi api;
     private final Terminal terminal;
+    private Consumer<KubeObject> observer = _ -> {};
     private String said = "";
 
     public TaskWait(KubeApi api, Terminal terminal) {
         this.api = api;
         this.terminal = terminal;
+    }
+
+    /** The observer gets each state of the task, also the last one. */
+    public TaskWait observedBy(Consumer<KubeObject> other) {
+        observer = other;
+        return this;
     }
 
     /**
@@ -37,6 +45,10 @@ public final class TaskWait {
      */
     public KubeObject await(String namespace, String name, @Nullable Duration limit) throws InterruptedException {
         var ended = new CompletableFuture<KubeObject>();
+        var interrupted = new Thread(() -> terminal.say(
+                "\nswarm: swarmtask/" + name + " goes on, and so do its calls of models. To stop it: swarm task cancel "
+                        + name + api.selection(namespace)));
+        Runtime.getRuntime().addShutdownHook(interrupted);
         try (var watch = new KubeWatch(api, TaskPaths.all(namespace), Map.of("fieldSelector", "metadata.name=" + name),
                 "application/json")) {
             Thread.ofVirtual().start(() -> read(watch, name, ended));
@@ -49,6 +61,8 @@ public final class TaskWait {
                     e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof SwarmException failure ? failure : new IllegalStateException(e.getCause());
+        } finally {
+            Runtime.getRuntime().removeShutdownHook(interrupted);
         }
     }
 
@@ -71,6 +85,7 @@ public final class TaskWait {
                         return false;
                     }
                     var task = new KubeObject(json);
+                    observer.accept(task);
                     if (TaskEnd.of(task).isPresent()) {
                         ended.complete(task);
                         return false;

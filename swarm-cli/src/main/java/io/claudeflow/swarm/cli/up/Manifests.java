@@ -4,6 +4,7 @@ import io.claudeflow.swarm.cli.adapter.kube.Applier;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
+import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.status.ConditionSeverity;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import java.time.Duration;
@@ -29,6 +30,7 @@ final class Manifests {
     void apply(List<Manifest> manifests) {
         var applier = new Applier(api);
         for (var manifest : manifests) {
+            new ModelSetting(api).keep(manifest).ifPresent(terminal::say);
             var one = applier.apply(manifest, api.namespace(), false);
             applied.add(one);
             terminal.line(one.sentence());

@@ -38,18 +38,20 @@ public final class KubeApi implements AutoCloseable {
     private final Transport transport;
     private final String base;
     private final String unreachable;
+    private final String option;
 
-    private KubeApi(Kubeconfig kubeconfig, String unreachable) {
+    private KubeApi(Kubeconfig kubeconfig, KubeTarget target) {
         this.kubeconfig = kubeconfig;
         this.transport = kubeconfig.socket().orElseGet(() -> new HttpsTransport(kubeconfig.client(), DEADLINE));
         this.base = kubeconfig.server();
-        this.unreachable = unreachable;
+        unreachable = target.unreachable();
+        option = target.option();
     }
 
     /** Reads the kubeconfig; does not connect yet. */
     public static KubeApi open(KubeTarget target) {
         try {
-            return new KubeApi(Kubeconfig.read(target.kubeconfigs()), target.unreachable());
+            return new KubeApi(Kubeconfig.read(target.kubeconfigs()), target);
         } catch (KubernetesClientException | IllegalArgumentException e) {
             throw new SwarmException(ErrorCode.INVALID, target.kubeconfigs().getFirst()
                     + " is not a kubeconfig that can be used: " + e.getMessage(), e);
@@ -227,4 +229,9 @@ public final class KubeApi implements AutoCloseable {
 
     /** A successful response. */
     record Answer(int status, JsonNode body) {}
+
+    /** The options with which another command reaches that namespace of this server, each with a leading blank. */
+    public String selection(String namespace) {
+        return option + (namespace.equals(namespace()) ? "" : " -n " + namespace);
+    }
 }

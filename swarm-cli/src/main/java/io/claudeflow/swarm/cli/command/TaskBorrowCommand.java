@@ -1,0 +1,38 @@
+package io.claudeflow.swarm.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code swarm task borrow}. */
+@Command(name = "borrow", description = {
+    "Print the value of spec.borrow with which a local task uses what is installed for these inputs.",
+    "It is for programs that submit tasks over HTTP, and prints nothing on a cluster. 'swarm task submit' and the Python client do this by themselves."})
+public final class TaskBorrowCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Mixin
+    private ServerOptions where = new ServerOptions();
+
+    @Mixin
+    private InputOptions inputs = new InputOptions();
+
+    public TaskBorrowCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var spec = JsonNodeFactory.instance.objectNode();
+        inputs.borrow(inputs.read(context), spec, true, where.target(context), context);
+        spec.optional("borrow").map(JsonNode::asText).ifPresent(context.terminal()::line);
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,118 @@
+package io.claudeflow.swarm.cli.llm;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.api.v1alpha1.agent.SwarmAgentSpec;
+import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.task.Clusters;
+import io.claudeflow.swarm.cli.task.TaskPaths;
+import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.gateway.AgentModel;
+import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
+import io.claudeflow.swarm.mesh.gateway.LlmVariables;
+import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Waits until a swarm's pods have its new model, so that the check and the next task use that one. */
+public record ModelRollout(KubeApi api, String namespace, String name) {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(3);
+    /** The condition may still describe the pods before the change. */
+    private static final Duration FAILURE_DELAY = Duration.ofSeconds(15);
+    private static final String GATEWAY = "model-gateway";
+
+    /** A kubelet takes a minute or more to give a running pod a changed Secret. */
+    public void restartGateway() {
+        pods(GATEWAY).forEach(pod -> api.send("DELETE", "api/v1/namespaces/" + namespace + "/pods/" + pod.name(), null,
+                JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "DeleteOptions")));
+    }
+
+    /** Returns the SwarmCluster once LlmReady is true, or says why it will not be. Throws Indeterminate after the timeout. */
+    public KubeObject await(Duration timeout, Terminal terminal) throws InterruptedException {
+        var deadline = Instant.now().plus(timeout);
+        var lastWait = Instant.now();
+        var nextReport = Instant.MIN;
+        var said = "";
+        while (true) {
+            var cluster = new Clusters(api, namespace).choose(name);
+            var waiting = obstacle(cluster);
+            var now = Instant.now();
+            if (waiting.isEmpty() && (cluster.holds("LlmReady") || now.isAfter(lastWait.plus(FAILURE_DELAY)))) {
+                return cluster;
+            }
+            if (now.isAfter(deadline)) {
+                throw new SwarmException(ErrorCode.INDETERMINATE,
+                        "the model is set, but not ready yet; see: swarm llm check");
+            }
+            if (waiting.isPresent()) {
+                lastWait = now;
+                if (!waiting.get().equals(said) && now.isAfter(nextReport)) {
+                    said = waiting.get();
+                    terminal.say(said);
+                    nextReport = now.plus(REPORT_INTERVAL);
+                }
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+    }
+
+    private Optional<String> obstacle(KubeObject cluster) {
+        var models = new LanguageModels(Json.MAPPER.convertValue(cluster.json().path("spec"), SwarmClusterSpec.class));
+        if (models.problem().isPresent()) {
+            throw new SwarmException(ErrorCode.INVALID, "llm: " + models.problem().get());
+        }
+        var config = LanguageModels.variable(LlmVariables.GATEWAY, models.gateway(new ClusterNames(namespace, name)));
+        var gateways = pods(GATEWAY);
+        if (gateways.isEmpty() || !gateways.stream().allMatch(pod -> runsWith(pod, config, GatewayConfig.class))) {
+            return Optional.of("Waiting for the model gateway…");
+        }
+        var pods = pods("agent").stream().collect(Collectors.toMap(KubeObject::name, pod -> pod));
+        boolean agentsDone = api.get(TaskPaths.collection(namespace, "swarmagents"))
+                .path("items")
+                .valueStream()
+                .map(KubeObject::new)
+                .filter(agent -> agent.text("status.clusterUid").equals(cluster.uid()))
+                .allMatch(agent -> models
+                        .environment(Json.MAPPER.convertValue(agent.json().path("spec"), SwarmAgentSpec.class))
+                        .stream()
+                        .allMatch(variable -> pods.containsKey(agent.name())
+                                && runsWith(pods.get(agent.name()), variable, AgentModel.class)));
+        if (!agentsDone) {
+            return Optional.of("Waiting for the agents, which finish their steps and restart…");
+        }
+        return cluster.condition("LlmReady")
+                .filter(ready -> ready.reason().matches("Waiting.*|.*Loading"))
+                .map(KubeObject.Condition::message);
+    }
+
+    private static boolean runsWith(KubeObject pod, EnvVar variable, Class<?> type) {
+        return pod.holds("Ready") && pod.json()
+                .at("/spec/containers/0/env")
+                .valueStream()
+                .anyMatch(own -> own.path("name").asText().equals(variable.getName())
+                        && Json.read(own.path("value").asText(), type).equals(Json.read(variable.getValue(), type)));
+    }
+
+    private List<KubeObject> pods(String component) {
+        return api
+                .get("api/v1/namespaces/" + namespace + "/pods"
+                        + KubeApi.query(Map.of("labelSelector",
+                                "swarm.claudeflow.io/cluster=" + name + ",component=" + component)))
+                .path("items")
+                .valueStream()
+                .map(KubeObject::new)
+                .filter(pod -> pod.text("metadata.deletionTimestamp").isEmpty())
+                .toList();
+    }
+}
