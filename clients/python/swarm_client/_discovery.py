@@ -25,6 +25,8 @@ class Access:
     new_token: Callable[[], str]
     authorities: str | None = None
     close: Callable[[], object] = lambda: None
+    #: Whether the command `swarm` reaches the same swarm.
+    by_command: bool = False
 
 
 def discover(namespace: str | None, cluster: str | None) -> Access:
@@ -95,6 +97,7 @@ def start_proxy(options: list[str]) -> Access:
             if printed := re.search(r"SWARM_URL=(\S+) SWARM_TOKEN=(\S+)", line):
                 access = at_proxy(printed[1], printed[2])
                 access.close = weakref.finalize(access, stop, process)
+                access.by_command = True
                 return access
         stop(process)
         errors.seek(0)

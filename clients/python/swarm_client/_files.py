@@ -5,7 +5,9 @@ import logging
 import os
 import shutil
 import stat
+import subprocess
 import tempfile
+import warnings
 import zipfile
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
@@ -13,7 +15,7 @@ from pathlib import Path
 from pathspec import GitIgnoreSpec
 
 from ._connection import Connection
-from ._errors import SwarmError
+from ._errors import SwarmError, SwarmWarning
 
 StrPath = str | os.PathLike[str]
 Rules = list[tuple[Path, GitIgnoreSpec]]
@@ -22,10 +24,28 @@ PART_BYTES = 1 << 20
 IGNORED = [".env", ".env.*", ".envrc", "node_modules/", ".venv/", "__pycache__/"]
 
 
+def listed(paths: StrPath | Iterable[StrPath]) -> list[StrPath]:
+    if isinstance(paths, str | os.PathLike):
+        return [paths] if paths else []
+    return list(paths)
+
+
+def borrow(paths: list[StrPath]) -> str | None:
+    """The value of the field `borrow`; None on a cluster, and without a folder among the inputs."""
+    folders = [f"--input={os.fspath(path)}" for path in paths if os.path.isdir(path)]
+    if not folders:
+        return None
+    answer = subprocess.run(["swarm", "task", "borrow", *folders], stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    if answer.returncode:
+        warnings.warn(f"nothing is borrowed: {answer.stderr.strip()}", SwarmWarning, stacklevel=3)
+    logging.getLogger("swarm_client").info("%s", answer.stderr.strip())
+    return answer.stdout.strip() or None
+
+
 def inputs(paths: StrPath | Iterable[StrPath]) -> dict[str, Path]:
     """By their paths in the working directory. A path outside the current folder keeps its last name."""
     files: dict[str, Path] = {}
-    for given in [paths] if isinstance(paths, str | os.PathLike) else paths:
+    for given in listed(paths):
         path = Path(os.path.abspath(given))
         root = Path.cwd() if path.is_relative_to(Path.cwd()) else path.parent
         top = next((folder for folder in (path, *path.parents) if (folder / ".git").exists()), root)
@@ -33,8 +53,14 @@ def inputs(paths: StrPath | Iterable[StrPath]) -> dict[str, Path]:
         rules = [(path, GitIgnoreSpec.from_lines(IGNORED)), *([] if ignores(outer, path) else outer)]
         for file in walk(path, rules) if path.is_dir() else [path]:
             source = file.resolve(strict=True) if file == path else file
-            if files.setdefault(file.relative_to(root).as_posix(), source) != source:
+            if source.is_symlink() and not Path(os.path.realpath(source)).is_relative_to(path.resolve()):
+                warnings.warn(f"the link {file.relative_to(root)} leads out of its input", SwarmWarning, stacklevel=4)
+            name = file.relative_to(root).as_posix() + "/" * stat.S_ISDIR(source.lstat().st_mode)
+            if files.setdefault(name, source) != source:
                 raise ValueError(f"two inputs have the path {file.relative_to(root)}")
+        if path.is_dir() and (top / ".git").exists():
+            # This empty folder tells the agents that the files are from a repository.
+            files[".git/"] = top.resolve()
     return files
 
 
@@ -51,12 +77,12 @@ def ignores(rules: Rules, path: Path) -> bool:
 def walk(folder: Path, outer: Rules) -> Iterator[Path]:
     rules = outer + rules_of(folder)
     for path in folder.iterdir():
-        if path.name == ".git" or ignores(rules, path):
+        if path.name == ".git" or ignores(rules, path) or os.path.exists(path / "pyvenv.cfg"):
             logging.getLogger("swarm_client").info("left out of the inputs: %s", path)
         elif path.is_symlink() or path.is_file():
             yield path
         elif path.is_dir():
-            yield from walk(path, rules)
+            yield from list(walk(path, rules)) or [path]
 
 
 def add(archive: zipfile.ZipFile, name: str, source: Path | bytes) -> None:
@@ -65,7 +91,9 @@ def add(archive: zipfile.ZipFile, name: str, source: Path | bytes) -> None:
     entry.compress_type = zipfile.ZIP_DEFLATED
     mode = stat.S_IFREG | 0o644 if isinstance(source, bytes) else source.lstat().st_mode
     entry.external_attr = mode << 16
-    if isinstance(source, bytes) or stat.S_ISLNK(mode):
+    if stat.S_ISDIR(mode):
+        archive.writestr(entry, b"")
+    elif isinstance(source, bytes) or stat.S_ISLNK(mode):
         archive.writestr(entry, source if isinstance(source, bytes) else os.readlink(source))
     else:
         entry.file_size = source.stat().st_size

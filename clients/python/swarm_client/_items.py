@@ -8,7 +8,7 @@ from itertools import islice
 from typing import Any
 
 from ._errors import ItemsFailed, SwarmError, TaskFailed
-from ._task import Approver, Task
+from ._task import Approver, Task, say_that_it_goes_on
 
 LONGEST_ITEM = 253
 #: A task holds 64 MiB of results, 64 KiB for each of these items.
@@ -61,8 +61,13 @@ def collect(tasks: Iterator[Task], parse: Callable[[str], Any], progress: Callab
     submitted = list(islice(tasks, TASKS_AHEAD))
     while submitted:
         task = submitted.pop(0)
-        for status in task.watch(on_approval):
-            progress(len(results) + int(status["subtasks"][0]["done"].split("/")[0]))
+        try:
+            for status in task.watch(on_approval):
+                progress(len(results) + int(status["subtasks"][0]["done"].split("/")[0]))
+        except KeyboardInterrupt:
+            for waiting in submitted:
+                say_that_it_goes_on(waiting)
+            raise
         for item in task.items():
             try:
                 if item["phase"] != "Completed":

@@ -35,7 +35,9 @@ class Swarm:
 
     def __init__(self, *, namespace: str | None = None, cluster: str | None = None, url: str | None = None, token: str = "",
                  patience: float = 180) -> None:
-        self._connection = Connection(at_proxy(url, token) if url else discover(namespace, cluster), patience)
+        access = at_proxy(url, token) if url else discover(namespace, cluster)
+        self._connection = Connection(access, patience)
+        self._borrows = access.by_command
         self.memory = Memory(self._connection)
         self.findings = Findings(self._connection)
 
@@ -49,9 +51,16 @@ class Swarm:
         """The tasks go on."""
         self._connection.close()
 
-    def submit(self, task: str | None = None, *, inputs: Inputs = (), key: str | None = None, **fields: Any) -> Task:
-        """Starts a task with the `fields` of a SwarmTask's spec. The same work with the same `key` is the same task."""
-        return self._submit({"task": task, "inputs": self._upload(inputs), **fields}, key)
+    def submit(self, task: str | None = None, *, inputs: Inputs = (), key: str | None = None, borrow: bool | None = None,
+               **fields: Any) -> Task:
+        """Starts a task with the `fields` of a SwarmTask's spec. The same work with the same `key` is the same task.
+
+        On a local swarm, its commands use the dependencies that are installed for the inputs, unless `borrow` is false.
+        """
+        paths = _files.listed(inputs)
+        runs_commands = fields.get("executor") != "llm" or "shell" in fields.get("tools", ()) or "consensus" in fields
+        wanted = self._borrows and runs_commands if borrow is None else borrow
+        return self._submit({"task": task, "inputs": self._upload(paths), **fields}, key, _files.borrow(paths) if wanted else None)
 
     def run(self, script: str, **options: Any) -> str:
         """Runs a script with the options of `submit`, and returns its output. Raises TaskFailed."""
@@ -75,16 +84,17 @@ class Swarm:
     def map(self, items: Iterable[object], *, answer: dict[str, Any], **options: Any) -> list[Any]: ...
     def map(self, items: Iterable[object], *, prompt: str = "", script: str = "", answer: Answer = None, inputs: Inputs = (),
             key: str | None = None, progress: Callable[[int, int], object] = _items.show_progress, on_approval: Approver | None = None,
-            **fields: Any) -> list[Any]:
+            borrow: bool = False, **fields: Any) -> list[Any]:
         """Runs a prompt or a script for each item, and returns the results in their order. Raises ItemsFailed when all have ended."""
         texts = [str(item) if isinstance(item, str | PurePath) else json.dumps(item, ensure_ascii=False) for item in items]
         if bool(prompt) == bool(script) or isinstance(items, str):
             raise TypeError("map needs a list of items, and either prompt= or script=")
-        shared = self._upload(inputs)
+        paths = _files.listed(inputs)
+        shared, borrowed = self._upload(paths), _files.borrow(paths) if borrow else None
         step = {"name": "each", "executor": "llm", "answer": schema(answer)} if prompt else {"name": "each"}
         tasks = (self._submit({"name": "map", "failFast": False, "subtasks": [{**step, "task": batch.text, "items": batch.items}],
                                "inputs": [*shared, _files.upload(self._connection, batch.files)] if batch.files else shared, **fields},
-                              key and f"{key}/{number}")
+                              key and f"{key}/{number}", borrowed)
                  for number, batch in enumerate(_items.batches(prompt or script, bool(prompt), texts)))
         return _items.collect(tasks, lambda text: parse(answer, text), lambda done: progress(done, len(texts)), on_approval)
 
@@ -102,11 +112,15 @@ class Swarm:
     def _upload(self, inputs: Inputs) -> list[dict[str, str]]:
         return [_files.upload(self._connection, _files.inputs(inputs))] if inputs else []
 
-    def _submit(self, body: dict[str, Any], key: str | None) -> Task:
+    def _submit(self, body: dict[str, Any], key: str | None, borrowed: str | None) -> Task:
         request_id = uuid.uuid5(uuid.NAMESPACE_URL, json.dumps([key, body], sort_keys=True)) if key else uuid.uuid4()
+        body = {**body, "borrow": borrowed} if borrowed else body
         try:
             return self.task(self._connection.send("hivemind", "POST", "/v1/tasks", json={"requestId": str(request_id), **body}).json()["uid"])
         except SwarmError as error:
+            if error.status == 409 and key and "requestId" in str(error):
+                # The ID is a hash of all other fields, so the earlier task differs only in what it has borrowed.
+                return self.task(f"{request_id}.1")
             if error.status == 410:
                 raise SwarmError(f"{error}; to do the work again, use another key", error.status) from None
             raise

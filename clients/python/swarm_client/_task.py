@@ -1,4 +1,5 @@
 import re
+import sys
 import time
 import warnings
 from collections.abc import Callable, Iterator
@@ -44,7 +45,11 @@ class Task:
     def watch(self, on_approval: Approver | None = None) -> Iterator[dict[str, Any]]:
         """Gives the status about once a second, until the task has ended."""
         while True:
-            status = self.status(wait=1)
+            try:
+                status = self.status(wait=1)
+            except KeyboardInterrupt:
+                say_that_it_goes_on(self)
+                raise
             for text in status.get("warnings", ()) if "finishedAt" in status else ():
                 # That one does not concern the items, and whole_result raises an error for it.
                 if not text.startswith("the task's result is cut"):
@@ -107,6 +112,10 @@ class Task:
     def retry(self) -> None:
         """Runs the steps again that have not completed."""
         self._connection.send("hivemind", "POST", f"{self._path}/retry")
+
+
+def say_that_it_goes_on(task: Task) -> None:
+    print(f"\nThe task goes on, and so do its calls of models. To stop it: swarm task cancel {task.uid}", file=sys.stderr)
 
 
 def approvals(status: dict[str, Any]) -> list[Approval]:
