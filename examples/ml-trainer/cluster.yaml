@@ -5,7 +5,7 @@ spec:
   topology: star
   replicas: 0
   hiveMind: {replicas: 1}
-  memory: {replication: 1}
+  memory: {replication: 1, persistence: true}
   neural: {acceleration: cpu}
   persistentVolumes:
   - {name: datasets, size: 1Gi, mountPath: /data}
