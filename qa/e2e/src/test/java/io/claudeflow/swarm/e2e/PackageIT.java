@@ -43,7 +43,7 @@ class PackageIT {
     }
 
     @Test
-    void itRunsASwarmAndATask() {
+    void itRunsASwarmAndATask() throws IOException {
         var script = """
                 chmod -R a-w 'my programs'
                 touch unpacked
@@ -52,13 +52,33 @@ class PackageIT {
                 ./swarm version
                 ./swarm up --detach -f examples/hivemind-cluster.yaml
                 ./swarm task submit --wait -- bash -c 'swarm-agent progress 50 half && head -n 1 README.md'
+                %s
                 XDG_CACHE_HOME=/dev/null ./swarm get swarmclusters
                 test -x deploy/deploy-hivemind-operator.sh
                 ls k8s/helm/swarm-operator/crds/ docs/images
                 # Root could write here in spite of the permissions.
                 echo "changed: [$(find . -newer ../unpacked)]"
                 """;
-        bash(script).inOrder("# Swarm Operator\n", "research-swarm ", "swarmclusters.yaml", "changed: []");
+        try (var provider = new ScriptedProvider()) {
+            provider.model = turn -> turn.outputs().isEmpty()
+                    ? UserFilesScenarios.shell("perl -pi -e 's/[+]/*/' examples/shop/cart.py")
+                    : "SAY Fixed.";
+            var fix = "KEY=" + ScriptedProvider.KEY + " "
+                    + ShellBlock.of("README.md")
+                            .stream()
+                            .map(ShellBlock::text)
+                            .filter(text -> text.contains("llm use"))
+                            .findFirst()
+                            .orElseThrow()
+                            .replaceFirst("anthropic/\\S+", "scripted --key-env KEY --endpoint " + provider.endpoint());
+            boolean possible = bash("python3 -V && bwrap --ro-bind / / echo works || true").out().contains("works");
+            if (!possible) {
+                System.err.println("the README's first task is skipped, because it needs python3 and bubblewrap");
+            }
+            bash(script.formatted(possible ? fix : "")).inOrder("# Swarm Operator\n",
+                    possible ? "+    return price * quantity" : "", "research-swarm ", "swarmclusters.yaml",
+                    "changed: []");
+        }
     }
 
     @Test

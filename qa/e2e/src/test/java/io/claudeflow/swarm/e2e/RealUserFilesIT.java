@@ -30,4 +30,17 @@ class RealUserFilesIT extends UserFilesScenarios {
                     .formatted(git.url()), "Failed", "deadline");
         }
     }
+
+    /** The agent's image has no Node.js, so users add it in an image of their own. */
+    @Override
+    String withPackageManagers() {
+        return "image: '"
+                + bash("""
+                        set -e; base=$(kubectl -n files get pods -l component=agent -o 'jsonpath={.items[0].spec.containers[0].image}'); cd %s
+                        printf 'FROM %%s\\nUSER root\\nRUN apt-get update && apt-get install -y --no-install-recommends npm\\nUSER 1000\\n' "$base" > Dockerfile
+                        $CONTAINER_ENGINE build --layers -q -t "$base-node" . >&2; $CONTAINER_ENGINE push -q "$base-node" >&2; printf %%s "$base-node"
+                        """
+                        .formatted(folder)).ok().out()
+                + "'";
+    }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Data directories of local swarms as the releases 7bfbc09 and dd4c9eb left them after {@code swarm down}, opened at another path. They
+ * Data directories of local swarms as the releases 7bfbc09, dd4c9eb and c98a341c left them after {@code swarm down}, opened at another path. They
  * have the folders {@code journal} and {@code volumes}, and not the certificates, which would expire. Deadlines of decisions do not: they
  * count the ledger's time, which stands still while a swarm is down.
  */
@@ -56,6 +57,25 @@ class StoredSwarmIT {
                     """).ok().out();
             assertTrue(models.contains("[-1.0,-2.0,-4.0,-5.0]"), models);
             assertTrue(models.contains("\"model_name\":\"prediction-v1\",\"model_version\":\"2\""), models);
+        }
+    }
+
+    /** It has uploads, changes, logs, the pin of a ConfigMap that is deleted, and a candidate that waits for approval with a saved folder. */
+    @Tag("fault")
+    @Test
+    void aSwarmOfC98a341cKeepsItsFilesAndFinishesItsVote(@TempDir Path folder) throws URISyntaxException, IOException {
+        try (var provider = new ScriptedProvider(); var swarm = start("swarm-c98a341c.zip", folder)) {
+            provider.model = turn -> turn.outputs().isEmpty()
+                    ? UserFilesScenarios.shell("date")
+                    : "SAY " + turn.outputs().getLast();
+            swarm.bash("""
+                    exec 2>&1; KEY=%s swarm llm use scripted --endpoint %s --key-env KEY
+                    kubectl wait --for=condition=Ready swarmcluster/kept --timeout=2m
+                    swarm task diff voted; swarm task logs pinned; swarm task retry pinned --all --wait
+                    swarm task approve paused; swarm task wait paused; swarm task diff paused | tail -n 1
+                    """.formatted(ScriptedProvider.KEY, provider.endpoint()))
+                    .inOrder("-wrong\n+right", "wrong\nbrief", "runs again", "wrong\nbrief", "900 long", "is complete",
+                            "+900");
         }
     }
 

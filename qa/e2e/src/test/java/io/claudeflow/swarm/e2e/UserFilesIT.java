@@ -4,8 +4,11 @@ import static io.claudeflow.swarm.e2e.ScriptedProvider.call;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
@@ -38,18 +41,18 @@ class UserFilesIT extends UserFilesScenarios {
                         : "SAY " + turn.outputs().getLast()
                 : switch (turn.outputs().size()) {
                     case 0 -> shell(blind + " && echo shell is blind; echo changed > " + marker);
-                    case 1 -> shell("ln -s " + marker + " $SWARM_RESULT_FILE");
-                    case 2 -> call("run_tasks", Map.of("tasks", List.of(Map.of("task", "Child"))));
+                    case 1 -> call("run_tasks", Map.of("tasks", List.of(Map.of("task", "Child"))));
                     default -> "SAY " + String.join("\n", turn.outputs());
                 };
         prints("""
                 echo intact > marker; touch f
                 swarm task submit --wait --input f --tool shell --tool tasks --prompt Go.
+                swarm task submit --wait --sandbox --retries 0 - <<<"ln -s $PWD/marker \\$SWARM_RESULT_FILE"
                 swarm task submit --wait --input f --prompt Child --check '%s'
                 swarm task submit --wait --tool shell --prompt Child | grep -c intact
                 swarm task submit --wait -- true; cat marker
-                """.formatted(blind), "shell is blind", "not followed out of a sandbox", "child is blind",
-                "is complete", "is complete", "can read and change all your files", "\n1\n",
+                """.formatted(blind), "shell is blind", "child is blind", "is complete",
+                "not followed out of a sandbox", "is complete", "can read and change all your files", "\n1\n",
                 "where the swarm was started", "intact");
     }
 
@@ -68,5 +71,86 @@ class UserFilesIT extends UserFilesScenarios {
         replies(call(tool, Map.of(argument, "echo right > f")), "SAY Fixed.");
         prints("echo wrong > f\n" + documented("--name " + program) + "swarm task diff " + program, "Fixed.",
                 "-wrong\n+right\n");
+    }
+
+    /** A user with an empty home folder, in a project of that shape. */
+    private static String project(String shape) {
+        return """
+                . %s/qa/e2e/src/test/resources/projects.sh; unset CARGO_HOME GOPATH GOMODCACHE XDG_CACHE_HOME
+                export RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup} HOME=$PWD/home; mkdir home 'my shop'; cd 'my shop'; %s
+                """.formatted(LocalSwarm.REPOSITORY, shape);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"editable, python3, --sandbox", "installed, python3, --no-sandbox", "workspace, node, --sandbox"})
+    void aCheckUsesTheInstalledDependenciesAndTheCopysSources(String shape, String program, String sandbox)
+            throws IOException {
+        Assumptions.assumeTrue(bash("command -v " + program + " || true").out().contains(program),
+                program + " is not installed");
+
+        try (var packages = new PackageServer(InetAddress.getLoopbackAddress(), folder)) {
+            prints("server=" + packages.url() + "\n" + project(shape)
+                    + """
+                            try() { swarm task submit --wait --input . %1$s --check "$check" --name %2$s%1$s-$1 -- sed -i "$2" $source; }
+                            all() { find .. -printf '%%p %%s %%T@\\n' | sort; }
+                            before=$(all); try wrong 's/+ 1/- 1/'; diff <(echo "$before") <(all) && echo untouched
+                            sed -i 's/+ 1/- 1/' $source; try right 's/- 1/+ 1/'; swarm task diff %2$s%1$s-right | git apply --numstat | wc -l
+                            """
+                            .formatted(sandbox, shape),
+                    "borrowed: ", "the check passes", "0 of 1 candidates passed", "untouched", "the check fails",
+                    "is complete", "\n1\n");
+        }
+    }
+
+    @Tag("thorough")
+    @ParameterizedTest
+    @CsvSource({"editable, python3, --no-sandbox", "poetry, python3, --sandbox", "workspace, node, --no-sandbox",
+        "maven, mvn, --sandbox", "golang, go, --sandbox", "rust, cargo, --sandbox"})
+    void soDoTheChecksOfOtherStacks(String shape, String program, String sandbox) throws IOException {
+        aCheckUsesTheInstalledDependenciesAndTheCopysSources(shape, program, sandbox);
+    }
+
+    @Test
+    void borrowingShowsNoCredentialsAndSaysWhenItsFolderIsGone() {
+        var search = "echo found: $(grep -Rhs marker- " + folder + " . ~ | sort -u).";
+        provider.model = turn -> turn.outputs().isEmpty()
+                ? shell(search)
+                : turn.outputs().size() == 1 && !turn.prompt().startsWith("Child")
+                        ? call("run_tasks", Map.of("tasks", List.of(Map.of("task", "Child"))))
+                        : "SAY " + String.join(" ", turn.outputs());
+        prints(project("editable; maven")
+                + """
+                        mkdir -p ~/.cargo/bin ~/private; touch Cargo.toml package.json; printf '.npmrc\\nnode_modules\\n' >> .gitignore; ln -s ~/private node_modules
+                        for file in .env .npmrc .venv/pip.conf ~/{.npmrc,private/key,.m2/settings.xml,.cargo/credentials.toml}; do echo "marker-$file" > $file; done
+                        echo marker-dependency > "$site/readable"; PATH=$PATH:$PWD:$HOME:$HOME/.cargo/bin
+                        fix secrets --tool tasks; rm -r .venv; swarm task submit --wait --from secrets --retries 0
+                        """,
+                "found: marker-dependency. found: .", ".venv, which is gone");
+    }
+
+    @Test
+    void checksWithAFixedPortPassBesideACandidatesServer() throws IOException {
+        int port;
+        try (var free = new ServerSocket(0)) {
+            port = free.getLocalPort();
+        }
+        var bind = "python3 -c \"import socket, time; s = socket.create_server(('127.0.0.1', " + port
+                + ")); time.sleep(%d)\"";
+        candidates("echo 1 > f; sleep 1", "echo 22 > f; sleep 1", "echo 1 > f; " + bind.formatted(3));
+        Files.writeString(folder.resolve("serve"), bind.formatted(1));
+        prints("fix ports --candidates 3 --no-baseline --check 'bash serve'; swarm decision explain ports | grep -c 'check failed'",
+                "is complete", "\n0\n");
+    }
+
+    @Test
+    void aPromptTakesStandardInputAndAnInterruptedWaitSaysHowToCancel() {
+        provider.model = turn -> "SAY <" + turn.prompt() + ">";
+        prints("""
+                ask() { echo diff | swarm task submit --wait "$@"; }; ask --prompt Describe; ask --prompt Describe --stdin --turns 1 --tokens 999; ask --prompt -
+                swarm task submit --wait --name=interrupted --type nobody -- true 2> log &
+                until grep -qs Pending log; do sleep 0.1; done; pkill -f '^[^ ]*java .*--name=interrupted'; wait; cat log; swarm task cancel interrupted
+                """,
+                "--stdin appends it", "<Describe>", "<Describe\n\ndiff>", "<diff>",
+                "To stop it: swarm task cancel interrupted -n files");
     }
 }

@@ -17,9 +17,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands of docs/your-files.md, typed in a folder of the user. The swarm's first provider is down, so its fallback answers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -38,6 +41,7 @@ abstract class UserFilesScenarios {
               k get swarmtask "$1" -o 'jsonpath={.status.phase}: {.status.message} {.status.result} {.status.warnings}{"\\n"}'
             }
             task() { create "$@"; ended "$1"; }
+            fix() { swarm task submit --wait --input . --tool shell --prompt Go. --name "$@"; }
             approve() { until swarm task approve "$1" 2>/dev/null; do sleep 0.3; done; }
             """;
     private static final String EDITS = "rm old.txt; mv moved.txt 'größer name.txt'; ln -s sum.sh link; chmod +x sum.sh; printf '\\0\\377' >> logo.bin; printf 'b\\r\\n' >> dos.txt";
@@ -148,7 +152,7 @@ abstract class UserFilesScenarios {
                 mkdir project; cd project
                 echo 'echo 0' > sum.sh; echo false > test.sh; echo old > old.txt; seq 9 > moved.txt; printf 'a\\r\\n' > dos.txt; head -c 9000 /dev/urandom > logo.bin
                 echo 'Keep it short.' > AGENTS.md; commit
-                echo '[ "$(bash sum.sh)" = 3 ] && [ ! -e .env ] && [ ! -e .git ]' > test.sh; echo SECRET=1 > .env
+                echo '[ "$(bash sum.sh)" = 3 ] && [ ! -e .env ] && [ "$(git log --format=%%s)" = Inputs ]' > test.sh; echo SECRET=1 > .env
                 cp -a . ../expected; (cd ../expected; %s; echo 'echo $((1 + 2))' > sum.sh)
                 tree() { git -C "$1" add -A; git -C "$1" write-tree; }
                 %s[ "$(tree .)" = "$(tree ../expected)" ] && echo exact
@@ -235,5 +239,115 @@ abstract class UserFilesScenarios {
             assertFalse(new StringBuilder(output).reverse().toString().contains(GitServer.TOKEN));
             assertEquals(2, provider.served.size());
         }
+    }
+
+    /** The provider gives the candidates these commands in turn. */
+    void candidates(String... commands) {
+        var next = new AtomicInteger();
+        provider.model = turn -> turn.outputs().isEmpty()
+                ? shell(commands[next.getAndIncrement() % commands.length])
+                : "SAY " + turn.outputs().getLast();
+    }
+
+    @Test
+    void aCheckOrASetupThatCannotRunCostsNoTokens() {
+        prints("touch package-lock.json; fix typo --check 'pytset -q | tail'; fix broken --check true --setup 'echo no network; false; true'; fix alone --retries 0 --setup false",
+                "begins with pytset, and there is no such program", "--setup 'npm ci'",
+                "set-up has failed with exit code 1\nno network", "set-up has failed");
+        assertEquals(0, provider.served.size());
+    }
+
+    @Test
+    void aCheckThatProvesLittleSaysSo() {
+        candidates("true", "echo true > f", "echo true > f");
+        var output = prints("touch f; fix idle --check true; fix blind --check true; fix tested --check 'bash f'",
+                "has changed no file", "passed before any change", "does not test the patch", "tested is complete");
+        assertFalse(output.substring(output.indexOf("tested: submitted")).contains("does not test"), output);
+    }
+
+    @Test
+    void aFixBeatsTheDeletionOfItsTest() {
+        candidates("rm test.sh", "seq 99 > f", "rm test.sh", "rm test.sh");
+        prints("""
+                touch f; echo 'grep 99 f || ! echo too short' > test.sh; check='[ ! -e test.sh ] || bash test.sh'
+                fix honest --candidates 2 --check "$check"; swarm decision explain honest; swarm task diff honest
+                fix cheat --check "$check"; fix guarded --check "$check" --protect 'test*'
+                """, "check fails with exit code 1", "  too short", "ranks after all others", "+99\n",
+                "changes existing tests in test.sh", "changes test.sh, which the task protects");
+        assertTrue(provider.served.getFirst().prompt().contains("bash test.sh\ntoo short"));
+    }
+
+    @Test
+    void aShellHasGitAndKeepsItsTemporaryFilesAndProcesses() {
+        replies(shell("echo new > f; echo kept > /tmp/repro; mkfifo $TMPDIR/p; echo served > $TMPDIR/p & cd /; exit 3"),
+                shell("git diff | tail -n 1; cat /tmp/repro $TMPDIR/p; ls -d empty; python3 -c 'import multiprocessing as m; print(m.Manager().list())'"),
+                shell("kill -9 $$"), shell("printf $TOOL; cat tools/a; echo more > tools/b"), "SAY Done.");
+        prints("echo old > f; mkdir empty; ln -s ../x out; commit; fix terminal --setup 'mkdir tools; echo up > tools/a; export TOOL=set'; swarm task diff terminal | grep -c ^diff",
+                "not among the inputs: out", "is complete", "\n1\n");
+        assertLinesMatch(List.of("exit code 3", "+new\nkept\nserved\nempty\n[]", "The shell was killed.*", "setup"),
+                provider.served.getLast().outputs());
+    }
+
+    /** The fields of a SwarmAgent that has pip and npm. */
+    String withPackageManagers() {
+        return "";
+    }
+
+    @Tag("thorough")
+    @ParameterizedTest
+    @ValueSource(strings = {"python", "node"})
+    void aSetupOutlivesItsAgentAndDownloadsOnce(String stack) throws IOException {
+        var killed = new AtomicBoolean();
+        provider.model = turn -> {
+            if (turn.outputs().size() == 1 && !killed.getAndSet(true)) {
+                prints("k delete pod --force --grace-period=0 --wait=false " + stack, "deleted");
+            }
+            return List
+                    .of(shell("sed -i 's/- 1/+ 1/' shop"), shell(stack + " shop && echo works again"),
+                            "SAY " + turn.outputs())
+                    .get(turn.outputs().size());
+        };
+        try (var packages = new PackageServer(address, folder)) {
+            prints("""
+                    k apply -f - <<<"---
+                    {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmAgent, metadata: {name: %1$s}, spec: {type: %1$s, %2$s}}"
+                    mkdir python node package dep-1.dist-info; echo 'BASE = 41' > dep.py; echo 'module.exports = 41' > package/index.js
+                    printf 'Metadata-Version: 2.1\\nName: dep\\nVersion: 1\\n' > dep-1.dist-info/METADATA; touch dep-1.dist-info/RECORD
+                    echo 'Wheel-Version: 1.0' > dep-1.dist-info/WHEEL; python3 -m zipfile -c dep-1-py3-none-any.whl dep.py dep-1.dist-info
+                    echo '{"name": "dep", "version": "1.0.0"}' > package/package.json; tar -czf dep.tgz package
+                    echo 'import dep; assert dep.BASE - 1 == 42' > python/shop; echo 'require("assert").equal(require("dep") - 1, 42)' > node/shop
+                    echo '{"dependencies": {"dep": "%3$s/dep.tgz"}}' > node/package.json
+                    echo 'python3 -m venv env; . env/bin/activate; pip install --no-index --trusted-host %4$s %3$s/dep-1-py3-none-any.whl' > python.sh
+                    echo 'npm install --no-audit --no-update-notifier' > node.sh
+                    """
+                    .formatted(stack, withPackageManagers(), packages.url(), address.getHostAddress()), "created");
+            var task = "cd %1$s; fix %1$s-N --type %1$s --setup \"$(cat ../%1$s.sh)\" --check '%1$s shop'; swarm task diff %1$s-N | grep -c ^diff"
+                    .formatted(stack);
+            prints(task.replace("-N", "-1"), "check fails with exit code 1", "works again", "is complete", "\n1\n");
+            assertFalse(packages.downloads.isEmpty());
+            packages.downloads.clear();
+            prints(task.replace("-N", "-2"), "works again", "is complete");
+            assertEquals(List.of(), packages.downloads);
+        } finally {
+            prints("k delete swarmagent " + stack);
+        }
+    }
+
+    @Test
+    void oneCommandConnectsAModel() {
+        replies(shell("date"));
+        prints("""
+                kubectl create namespace connect; trap 'kubectl delete namespace connect --wait=false' EXIT
+                apply() {
+                  anywhere_swarm apply -n connect -f - <<<"{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: c},
+                    spec: {topology: mesh, replicas: 1, hiveMind: {replicas: 1}, neural: {enabled: false}, $1}}"
+                  kubectl -n connect get swarmcluster c -o 'jsonpath={.spec.agentTemplate.llm}'
+                }
+                use() { anywhere_swarm llm use -n connect scripted --endpoint %1$s --key-env MY_KEY --wait-timeout 3m; }
+                apply; anywhere_swarm task submit -n connect --wait --prompt Go.
+                use; MY_KEY=%2$s use; apply; apply "agentTemplate: {llm: {endpoint: '%1$s/'}}"
+                """
+                .formatted(provider.endpoint(), ScriptedProvider.KEY), "connect one with swarm llm use", "set MY_KEY",
+                "has called the tool", "\"name\":\"c-key-for-", "/v1/\"}");
     }
 }
