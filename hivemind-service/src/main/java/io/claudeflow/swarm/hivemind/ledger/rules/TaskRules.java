@@ -9,6 +9,7 @@ import io.claudeflow.swarm.hivemind.ledger.client.ClientTask;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
+import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.task.PendingOutcome;
 import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -268,6 +269,12 @@ final class TaskRules {
     /** Handles a deadline that has passed; a step's phase says what it means. */
     void due(Deadline deadline) {
         var task = state.task(deadline.taskUid());
+        if (task != null && deadline.path().equals(Deadline.WHOLE) && PendingOutcome.of(task) == null
+                && task.steps().stream().anyMatch(PatchVote::won)) {
+            // Only the run with invalid files is left, which cannot change the result.
+            attempts.end(task, new TerminationRequest(TerminationRequest.Kind.DECIDED, PatchVote.message(task)));
+            return;
+        }
         if (task != null && deadline.path().equals(Deadline.WHOLE)) {
             attempts.end(task, new TerminationRequest(TerminationRequest.Kind.DEADLINE,
                     "it was not done within its deadline of " + length(

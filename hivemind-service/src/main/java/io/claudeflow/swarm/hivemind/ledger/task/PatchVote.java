@@ -112,13 +112,16 @@ public final class PatchVote {
                         + "; read the patch, or forbid that with --protect");
             }
             var last = task.step(winner.path().replace(StepKey.CANDIDATE, StepKey.INVALID));
-            if (last != null && last.exitCode() == null) {
+            if (last != null && last.end() != null && last.end().kind() != Step.End.Kind.COMPLETED) {
                 warnings.add(
-                        "it is unknown whether the check tests the patch, because its run with invalid files did not end");
+                        "it is unknown whether the check tests the patch, because it could not run to its end with the changed files made invalid");
             }
-            if (wantsBaseline(task) && task.step(StepKey.BASELINE) == null) {
+            var baseline = task.step(StepKey.BASELINE);
+            if (wantsBaseline(task) && baseline == null) {
                 warnings.add(
-                        "the check did not run on the unchanged inputs, because a replica of the hive-mind was away or of an older release");
+                        "the check did not run on the unchanged inputs, and changed tests did not count against a patch, because a replica of the hive-mind was away or of an older release");
+            } else if (baseline != null && baseline.exitCode() == null) {
+                warnings.add("the check did not run on the unchanged inputs: " + baseline.failure());
             }
         });
         return warnings;

@@ -13,10 +13,14 @@ import io.claudeflow.swarm.hivemind.ledger.task.TaskWarnings;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.mesh.hivemind.Timeouts;
 import io.claudeflow.swarm.mesh.hivemind.Workspace;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +37,7 @@ class CheckRulesTest {
         var spec = TaskSpec.builder()
                 .script("fix")
                 .strategy(Strategy.CONSENSUS)
+                .timeouts(Timeouts.of(null, null, null, null, Duration.ofDays(1), StepPlace.AGENT))
                 .workspace(new Workspace(List.of(new Workspace.Input("", "sha256:0", null, null, null)), null, null))
                 .consensus(new DecisionSettings(
                         Map.of("candidates", "" + candidates, "check.task", "test", "baseline", "" + baseline)))
@@ -157,5 +162,15 @@ class CheckRulesTest {
         assertTrue(TaskWarnings.of(ledger.task("t"))
                 .getFirst()
                 .startsWith("the check did not run on the unchanged inputs"));
+    }
+
+    @Test
+    void aDeadlineDuringTheLastRunDoesNotTakeTheWinnerAway() {
+        submit(1, true, true);
+        run(StepKey.BASELINE, LedgerCommand.Ending.SUCCEEDED, 0);
+        passes(0, 9, "", 1);
+        ledger.tick(Duration.ofDays(1).toMillis());
+        assertEquals(TaskPhase.COMPLETED, ledger.task("t").phase());
+        assertTrue(TaskWarnings.of(ledger.task("t")).getFirst().startsWith("it is unknown whether the check tests"));
     }
 }
