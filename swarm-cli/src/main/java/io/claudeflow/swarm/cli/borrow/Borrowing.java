@@ -39,8 +39,9 @@ public final class Borrowing {
             // A sandbox shows the folders on its PATH.
             if (!isEnvironment && !real(context.home()).startsWith(real(folder))) {
                 toolchains.path()
-                        .add(place(folder).filter(
-                                _ -> folder.endsWith(".bin") || inputs.ignored().stream().noneMatch(folder::startsWith))
+                        .add(place(real(folder)).filter(
+                                _ -> folder.endsWith(".bin")
+                                        || inputs.ignored().stream().noneMatch(real(folder)::startsWith))
                                 .map(inside -> Borrowed.STEP + "/" + inside)
                                 .orElse(folder.toString()));
             }

@@ -39,7 +39,10 @@ final class PythonStack {
     }
 
     void borrow(List<Path> projects) throws IOException, InterruptedException {
-        var environments = environments(projects);
+        var environments = environments();
+        if (projects.isEmpty() && environments.isEmpty()) {
+            return;
+        }
         for (var environment : environments) {
             if (environment.equals(environments.getFirst()) || borrowing.place(environment).isPresent()) {
                 add(environment, environment.equals(environments.getFirst()));
@@ -51,12 +54,13 @@ final class PythonStack {
         borrowing.ignored()
                 .stream()
                 .filter(file -> GENERATED.matcher(FileTrees.name(file)).matches())
-                .forEach(file -> borrowing.copy(Borrowed.Kind.COPY, file));
+                .forEach(file -> borrowing.copy(
+                        FileTrees.name(file).endsWith(".so") ? Borrowed.Kind.BUILD_OUTPUT : Borrowed.Kind.COPY, file));
         part.variables().put("PYTHONDONTWRITEBYTECODE", "1");
     }
 
     /** The first one is activated. The active one may be that of another program, such as the one that submits the task. */
-    private List<Path> environments(List<Path> projects) throws IOException {
+    private List<Path> environments() throws IOException {
         var active = Stream
                 .concat(Stream.ofNullable(borrowing.context.variable("VIRTUAL_ENV")).map(Path::of),
                         borrowing.path().stream().map(folder -> folder.resolveSibling("")))
@@ -70,7 +74,7 @@ final class PythonStack {
             found.addAll(active);
         }
         borrowing.ignored().stream().sorted(Comparator.comparingInt(Path::getNameCount)).forEach(found::add);
-        found.addAll(ofPoetry(projects.getFirst()));
+        borrowing.projects("pyproject\\.toml").forEach(project -> found.addAll(ofPoetry(project)));
         found.addAll(active);
         return found.stream().filter(PythonStack::isEnvironment).toList();
     }

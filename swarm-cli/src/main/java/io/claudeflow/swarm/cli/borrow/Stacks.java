@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * packages are only a source from which the step fills its own, so it can add packages and still changes nothing of the user's.
  */
 final class Stacks {
+    private static final String PYTHON = ".*\\.py|pyproject\\.toml";
     private static final String NODE = "package\\.json";
     private static final String RUST = "Cargo\\.toml";
     private static final String GO = "go\\.mod";
@@ -26,9 +27,9 @@ final class Stacks {
     private static final String GRADLE = "build\\.gradle(\\.kts)?";
 
     private static final List<Stack> STACKS = List.of(
-            new Stack(".*\\.py|pyproject\\.toml", (borrowing, projects) -> new PythonStack(borrowing).borrow(projects)),
+
             new Stack(NODE, Stacks::node),
-            new Stack(NODE, toolchain("COREPACK_HOME", ".cache/node/corepack", "v1")),
+
             new Stack(GO, (borrowing, _) -> go(borrowing)),
             new Stack(RUST, toolchain("RUSTUP_HOME", ".rustup", "toolchains")),
             new Stack(RUST, Stacks::cargo),
@@ -57,6 +58,8 @@ final class Stacks {
     private Stacks() {}
 
     static void borrow(Borrowing borrowing) throws IOException, InterruptedException {
+        // An active environment is borrowed for any inputs, because it is on the PATH.
+        new PythonStack(borrowing).borrow(borrowing.projects(PYTHON));
         for (var stack : STACKS) {
             var projects = borrowing.projects(stack.file());
             if (!projects.isEmpty()) {
@@ -98,6 +101,11 @@ final class Stacks {
                         .map(Borrowing::real)
                         .forEach(linked::add);
             }
+        }
+        // A set-up has to be able to download another package manager, so these are no toolchain.
+        var corepack = borrowing.folder("COREPACK_HOME", ".cache/node/corepack");
+        if (Files.exists(corepack.resolve("v1")) && borrowing.show(part, corepack)) {
+            part.variables().put("COREPACK_HOME", corepack.toString());
         }
         // The packages of a workspace import each other's build output.
         for (var project : projects.stream().filter(linked::contains).toList()) {

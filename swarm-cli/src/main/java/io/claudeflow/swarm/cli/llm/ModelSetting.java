@@ -47,7 +47,7 @@ public record ModelSetting(KubeApi api) {
             var own = agent.path("llm");
             if (!own.has("endpoint") && Stream.of("secretRef", "headers", "model").anyMatch(own::has)) {
                 throw new SwarmException(ErrorCode.INVALID, "spec.agentTemplate.types." + type
-                        + ".llm has a key, headers or a model for the present provider; give it that provider's endpoint, or remove it");
+                        + ".llm has a key, headers or a model for another provider than that of swarm llm use; give it that provider's endpoint, or remove it");
             }
         });
         return llm.retain("instructions", "prices");
@@ -93,6 +93,9 @@ public record ModelSetting(KubeApi api) {
     /** For {@code swarm up}: puts the chosen model into the manifest. Returns a message if that had another one. */
     public Optional<String> keep(Manifest manifest) {
         return chosen(manifest, api.namespace()).flatMap(cluster -> {
+            if (manifest.json().at(LLM).isObject()) {
+                var _ = kept(new KubeObject(manifest.json()), cluster.json().at(LLM + "/endpoint").textValue());
+            }
             var own = manifest.json().withObject("/spec/agentTemplate").replace("llm", cluster.json().at(LLM));
             return Optional.ofNullable(own)
                     .filter(llm -> !llm.equals(cluster.json().at(LLM)))
