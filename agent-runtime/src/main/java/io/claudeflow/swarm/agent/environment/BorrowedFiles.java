@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 /** Puts borrowed dependencies into a step's folder so that they use its sources, and so that installing more changes nothing of the user's. */
 public final class BorrowedFiles {
     private static final int MAX_SCRIPT_BYTES = 256 << 10;
+    private static final Pattern NATIVE_SOURCE = Pattern.compile(".*\\.(c|cc|cpp|cxx|h|hpp|pyx|pxd|rs|f90)");
     /** Borrowed build output gets this time, so that build tools take it for older than the sources. */
     private static final FileTime OUTDATED = FileTime.from(Instant.parse("2000-01-01T00:00:00Z"));
     /** In node_modules, the other folders that begin with a dot are caches. */
@@ -78,13 +79,17 @@ public final class BorrowedFiles {
         return from;
     }
 
-    /** The borrowed build output beside these changed files that no command has built again. */
+    /** The borrowed build output of these changed files that no command has built again. */
     public List<String> outdated(NavigableSet<String> changed) throws IOException {
         var outdated = new ArrayList<String>();
         for (var path : buildOutput) {
             var folder = step.resolve(Borrowed.WORK + path);
             var sources = path.substring(0, path.lastIndexOf('/') + 1);
-            if (changed.stream().anyMatch(file -> file.startsWith(sources)) && Files.exists(folder)
+            if (changed.stream()
+                    .anyMatch(file -> path.endsWith(".so")
+                            ? NATIVE_SOURCE.matcher(file).matches()
+                            : file.startsWith(sources))
+                    && Files.exists(folder)
                     && FileTrees.files(folder)
                             .stream()
                             .allMatch(file -> file.toFile().lastModified() == OUTDATED.toMillis())) {

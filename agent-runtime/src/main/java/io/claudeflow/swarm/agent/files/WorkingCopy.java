@@ -9,9 +9,11 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -26,6 +28,7 @@ public final class WorkingCopy {
     private final NavigableSet<String> given = new TreeSet<>();
     /** The files and folders that were borrowed or set up, without a slash at their end. */
     private final Set<String> installed = new TreeSet<>();
+    private final Set<String> rewritten = new HashSet<>();
     private @Nullable FolderScan lastScan;
     private Set<Path> lastTracked = Set.of();
 
@@ -77,6 +80,11 @@ public final class WorkingCopy {
                 throw new IOException(e.getMessage(), e);
             }
         }
+        scan.stamps()
+                .keySet()
+                .stream()
+                .filter(path -> !Objects.equals(scan.stamps().get(path), initial.get(path)))
+                .forEach(rewritten::add);
         begin(new State(scan.stamps(), scan.leftOut(), scan.emptyFolders()));
         lastScan = null;
     }
@@ -84,6 +92,11 @@ public final class WorkingCopy {
     /** The same for one path that is known. */
     public void keepOutOfChanges(String path) {
         installed.add(path);
+    }
+
+    /** Whether an installer has written a file with which the folder began. */
+    public boolean changedByInstaller(String path) {
+        return rewritten.contains(path);
     }
 
     public Set<String> installed() {

@@ -128,7 +128,11 @@ public final class RunFiles implements AutoCloseable {
 
     /** An invalid test would fail the check whether or not the other files are tested. */
     private void invalidate() {
-        boolean onlyTests = earlier.paths().stream().allMatch(ChangedTests::isTest);
+        if (earlier.after().isEmpty()) {
+            // The files that were deleted come back as invalid ones.
+            earlier.after().putAll(earlier.before());
+        }
+        boolean onlyTests = earlier.after().keySet().stream().allMatch(ChangedTests::isTest);
         earlier.after().replaceAll((path, file) -> onlyTests || !ChangedTests.isTest(path) ? INVALID : file);
     }
 
@@ -222,6 +226,12 @@ public final class RunFiles implements AutoCloseable {
                 if (forbidden.isPresent()) {
                     throw new ProtectedFileException(forbidden.get());
                 }
+                changes.paths()
+                        .stream()
+                        .filter(copy::changedByInstaller)
+                        .findFirst()
+                        .ifPresent(path -> output.warn("the set-up and the step have both changed " + path
+                                + ", so the patch has the set-up's change too"));
                 storeChanges(changes);
             }
         } catch (ProtectedFileException e) {

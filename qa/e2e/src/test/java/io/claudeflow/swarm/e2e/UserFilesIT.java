@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -130,12 +132,7 @@ class UserFilesIT extends UserFilesScenarios {
 
     @Test
     void checksWithAFixedPortPassBesideACandidatesServer() throws IOException {
-        int port;
-        try (var free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
-        var bind = "python3 -c \"import socket, time; s = socket.create_server(('127.0.0.1', " + port
-                + ")); time.sleep(%d)\"";
+        var bind = server();
         candidates("echo 1 > f; sleep 1", "echo 22 > f; sleep 1", "echo 1 > f; " + bind.formatted(3));
         Files.writeString(folder.resolve("serve"), bind.formatted(1));
         prints("fix ports --candidates 3 --no-baseline --check 'bash serve'; swarm decision explain ports | grep -c 'check failed'",
@@ -152,5 +149,35 @@ class UserFilesIT extends UserFilesScenarios {
                 """,
                 "--stdin appends it", "<Describe>", "<Describe\n\ndiff>", "<diff>",
                 "To stop it: swarm task cancel interrupted -n files");
+    }
+
+    /** A command that keeps one port for %d seconds. */
+    private static String server() throws IOException {
+        try (var free = new ServerSocket(0)) {
+            return "python3 -c \"import socket, time; s = socket.create_server(('127.0.0.1', " + free.getLocalPort()
+                    + ")); time.sleep(%d)\"";
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void aCheckThatKeepsThePortForEverGivesWay() throws IOException {
+        candidates("echo 9999 > f", "sleep 5; echo 0 > f", "sleep 5; echo 0 > f");
+        Files.writeString(folder.resolve("serve"), server().replace("%d", "$(cat f)"));
+        prints("fix endless --candidates 3 --no-baseline --check 'bash serve' --wait-timeout 10s", "has not ended");
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(4))
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> prints("k get swarmtask endless",
+                        "2 of 3 candidates passed the check, and 1 was stopped"));
+    }
+
+    @Test
+    void anActiveEnvironmentAlsoServesPlainDataAndAnOldExtensionIsNamed() {
+        prints(project("editable") + """
+                touch ../data fast.c src/shop/fast.abi3.so; echo '*.so' >> .gitignore; PATH=$PWD/.venv/bin:$PATH
+                swarm task submit --wait --input ../data -- python3 -c 'import dep; print("base", dep.BASE)'
+                swarm task submit --wait --input . --no-baseline --check run-tests -- sh -c 'echo wrong > fast.c'
+                """, "base 41", "fast.abi3.so have used your build");
     }
 }

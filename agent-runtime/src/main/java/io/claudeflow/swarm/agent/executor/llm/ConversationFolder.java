@@ -6,6 +6,7 @@ import io.claudeflow.swarm.agent.files.Changes;
 import io.claudeflow.swarm.agent.files.SavedFolder;
 import io.claudeflow.swarm.agent.files.WorkingCopy;
 import io.claudeflow.swarm.agent.llm.Conversation;
+import io.claudeflow.swarm.agent.llm.Entry;
 import io.claudeflow.swarm.agent.llm.NoAnswerException;
 import io.claudeflow.swarm.agent.llm.Tool;
 import io.claudeflow.swarm.agent.output.RunOutput;
@@ -113,6 +114,9 @@ final class ConversationFolder implements Closeable {
             copy = files.checkOut(created.work().toRealPath());
             if (forCommands) {
                 created.prepare(copy);
+                if (!copy.installed().isEmpty() && conversation.all(Entry.Called.class).findAny().isPresent()) {
+                    note += "[Your edits were kept, but git's stashes and commits, the packages that you installed and your background processes are gone.]\n";
+                }
             }
             restored.applyTo(copy.folder());
             for (var empty : Optional.ofNullable(conversation.folder())

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import io.claudeflow.swarm.agent.environment.MachineLock;
 import io.claudeflow.swarm.agent.environment.SetupAdvice;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
@@ -18,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class CheckRun {
     /** The bug may be an endless loop. */
     private static final Duration BASELINE_TIMEOUT = Duration.ofMinutes(10);
-    /** A check that never ends must not keep the others from running. */
-    private static final Duration MAX_WAIT_FOR_TURN = Duration.ofSeconds(30);
+
     private static final Pattern FIRST_PROGRAM = Pattern
             .compile("\\s*(?:\\w+=[\\w./:-]* +)*+([\\w.+-]++)(?![ \t]*\\()(?:[\\s;|&]|$)");
     private static final int NOT_FOUND = 127;
@@ -32,7 +30,6 @@ final class CheckRun {
     private final StepEnvironment environment;
     private final StepCommands.Launch launch;
     private final RunOutput output;
-    private Duration waited = Duration.ZERO;
 
     CheckRun(StepRequest request, RunFiles files, StepCommands commands, StepEnvironment environment,
             StepCommands.Launch launch) {
@@ -55,9 +52,10 @@ final class CheckRun {
                             + ", and there is no such program; correct its name, or install it with "
                             + SetupAdvice.option(files.base().keySet()));
         }
-        var exit = inTurn(program, baseline ? BASELINE_TIMEOUT : null);
+        var turns = new CheckTurns(commands, launch, environment);
+        var exit = turns.run(program, baseline ? BASELINE_TIMEOUT : null);
         var outcome = plain.apply(exit);
-        var duration = outcome.duration().minus(waited);
+        var duration = outcome.duration().minus(turns.waited());
         if (outcome.end() == StepOutcome.End.CANCELLED) {
             return outcome;
         }
@@ -70,9 +68,10 @@ final class CheckRun {
                 output.warn(
                         "the check does not test the patch: it also passes when the changed files are made invalid");
             }
-            return new StepOutcome(StepOutcome.End.SUCCEEDED, exit.code(), "", false, duration, "");
+            return new StepOutcome(exit.stop() == null ? StepOutcome.End.SUCCEEDED : StepOutcome.End.FAILED,
+                    exit.code(), "", false, duration, exit.stop() == null ? "" : outcome.message());
         }
-        for (var path : exit.succeeded() ? environment.outdatedBuildOutput() : List.<String>of()) {
+        for (var path : environment.outdatedBuildOutput()) {
             output.warn("tests that import " + path
                     + " have used your build, which lacks the patch; add the build command to the check");
         }
@@ -87,41 +86,6 @@ final class CheckRun {
                         .run(launch, "check", List.of(launch.bash(), "-c",
                                 "command -v -- \"$0\" >/dev/null || exit " + NOT_FOUND, first.group(1)), null)
                         .code() == NOT_FOUND ? first.group(1) : null;
-    }
-
-    /** Tests may bind a fixed port, so the checks on one machine take turns. One that still meets another step's server runs again alone. */
-    private StepCommands.Exit inTurn(List<String> program, @Nullable Duration limit)
-            throws IOException, InterruptedException {
-        try (var lock = environment.lock()) {
-            var _ = acquire(lock, MachineLock.Mode.TURN, MAX_WAIT_FOR_TURN)
-                    || acquire(lock, MachineLock.Mode.PRESENT, Duration.ZERO);
-            var exit = commands.run(launch, "script", program, limit);
-            if (metTakenPort(exit)) {
-                commands.say(
-                        "a port was in use, so the check runs again when the other candidates and checks have ended");
-                if (acquire(lock, MachineLock.Mode.ALONE, null)) {
-                    exit = commands.run(launch, "script", program, limit);
-                }
-            }
-            if (metTakenPort(exit)) {
-                output.warn("the check has failed on a port that is in use; stop your own server if it has that port");
-            }
-            return commands.stopped() == null
-                    ? exit
-                    : new StepCommands.Exit(exit.code(), commands.stopped(), exit.output(), exit.masked());
-        }
-    }
-
-    private boolean metTakenPort(StepCommands.Exit exit) {
-        return exit.code() != 0 && exit.stop() == null && commands.stopped() == null && exit.output().portInUse();
-    }
-
-    private boolean acquire(MachineLock lock, MachineLock.Mode mode, @Nullable Duration limit) throws IOException {
-        long begin = System.nanoTime();
-        boolean acquired = lock.acquire(mode,
-                () -> commands.stopped() == null && (limit == null || System.nanoTime() - begin < limit.toNanos()));
-        waited = waited.plusNanos(System.nanoTime() - begin);
-        return acquired;
     }
 
     /** The text for the user and the models. Its first line says how the check has ended. */

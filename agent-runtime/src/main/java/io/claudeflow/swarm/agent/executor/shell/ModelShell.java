@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ModelShell implements Closeable {
     public static final String DESCRIPTION = "Runs a bash command of up to 10 minutes without input, and returns its output. Each command begins in the working directory,"
-            + " and its cd and variables do not last. Files there stay. Processes in the background, $HOME and temporary files (use $TMPDIR) stay until"
+            + " and its cd and variables do not last. Files there stay. Processes in the background, git's stashes and commits, packages that you install, $HOME and temporary files (use $TMPDIR) stay only until"
             + " you wait for an approval or for other agents, or are interrupted.";
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration LAST_OUTPUT = Duration.ofSeconds(2);
@@ -87,7 +87,7 @@ public final class ModelShell implements Closeable {
             current = result;
             OutputReader.THREADS
                     .execute(() -> send(running.processes().main().getOutputStream(), TextDecoder.plain(command)));
-            var why = commands.await(CompletableFuture.anyOf(result, running.exit()), TIMEOUT);
+            var why = commands.await(CompletableFuture.anyOf(result, running.exit()), TIMEOUT, () -> true);
             if (why == null && result.isDone()) {
                 return result.join();
             }
@@ -132,12 +132,17 @@ public final class ModelShell implements Closeable {
         int from = 0;
         for (int at = 0; at < pieces.size(); at++) {
             var line = pieces.get(at).text();
-            if (line.startsWith(endMark)) {
+            int mark = line.indexOf(endMark);
+            if (mark >= 0) {
                 output.standardOutput(
                         pieces.subList(from, at > from && pieces.get(at - 1).text().isEmpty() ? at - 1 : at));
-                finish(line.equals(endMark + request.mask().on("0"))
-                        ? ""
-                        : "exit code " + line.substring(endMark.length()));
+                if (mark > 0) {
+                    // A background process has printed this just before the mark.
+                    output.standardOutput(List.of(
+                            new LineSplitter.Piece(line.substring(0, mark).getBytes(StandardCharsets.UTF_8), false)));
+                }
+                var code = line.substring(mark + endMark.length());
+                finish(code.equals(request.mask().on("0")) ? "" : "exit code " + code);
                 from = at + 1;
             }
         }

@@ -13,8 +13,8 @@ final class ScriptOutput {
     private static final int LAST_LINE = 1_024;
     private static final int TAIL_CHARS = 4_000;
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]");
-    private static final List<String> PORT_IN_USE = List.of("already in use", "EADDRINUSE", "AddrInUse",
-            "BindException");
+    private static final Pattern PORT_IN_USE = Pattern
+            .compile("(?i)(?<!mail )address (already )?in use|\\bport \\d+ .{0,12}in use|ADDRINUSE|BindException");
 
     private final StepListener listener;
     private final BoundedResult result = new BoundedResult();
@@ -71,7 +71,10 @@ final class ScriptOutput {
 
     private synchronized void keepTail(List<String> lines) {
         lines.forEach(line -> tail.append(line).append('\n'));
-        portInUse |= PORT_IN_USE.stream().anyMatch(words -> tail.indexOf(words) >= 0);
+        // The plain search comes first, because each line of every script passes here.
+        portInUse |= lines.stream()
+                .anyMatch(line -> (line.contains("in use") || line.contains("INUSE") || line.contains("BindEx"))
+                        && PORT_IN_USE.matcher(line).find());
         if (tail.length() > TAIL_CHARS) {
             tail.delete(0, tail.offsetByCodePoints(tail.length() - TAIL_CHARS, 1));
         }

@@ -116,10 +116,10 @@ final class ShellRun {
         }
     }
 
-    /** A baseline that has not started ends its task, whereas one that has failed does not. */
+    /** A check that has failed is a verdict on its patch. One that has not started is retried, or as the baseline ends its task. */
     private StepOutcome setupFailed(SetupFailedException failure) {
         var why = commands.stopped();
-        var end = files != null && files.step().equals(StepKey.BASELINE)
+        var end = files != null && files.isCheck() && !files.step().startsWith(StepKey.INVALID)
                 ? StepOutcome.End.NOT_STARTED
                 : StepOutcome.End.FAILED;
         var outcome = new StepOutcome(end, failure.exitCode(), "", false, Duration.ofNanos(System.nanoTime() - begin),

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StepCommands {
     private static final Duration LAST_OUTPUT = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final StepRequest request;
     private final StepListener listener;
@@ -101,12 +103,18 @@ final class StepCommands {
      */
     Exit run(Launch launch, String name, List<String> program, @Nullable Duration limit)
             throws IOException, InterruptedException {
+        return run(launch, name, program, limit, () -> true);
+    }
+
+    /** The same with a limit that ends the program only once the condition is true. */
+    Exit run(Launch launch, String name, List<String> program, @Nullable Duration limit, BooleanSupplier enforced)
+            throws IOException, InterruptedException {
         var output = new ScriptOutput(listener);
         var started = start(launch, program, false);
         var process = started.main();
         var out = OutputReader.start(process.getInputStream(), request.mask(), output::standardOutput);
         var err = OutputReader.start(process.getErrorStream(), request.mask(), output::standardError);
-        var why = await(process.onExit(), limit);
+        var why = await(process.onExit(), limit, enforced);
         if (why != null) {
             started.terminate(why.grace());
         }
@@ -126,7 +134,8 @@ final class StepCommands {
 
     /** Waits for the end of a command, a time limit or a request to stop; null when the command has ended by itself. */
     @Nullable
-    Stop await(CompletableFuture<?> ended, @Nullable Duration limit) throws InterruptedException {
+    Stop await(CompletableFuture<?> ended, @Nullable Duration limit, BooleanSupplier enforced)
+            throws InterruptedException {
         var either = CompletableFuture.anyOf(ended, stop);
         var activity = request.limits().activity();
         activity.beat();
@@ -134,19 +143,20 @@ final class StepCommands {
         long first = Objects.requireNonNullElse(firstStart, now);
         firstStart = first;
         var attempt = request.limits().run();
-        boolean own = limit != null && (attempt == null || limit.compareTo(attempt.minusNanos(now - first)) < 0);
-        var run = own ? limit : attempt;
         while (true) {
-            var left = run == null ? null : run.minusNanos(System.nanoTime() - (own ? now : first));
+            var left = attempt == null ? null : attempt.minusNanos(System.nanoTime() - first);
             if (left != null && !left.isPositive()) {
-                return timedOut("it ran longer than its timeout of " + seconds(run));
+                return timedOut("it ran longer than its timeout of " + seconds(attempt));
+            }
+            if (limit != null && System.nanoTime() - now >= limit.toNanos() && enforced.getAsBoolean()) {
+                return timedOut("it ran longer than its timeout of " + seconds(limit));
             }
             var silence = activity.left();
             if (silence != null && silence.isZero()) {
                 return timedOut("it wrote no line, reported no progress and took no checkpoint for "
                         + seconds(activity.limit()) + ", its heartbeat timeout");
             }
-            if (await(either, left, silence)) {
+            if (await(either, limit == null ? left : POLL_INTERVAL, silence)) {
                 return stop.isDone() && (killed || !ended.isDone()) ? stop.join() : null;
             }
         }

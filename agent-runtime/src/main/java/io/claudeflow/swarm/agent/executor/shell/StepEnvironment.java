@@ -120,8 +120,10 @@ final class StepEnvironment {
         var installer = new BorrowedFiles(folder.root(), list.projects(), sandboxed);
         borrowed = installer;
         list.projects().keySet().forEach(project -> projects.add(Path.of(project)));
-        boolean all = setup == null && files != null && files.workspace().hasFiles() && !cleansUp();
-        var path = new LinkedHashSet<String>();
+        boolean onProject = files != null && files.workspace().hasFiles() && !cleansUp();
+        boolean all = setup == null && onProject;
+        var swarms = List.of(shared.config().path().split(":", -1));
+        var path = new LinkedHashSet<>(onProject ? List.of() : swarms);
         for (var part : all ? List.of(list.dependencies(), list.toolchains()) : List.of(list.toolchains())) {
             for (var item : part.items()) {
                 installer.add(item);
@@ -131,7 +133,7 @@ final class StepEnvironment {
             part.variables()
                     .forEach((variable, value) -> defaults.merge(variable, value, (first, more) -> first + " " + more));
         }
-        path.addAll(List.of(shared.config().path().split(":", -1)));
+        path.addAll(swarms);
         defaults.put("PATH", String.join(":", path));
         defaults.replaceAll((_, value) -> value.replace(Borrowed.STEP, folder.root().toString()));
     }
@@ -240,7 +242,16 @@ final class StepEnvironment {
 
     /** The lock between the steps that work on the same inputs, and so may use the same ports. */
     MachineLock lock() {
+        return lock("ports");
+    }
+
+    /** The checks that wait for such a port are present in this lock. */
+    MachineLock waiting() {
+        return lock("waiting");
+    }
+
+    private MachineLock lock(String purpose) {
         return new MachineLock(shared.config().machineFolder(),
-                files == null ? "" : files.workspace().inputs().toString());
+                purpose + (files == null ? "" : files.workspace().inputs()));
     }
 }
