@@ -86,8 +86,8 @@ public record ModelRollout(KubeApi api, String namespace, String name) {
                 .allMatch(agent -> models
                         .environment(Json.MAPPER.convertValue(agent.json().path("spec"), SwarmAgentSpec.class))
                         .stream()
-                        .allMatch(variable -> pods.containsKey(agent.name())
-                                && runsWith(pods.get(agent.name()), variable, AgentModel.class)));
+                        .allMatch(variable -> pods.containsKey(agent.text("status.podName"))
+                                && runsWith(pods.get(agent.text("status.podName")), variable, AgentModel.class)));
         if (!agentsDone) {
             return Optional.of("Waiting for the agents, which finish their steps and restart…");
         }
