@@ -17,8 +17,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A provider with all three APIs, with and without streaming. It keeps no state about a conversation: by default, the lines of the prompt
@@ -33,6 +35,8 @@ final class ScriptedProvider implements AutoCloseable {
 
     final List<Turn> served = new CopyOnWriteArrayList<>();
     final AtomicInteger refused = new AtomicInteger();
+    /** An assertion that has failed in {@link #model}. The gateway repeats such a call, so the test would not notice. */
+    final AtomicReference<@Nullable AssertionError> failure = new AtomicReference<>();
     /** The longest time that a refused request would have had to wait to be within {@link #perMinute}. */
     final AtomicLong mostMillisTooEarly = new AtomicLong();
     volatile Function<Turn, String> model = ScriptedProvider::followPrompt;
@@ -54,6 +58,9 @@ final class ScriptedProvider implements AutoCloseable {
         server.createContext("/v1/", exchange -> {
             try (exchange) {
                 serve(exchange);
+            } catch (AssertionError e) {
+                failure.set(e);
+                throw e;
             }
         });
         server.start();

@@ -4,6 +4,7 @@ import static io.claudeflow.swarm.e2e.ScriptedProvider.call;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -103,6 +105,11 @@ abstract class UserFilesScenarios {
         provider.served.clear();
     }
 
+    @AfterEach
+    void theModelsOwnAssertionsHaveHeld() {
+        assertNull(provider.failure.getAndSet(null));
+    }
+
     @AfterAll
     void end() {
         bash("kubectl delete namespace files --wait=false").ok();
@@ -138,7 +145,7 @@ abstract class UserFilesScenarios {
             }
             return switch (turn.outputs().size()) {
                 case 0 -> shell(candidates.incrementAndGet() == 3
-                        ? EDITS + "; echo $SWARM_AGENT_NAME"
+                        ? EDITS + "; echo $SWARM_AGENT"
                         : "echo 'echo " + candidates + "00' > sum.sh");
                 case 1 -> right ? shell("echo 'echo $((1 + 2))' > link") : "SAY Perhaps.";
                 case 2 ->
