@@ -11,6 +11,8 @@ import java.util.Optional;
 
 /** Reads ConfigMaps, Secrets and claims from the API server, without a cache. Blocking. */
 final class ApiSources implements Sources, PodVolumes.Claims {
+    private static final String ROOT_CA = "kube-root-ca.crt";
+
     private final KubernetesClient client;
     private final Path volumes;
 
@@ -26,6 +28,11 @@ final class ApiSources implements Sources, PodVolumes.Claims {
             var data = new HashMap<String, byte[]>();
             if (map.getData() != null) {
                 map.getData().forEach((key, value) -> data.put(key, value.getBytes(StandardCharsets.UTF_8)));
+            }
+            var authority = client.getConfiguration().getCaCertData();
+            if (name.equals(ROOT_CA) && authority != null) {
+                // After a start with new certificates, a controller updates this ConfigMap. A pod that starts before that would never trust the API server.
+                data.put("ca.crt", Base64.getDecoder().decode(authority));
             }
             if (map.getBinaryData() != null) {
                 map.getBinaryData().forEach((key, value) -> data.put(key, Base64.getDecoder().decode(value)));

@@ -69,7 +69,7 @@ class StoredSwarmIT {
                     ? UserFilesScenarios.shell("date")
                     : "SAY " + turn.outputs().getLast();
             swarm.bash("""
-                    exec 2>&1; KEY=%s swarm llm use scripted --endpoint %s --key-env KEY
+                    exec 2>&1; KEY=%s swarm llm use scripted --endpoint %s --key-env KEY --wait-timeout 2m
                     kubectl wait --for=condition=Ready swarmcluster/kept --timeout=2m
                     swarm task diff voted; swarm task logs pinned; swarm task retry pinned --all --wait
                     swarm task approve paused; swarm task wait paused; swarm task diff paused | tail -n 1
