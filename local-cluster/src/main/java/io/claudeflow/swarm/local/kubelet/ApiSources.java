@@ -32,7 +32,10 @@ final class ApiSources implements Sources, PodVolumes.Claims {
             var authority = client.getConfiguration().getCaCertData();
             if (name.equals(ROOT_CA) && authority != null) {
                 // After a start with new certificates, a controller updates this ConfigMap. A pod that starts before that would never trust the API server.
-                data.put("ca.crt", Base64.getDecoder().decode(authority));
+                data.put("ca.crt",
+                        authority.contains("BEGIN CERTIFICATE")
+                                ? authority.getBytes(StandardCharsets.UTF_8)
+                                : Base64.getDecoder().decode(authority));
             }
             if (map.getBinaryData() != null) {
                 map.getBinaryData().forEach((key, value) -> data.put(key, Base64.getDecoder().decode(value)));
