@@ -55,8 +55,10 @@ public record ModelSetting(KubeApi api) {
 
     /** The key that an earlier call has stored for that endpoint. */
     public Optional<String> storedKey(KubeObject cluster, String secret) {
-        return find(secrets(cluster) + "/" + secret).map(
-                found -> new String(Base64.getDecoder().decode(found.text("data.apiKey")), StandardCharsets.UTF_8));
+        return api.find(secrets(cluster) + "/" + secret)
+                .map(
+                        found -> new String(Base64.getDecoder().decode(found.text("data.apiKey")),
+                                StandardCharsets.UTF_8));
     }
 
     public void storeKey(KubeObject cluster, String name, String key) {
@@ -123,21 +125,11 @@ public record ModelSetting(KubeApi api) {
         return Optional.of(manifest)
                 .filter(one -> one.kind().equals("SwarmCluster") && one.json().path("spec").isObject()
                         && (template.isObject() || template.isMissingNode()))
-                .flatMap(one -> find(
+                .flatMap(one -> api.find(
                         TaskPaths.clusters(PercentEncoding.of(one.namespace().isEmpty() ? namespace : one.namespace()))
                                 + "/" + PercentEncoding.of(one.name())))
                 .filter(cluster -> cluster.map("metadata.annotations").containsKey(CHOSEN)
                         && cluster.json().at(LLM).isObject());
     }
 
-    private Optional<KubeObject> find(String path) {
-        try {
-            return Optional.of(new KubeObject(api.get(path)));
-        } catch (SwarmException e) {
-            if (e.code().equals(ErrorCode.NOT_FOUND)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
+import io.claudeflow.swarm.agent.environment.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,11 +11,7 @@ import java.util.Optional;
 final class HostFiles implements MountPlan.Machine {
     @Override
     public List<Path> list(Path folder) {
-        try (var entries = Files.list(folder)) {
-            return entries.sorted().toList();
-        } catch (IOException unreadable) {
-            return List.of();
-        }
+        return FileTrees.children(folder);
     }
 
     @Override

@@ -37,7 +37,7 @@ public final class Applier {
         var target = manifest.namespace().isEmpty() ? namespace : manifest.namespace();
         var path = type.path(target, manifest.name());
         try {
-            var before = existing(path);
+            var before = api.find(path).map(KubeObject::json);
             var query = new LinkedHashMap<>(QUERY);
             if (dryRun) {
                 query.put("dryRun", "All");
@@ -56,17 +56,6 @@ public final class Applier {
         }
         var version = "/metadata/resourceVersion";
         return before.get().at(version).equals(after.at(version)) ? Verb.UNCHANGED : Verb.CONFIGURED;
-    }
-
-    private Optional<JsonNode> existing(String path) {
-        try {
-            return Optional.of(api.get(path));
-        } catch (SwarmException e) {
-            if (e.code().equals(ErrorCode.NOT_FOUND)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
     }
 
     /** Resource type of a manifest. Reads discovery again if the type is unknown, because its definition may be new. */

@@ -234,4 +234,16 @@ public final class KubeApi implements AutoCloseable {
     public String selection(String namespace) {
         return option + (namespace.equals(namespace()) ? "" : " -n " + namespace);
     }
+
+    /** Empty if there is no such object. */
+    public Optional<KubeObject> find(String path) {
+        try {
+            return Optional.of(new KubeObject(get(path)));
+        } catch (SwarmException e) {
+            if (e.code().equals(ErrorCode.NOT_FOUND)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
 }
