@@ -7,4 +7,4 @@ submitted: "TaskSpec[executor=shell, script=echo hi, parameters={}, environment=
   \ workflow=Workflow[subtasks=[], failFast=true], strategy=PARALLEL, consensus=DecisionSettings[fields={}],\
   \ llm=LlmSettings[tools=[], approve=[], answer=null, tokens=null, turns=null], artifacts=[],\
   \ referencedVariables=[], agentFields=, workspace=Workspace[inputs=[], sandbox=null,\
-  \ continues=null], onExit=]"
+  \ continues=null], onExit=, warnings=[]]"

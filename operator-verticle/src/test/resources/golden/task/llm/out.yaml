@@ -12,4 +12,4 @@ submitted: "TaskSpec[executor=llm, script=write a poem, parameters={}, environme
   \ failFast=true], strategy=PARALLEL, consensus=DecisionSettings[fields={}], llm=LlmSettings[tools=[shell,\
   \ docs], approve=[docs.delete], answer={\"type\":\"object\",\"required\":[\"poem\"\
   ]}, tokens=5000000000, turns=7], artifacts=[], referencedVariables=[], agentFields=,\
-  \ workspace=Workspace[inputs=[], sandbox=null, continues=null], onExit=]"
+  \ workspace=Workspace[inputs=[], sandbox=null, continues=null], onExit=, warnings=[]]"

@@ -7,7 +7,7 @@ submitted: "TaskSpec[executor=shell, script=echo hi, parameters={input-file=a}, 
   \ workflow=Workflow[subtasks=[], failFast=true], strategy=PARALLEL, consensus=DecisionSettings[fields={}],\
   \ llm=LlmSettings[tools=[], approve=[], answer=null, tokens=null, turns=null], artifacts=[],\
   \ referencedVariables=[], agentFields=, workspace=Workspace[inputs=[], sandbox=null,\
-  \ continues=null], onExit=]"
+  \ continues=null], onExit=, warnings=[]]"
 ---
 apiVersion: "v1"
 kind: "PersistentVolumeClaim"

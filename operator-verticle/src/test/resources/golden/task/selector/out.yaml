@@ -7,4 +7,4 @@ submitted: "TaskSpec[executor=shell, script=wc -l *, parameters={FILE=a}, enviro
   \ paths=[]], place=AGENT, workflow=Workflow[subtasks=[], failFast=true], strategy=PARALLEL,\
   \ consensus=DecisionSettings[fields={}], llm=LlmSettings[tools=[], approve=[], answer=null,\
   \ tokens=null, turns=null], artifacts=[], referencedVariables=[], agentFields=,\
-  \ workspace=Workspace[inputs=[], sandbox=null, continues=null], onExit=]"
+  \ workspace=Workspace[inputs=[], sandbox=null, continues=null], onExit=, warnings=[]]"

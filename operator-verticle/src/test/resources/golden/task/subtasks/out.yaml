@@ -14,4 +14,4 @@ submitted: "TaskSpec[executor=shell, script=report, parameters={}, environment={
   \ itemsFrom=null, itemOnly=false]], failFast=false], strategy=PARALLEL, consensus=DecisionSettings[fields={}],\
   \ llm=LlmSettings[tools=[], approve=[], answer=null, tokens=null, turns=null], artifacts=[],\
   \ referencedVariables=[], agentFields=, workspace=Workspace[inputs=[], sandbox=null,\
-  \ continues=null], onExit=]"
+  \ continues=null], onExit=, warnings=[]]"

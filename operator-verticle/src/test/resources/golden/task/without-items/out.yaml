@@ -11,4 +11,4 @@ submitted: "TaskSpec[executor=shell, script=, parameters={}, environment={}, pri
   \ itemsFrom=null, itemOnly=false]], failFast=true], strategy=PARALLEL, consensus=DecisionSettings[fields={}],\
   \ llm=LlmSettings[tools=[], approve=[], answer=null, tokens=null, turns=null], artifacts=[],\
   \ referencedVariables=[], agentFields=, workspace=Workspace[inputs=[], sandbox=null,\
-  \ continues=null], onExit=]"
+  \ continues=null], onExit=, warnings=[]]"

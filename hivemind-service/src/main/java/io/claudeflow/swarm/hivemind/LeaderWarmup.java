@@ -77,7 +77,7 @@ final class LeaderWarmup {
     }
 
     private static TaskSpec spec() {
-        return SubmittedTask.read("{\"task\": \"warmup\"}".getBytes(StandardCharsets.UTF_8)).spec();
+        return SubmittedTask.read("{\"task\": \"warmup\"}".getBytes(StandardCharsets.UTF_8), true).spec();
     }
 
     private static <T> void travel(T message, Class<T> type) {

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.taskjson;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.http.JsonFields;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TaskReader {
     /** Far enough from the end of a long's milliseconds that deadlines can be added up. */
-    private static final Duration MAX_DURATION = Duration.ofDays(5_000_000_000L);
+    static final Duration MAX_DURATION = Duration.ofDays(5_000_000_000L);
 
     private final JsonFields fields;
     private final TreeSet<String> unread = new TreeSet<>();
@@ -42,20 +43,27 @@ public final class TaskReader {
     TaskReader(JsonFields fields) {
         this.fields = fields;
         fields.json().fieldNames().forEachRemaining(unread::add);
+        unread.remove("requestId");
+        unread.remove("name");
     }
 
-    /**
-     * Reads the spec of a SwarmTask, without the fields that only SwarmTasks have. Throws UnreadableRequestException.
-     *
-     * @param checkpointVolume the path that a task saves if it resumes and names none
-     */
-    public static TaskSpec ofSwarmTask(Object spec, StepPlace place, @Nullable String checkpointVolume) {
-        return new TaskReader(JsonFields.ofValue(spec)).read(place, checkpointVolume);
-    }
-
-    /** Reads a {@code spec.consensus}. */
+    /** Reads the {@code spec.consensus} of a SwarmCluster. */
     public static DecisionSettings consensus(Object consensus) {
-        return new TaskReader(JsonFields.ofValue(Map.of("consensus", consensus))).consensus();
+        return withoutLearnedWeights(new TaskReader(JsonFields.ofValue(Map.of("consensus", consensus))).consensus());
+    }
+
+    /** The CRDs allow them, but this release learns no weights. */
+    static DecisionSettings withoutLearnedWeights(DecisionSettings settings) {
+        var known = new HashMap<>(settings.fields());
+        known.remove("weights.by", "learned");
+        return new DecisionSettings(known);
+    }
+
+    /** A copy of {@link TaskSpec#agentFields}. */
+    static ObjectNode agentFields(TaskSpec spec) {
+        return spec.agentFields().isEmpty()
+                ? Json.MAPPER.createObjectNode()
+                : Json.read(spec.agentFields(), ObjectNode.class);
     }
 
     /** The number of a priority that the schema allows; the default for a missing one. */
@@ -74,13 +82,17 @@ public final class TaskReader {
                 integer(budget.path("turns")));
     }
 
-    TaskSpec read(StepPlace place, @Nullable String checkpointVolume) {
+    TaskSpec read(StepPlace place) {
         var spec = TaskSpec.builder()
                 .place(place)
                 .executor(take("executor").textValue())
                 .script(take("task").textValue())
                 .parameters(map(take("parameters")))
                 .environment(environment(take("environment")))
+                .referencedVariables(take("environment").valueStream()
+                        .filter(variable -> variable.hasNonNull("valueFrom"))
+                        .map(variable -> variable.path("name").asText())
+                        .toList())
                 .priority(priority(take("priority")))
                 .matching(matching())
                 .timeouts(Timeouts.of(duration("timeout"), duration("queueTimeout"), duration("startTimeout"),
@@ -94,21 +106,21 @@ public final class TaskReader {
                 .workspace(workspace())
                 .onExit(take("onExit").asText(""))
                 .artifacts(list(take("artifacts")));
-        spec.resume(resume(spec.build().usesLlm(), checkpointVolume));
+        spec.resume(resume(spec.build().usesLlm()));
         fields.throwErrors();
-        return spec.agentFields(agentFields()).build();
+        return spec.agentFields(unreadFields()).build();
     }
 
     /** The value of a field, which then counts as read. */
-    JsonNode take(String field) {
+    private JsonNode take(String field) {
         unread.remove(field);
         return fields.json().path(field);
     }
 
-    private String agentFields() {
+    private String unreadFields() {
         var rest = Json.MAPPER.createObjectNode();
         unread.stream()
-                .filter(field -> fields.has(field) && !TaskSchema.isSwarmTaskOnly(field))
+                .filter(field -> fields.has(field) && !TaskSource.SWARMTASK_ONLY.containsKey(field))
                 .forEach(field -> rest.set(field, fields.value(field)));
         return rest.isEmpty() ? "" : rest.toString();
     }
@@ -149,7 +161,12 @@ public final class TaskReader {
                 budget.turns());
     }
 
-    private Resume resume(boolean byDefault, @Nullable String volume) {
+    private Resume resume(boolean byDefault) {
+        var volume = take("persistentVolumes").valueStream()
+                .filter(one -> one.path("name").asText().equals("checkpoint"))
+                .findFirst()
+                .map(one -> one.path("mountPath").asText())
+                .orElse(null);
         boolean enabled = take("resume").asBoolean(byDefault);
         var checkpoint = take("checkpoint");
         return Resume.of(enabled, duration("checkpoint.interval", checkpoint.path("interval")),

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * TaskSchemaFilesTest fails for any other. A field that is null counts as absent.
  */
 public final class TaskSchema {
-    private static final String SWARMTASK_ONLY = "x-swarmtask-only";
+
+    private static final Pattern INDEX = Pattern.compile("[0-9]+");
     private static final JsonNode TASK = load();
     private static final Map<String, Pattern> PATTERNS = new ConcurrentHashMap<>();
 
@@ -35,13 +36,22 @@ public final class TaskSchema {
         }
     }
 
-    static boolean isSwarmTaskOnly(String field) {
-        return TASK.path(SWARMTASK_ONLY).has(field);
-    }
-
-    /** Adds an error for each wrong field. */
+    /** Adds an error for each wrong field. Like the CRD, it also checks the shape of the task early. */
     static void check(JsonFields task) {
         new TaskSchema(task).checkObject("", task.json(), TASK);
+        var subtasks = task.json().path("subtasks");
+        if (subtasks.isEmpty()) {
+            task.require("task", "the script that runs, needed where there are no subtasks");
+        } else if (TaskRefusals.asksForVote(task.json())) {
+            task.wrong("strategy", "consensus does not go with subtasks");
+        }
+        for (int at = 0; at < subtasks.size(); at++) {
+            var subtask = subtasks.path(at);
+            if (subtask.hasNonNull("itemsFrom")
+                    && (subtask.hasNonNull("items") || subtask.path("itemsFrom").equals(subtask.path("name")))) {
+                task.wrong("subtasks[" + at + "].itemsFrom", "has to name another subtask, and does not go with items");
+            }
+        }
     }
 
     /** The same for one field of a task in another request, such as a new priority. */
@@ -67,7 +77,9 @@ public final class TaskSchema {
         var properties = schema.path("properties");
         var others = schema.path("additionalProperties");
         object.forEachEntry((name, value) -> {
-            var refusal = schema.path(SWARMTASK_ONLY).path(name).textValue();
+            var refusal = properties.has(name) || others.isObject()
+                    ? null
+                    : TaskSource.SWARMTASK_ONLY.get(INDEX.matcher(prefix).replaceAll("") + name);
             if (value.isNull() && (properties.has(name) || refusal != null)) {
                 return;
             }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Derives the JSON schema of a client's task from the SwarmTask's CRD. */
 final class ClientSchema {
-    static final String SWARMTASK_ONLY = "x-swarmtask-only";
+
     static final YAMLMapper YAML = YAMLMapper.builder()
             .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER, YAMLGenerator.Feature.SPLIT_LINES)
@@ -43,7 +43,7 @@ final class ClientSchema {
     static ObjectNode generate() {
         var schema = crd();
         merge(schema, resource("client-schema.patch.yaml"));
-        walk("", schema, (_, part) -> convert(part));
+        walk("", schema, ClientSchema::convert);
         return schema;
     }
 
@@ -67,10 +67,12 @@ final class ClientSchema {
     }
 
     /** From Kubernetes' dialect to JSON Schema. */
-    private static void convert(ObjectNode schema) {
+    private static void convert(String path, ObjectNode schema) {
         schema.properties().removeIf(keyword -> keyword.getKey().startsWith("x-kubernetes-"));
         if (schema.get("properties") instanceof ObjectNode properties) {
-            schema.path(SWARMTASK_ONLY).fieldNames().forEachRemaining(properties::remove);
+            properties.properties()
+                    .removeIf(
+                            field -> TaskSource.SWARMTASK_ONLY.containsKey((path + "." + field.getKey()).substring(1)));
             schema.put("additionalProperties", false);
         }
         if (schema.has("enum")) {

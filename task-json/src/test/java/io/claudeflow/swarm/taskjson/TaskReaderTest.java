@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.kit.bus.Json;
-import io.claudeflow.swarm.kit.http.UnreadableRequestException;
-import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -36,8 +34,9 @@ class TaskReaderTest {
         remove(without, List.of(path.replace("[]", "").substring(1).split("\\.")));
 
         assertNotEquals(whole, without,
-                "add " + path + " to every-field.yaml, or to x-swarmtask-only in client-schema.patch.yaml");
-        assertNotEquals(read(whole.toString()), TaskReader.ofSwarmTask(without, StepPlace.AGENT, null),
+                "add " + path + " to every-field.yaml, or to TaskSource.SWARMTASK_ONLY");
+        assertNotEquals(TaskPlanner.resolve(whole, TaskContext.ofClient(true)),
+                TaskPlanner.resolve(without, TaskContext.ofClient(true)),
                 "TaskReader drops " + path);
     }
 
@@ -52,12 +51,6 @@ class TaskReaderTest {
     }
 
     @Test
-    void aClientsTaskEqualsTheSwarmTask() {
-        var task = ClientSchema.resource("every-field.yaml");
-        assertEquals(read(task.toString()), TaskReader.ofSwarmTask(task, StepPlace.AGENT, null));
-    }
-
-    @Test
     void nullIsTheDefault() {
         var task = Json.MAPPER.createObjectNode();
         ClientSchema.crd().path("properties").fieldNames().forEachRemaining(task::putNull);
@@ -68,7 +61,7 @@ class TaskReaderTest {
     void aFieldThatNoServiceReadsGoesToTheAgent() {
         var spec = Map.of("task", "true", "clusterRef", "demo", "umask", "077", "limits", Map.of("files", 9));
         assertEquals("{\"limits\":{\"files\":9},\"umask\":\"077\"}",
-                TaskReader.ofSwarmTask(spec, StepPlace.AGENT, null).agentFields());
+                TaskPlanner.resolve(spec, TaskContext.ofClient(true)).agentFields());
     }
 
     @Test
@@ -97,12 +90,12 @@ class TaskReaderTest {
             """)
     void anErrorNamesTheFieldAndWhatIsAllowed(String fields, String expected) {
         var message = String
-                .valueOf(assertThrows(UnreadableRequestException.class, () -> read("{\"task\": \"a\", " + fields + "}"))
+                .valueOf(assertThrows(RuntimeException.class, () -> read("{\"task\": \"a\", " + fields + "}"))
                         .getMessage());
         assertTrue(message.contains(expected), message);
     }
 
     private static TaskSpec read(String json) {
-        return SubmittedTask.read(json.getBytes(StandardCharsets.UTF_8)).spec();
+        return SubmittedTask.read(json.getBytes(StandardCharsets.UTF_8), true).spec();
     }
 }

@@ -30,7 +30,7 @@ class TaskSchemaFilesTest {
     @Test
     void theOpenApiSchemaIsGenerated() throws IOException {
         var schema = ClientSchema.generate();
-        ClientSchema.walk("", schema, (_, part) -> part.remove(ClientSchema.SWARMTASK_ONLY));
+
         var yaml = ClientSchema.YAML.writeValueAsString(Map.of("NewTask", schema)).indent(4);
         var block = GENERATED.matcher(Files.readString(OPENAPI));
         assertTrue(block.find(), OPENAPI + " has lost the comments around NewTask");
@@ -45,7 +45,7 @@ class TaskSchemaFilesTest {
             unchecked.add(
                     part.path("type").isArray() ? part.path("type").toString() : part.path("type").asText("string"));
         });
-        unchecked.removeAll(Set.of("description", "title", "default", ClientSchema.SWARMTASK_ONLY, "type", "enum",
+        unchecked.removeAll(Set.of("description", "title", "default", "type", "enum",
                 "oneOf", "boolean", "[\"string\",\"integer\"]",
                 "string", "minLength", "maxLength", "pattern", "integer", "minimum", "maximum", "array", "items",
                 "maxItems",
@@ -67,7 +67,7 @@ class TaskSchemaFilesTest {
                 Map.of("spec", 4, "spec.checkpoint.path", 1, "spec.consensus", 1, "spec.subtasks", 2, "spec.subtasks[]",
                         2),
                 rules,
-                "check the new rule in SubmittedTask too");
+                "check the new rule in TaskSchema or TaskRefusals too");
     }
 
     private static void compare(Path file, String generated) throws IOException {

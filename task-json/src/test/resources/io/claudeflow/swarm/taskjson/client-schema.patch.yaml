@@ -1,25 +1,8 @@
 # How the task of a client differs from the spec in the SwarmTask's CRD, as a JSON merge patch (RFC 7396). Limits belong in the CRD's type.
-# The fields in x-swarmtask-only are removed from the schema, and refused with that message. A default here is only documentation.
+# TaskSource lists the fields that clients lack. A default here is only documentation.
 description: >-
   The fields and limits are those of a SwarmTask's spec. All subtasks together have at most 10,000 runs and 1 MiB of items; all other text
   together has at most 256 Ki characters.
-x-swarmtask-only:
-  execution: "needs a Job: submit a SwarmTask instead"
-  executorImage: "needs a Job: submit a SwarmTask instead"
-  executorRuntime: "needs a Job: submit a SwarmTask instead"
-  nodeSelector: "needs a Job: submit a SwarmTask instead"
-  persistentVolumes: "needs a Job: submit a SwarmTask instead"
-  resources: "needs a Job: submit a SwarmTask instead"
-  secrets: "needs a Job: submit a SwarmTask instead"
-  tolerations: "needs a Job: submit a SwarmTask instead"
-  clusterRef: is a field of SwarmTasks alone
-  result: is a field of SwarmTasks alone
-  schedule: is a field of SwarmTasks alone
-  ttlSecondsAfterFinished: is a field of SwarmTasks alone
-  unmasked: is a field of SwarmTasks alone
-  cancel: "is a request of its own: POST /v1/tasks/{uid}/cancel"
-  rerun: "is a request of its own: POST /v1/tasks/{uid}/retry"
-  suspend: "is a request of its own: PATCH /v1/tasks/{uid}"
 anyOf:
   - required: [task]
   - required: [subtasks]
@@ -61,17 +44,12 @@ properties:
   inputs:
     items:
       title: Input
-      x-swarmtask-only:
-        git: "needs the rights of Kubernetes: submit a SwarmTask instead"
-        configMap: "needs the rights of Kubernetes: submit a SwarmTask instead"
   environment:
     description: Environment variables.
     items:
       title: Variable
-      x-swarmtask-only: {valueFrom: "needs the rights of Kubernetes: submit a SwarmTask instead"}
       properties: {value: {default: ''}}
   subtasks:
     items:
       title: NewSubtask
-      x-swarmtask-only: {strategy: is a field of SwarmTasks alone}
       properties: {executor: {enum: [shell, llm]}, optional: {default: false}, items: {items: {type: [string, integer]}}}

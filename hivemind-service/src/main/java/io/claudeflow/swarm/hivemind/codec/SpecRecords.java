@@ -72,6 +72,7 @@ final class SpecRecords {
                 .addAllReferencedVariables(spec.referencedVariables())
                 .setAgentFields(spec.agentFields())
                 .setOnExit(spec.onExit())
+                .addAllWarnings(spec.warnings())
                 .setWorkspace(spec.workspace().json())
                 .setResume(spec.resume().enabled())
                 .addAllCheckpointPaths(spec.resume().paths());
@@ -138,6 +139,7 @@ final class SpecRecords {
                 .referencedVariables(spec.getReferencedVariablesList())
                 .agentFields(spec.getAgentFields())
                 .onExit(spec.getOnExit())
+                .warnings(spec.getWarningsList())
                 .workspace(Workspace.of(spec.getWorkspace()))
                 .build();
     }

@@ -24,6 +24,8 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.token.Trust;
+import io.claudeflow.swarm.taskjson.TaskPlan;
+import io.claudeflow.swarm.taskjson.TaskPlanner;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
@@ -189,8 +191,12 @@ final class BusCommandHandler {
     }
 
     private Future<HivemindReply> submit(HivemindCommand.SubmitTask submit) {
+        var plan = TaskPlanner.plan(submit.spec(), TaskSubmissions.source(submit.origin()));
+        if (plan instanceof TaskPlan.Refused refused) {
+            return Future.failedFuture(refused.error());
+        }
         return reply(submissions.submit(new Task.About(submit.taskUid(), submit.origin(), submit.namespace(),
-                submit.name(), submit.submitter(), submit.generation(), submit.spec(), submit.traceparent())));
+                submit.name(), submit.submitter(), submit.generation(), plan.orThrow(), submit.traceparent())));
     }
 
     private Future<HivemindReply> commit(LedgerCommand command) {

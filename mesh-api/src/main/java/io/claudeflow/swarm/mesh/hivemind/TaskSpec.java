@@ -27,14 +27,16 @@ import org.jspecify.annotations.Nullable;
  * @param referencedVariables names of the variables whose values are in Secrets or ConfigMaps
  * @param agentFields the fields that only agents read, as a JSON object; empty: none
  * @param onExit a script that runs after any end; empty: none
+ * @param warnings sentences about fields that were set and have no effect
  */
 public record TaskSpec(String executor, String script, Map<String, String> parameters, Map<String, String> environment,
         int priority, Matching matching, Timeouts timeouts, Retries retries, Resume resume, StepPlace place,
         Workflow workflow, Strategy strategy, DecisionSettings consensus,
         LlmSettings llm,
         List<String> artifacts, List<String> referencedVariables, String agentFields, Workspace workspace,
-        String onExit) {
-    private static final String CHECK = "check.task";
+        String onExit, List<String> warnings) {
+    /** The key of the check among the settings for consensus. */
+    public static final String CHECK = "check.task";
 
     public TaskSpec {
         // Earlier releases send none.
@@ -44,12 +46,27 @@ public record TaskSpec(String executor, String script, Map<String, String> param
         agentFields = Objects.requireNonNullElse(agentFields, "");
         workspace = Objects.requireNonNullElse(workspace, Workspace.NONE);
         onExit = Objects.requireNonNullElse(onExit, "");
+        warnings = warnings == null ? List.of() : List.copyOf(warnings);
         // Sorted, so that equal specs have the same serialised bytes in every JVM.
         parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
         environment = Collections.unmodifiableMap(new TreeMap<>(environment));
         if (priority < 0 || priority > 100) {
             throw new IllegalArgumentException("priority: " + priority + " is not in 0 to 100");
         }
+    }
+
+    /**
+     * Without warnings.
+     *
+     * @deprecated use {@link #builder()}
+     */
+    @Deprecated
+    public TaskSpec(String executor, String script, Map<String, String> parameters, Map<String, String> environment,
+            int priority, Matching matching, Timeouts timeouts, Retries retries, Resume resume, StepPlace place,
+            Workflow workflow, Strategy strategy, DecisionSettings consensus, LlmSettings llm, List<String> artifacts,
+            List<String> referencedVariables, String agentFields, Workspace workspace, String onExit) {
+        this(executor, script, parameters, environment, priority, matching, timeouts, retries, resume, place, workflow,
+                strategy, consensus, llm, artifacts, referencedVariables, agentFields, workspace, onExit, List.of());
     }
 
     /**

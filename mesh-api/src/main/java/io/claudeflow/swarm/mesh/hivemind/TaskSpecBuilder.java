@@ -30,6 +30,7 @@ public final class TaskSpecBuilder {
     private String agentFields = "";
     private String onExit = "";
     private Workspace workspace = Workspace.NONE;
+    private List<String> warnings = List.of();
 
     TaskSpecBuilder() {}
 
@@ -53,6 +54,7 @@ public final class TaskSpecBuilder {
         agentFields = spec.agentFields();
         onExit = spec.onExit();
         workspace = spec.workspace();
+        warnings = spec.warnings();
     }
 
     /** Null leaves the executor as it is. */
@@ -155,10 +157,15 @@ public final class TaskSpecBuilder {
         return this;
     }
 
+    public TaskSpecBuilder warnings(List<String> value) {
+        warnings = value;
+        return this;
+    }
+
     /** Throws IllegalArgumentException for a priority outside its range. */
     public TaskSpec build() {
         return new TaskSpec(executor, script, parameters, environment, priority, matching, timeouts, retries, resume,
                 place, workflow, strategy, consensus, llm, artifacts, referencedVariables, agentFields, workspace,
-                onExit);
+                onExit, warnings);
     }
 }

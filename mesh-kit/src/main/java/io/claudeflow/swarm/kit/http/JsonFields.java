@@ -61,6 +61,11 @@ public final class JsonFields {
         }
     }
 
+    /** The fields of an object that was parsed or built already. */
+    public static JsonFields ofTree(JsonNode object) {
+        return new JsonFields("", object, new ArrayList<>());
+    }
+
     /** For bodies that shell scripts put together: invalid UTF-8 is replaced, and the last of several equal names counts. */
     public static JsonFields lenient(Buffer body) {
         return of(Buffer.buffer(body.toString(StandardCharsets.UTF_8)),

@@ -23,6 +23,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.TestInstance;
 class SameTaskIT {
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final int LOG_HEADER_BYTES = 8;
+    private static final int RANDOM_TASKS = 20;
 
     private final LocalSwarm swarm;
     private final Vertx vertx = Vertx.vertx();
@@ -98,6 +101,32 @@ class SameTaskIT {
                 .ok()
                 .inOrder("Cancelled", "Cancelled", "Cancelled");
 
+    }
+
+    @Test
+    void randomTasksGetTheSameSpecAndWarningsOrTheSameRefusal() throws IOException {
+        var random = new Random(69);
+        int refused = 0;
+        for (int number = 0; number < RANDOM_TASKS; number++) {
+            var task = everyField();
+            task.properties()
+                    .removeIf(field -> !Set.of("task", "agentSelector").contains(field.getKey())
+                            && random.nextInt(3) > 0);
+            var name = "random-" + number;
+            swarm.kubectlWithInput("---\n{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmTask, metadata: {name: "
+                    + name + "}, spec: " + task + "}", "create", "-n", "same", "-f", "-").ok();
+            var status = Awaitility.await()
+                    .until(() -> swarm.get("/apis/swarm.claudeflow.io/v1alpha1/namespaces/same/swarmtasks/" + name)
+                            .path("status"), seen -> seen.toString().matches(".*\"(Submitted|Invalid)\".*"));
+            var expected = stored().get(name);
+            refused += expected == null ? 1 : 0;
+            for (var client : clients.entrySet()) {
+                var answer = client.getValue().apply(task.put("name", name + client.getKey()).toString());
+                assertEquals(expected, stored().get(name + client.getKey()), answer);
+                assertTrue(expected != null || answer.contains(status.path("message").asText()), answer + status);
+            }
+        }
+        assertTrue(refused > 0 && refused < RANDOM_TASKS, refused + " were refused");
     }
 
     @Test

@@ -20,8 +20,8 @@ final class TaskBody {
      *
      * @param fallback the request id when the body has none
      */
-    static Draft read(Buffer body, String fallback, String traceparent) {
-        var task = SubmittedTask.read(body.getBytes());
+    static Draft read(Buffer body, String fallback, String traceparent, boolean person) {
+        var task = SubmittedTask.read(body.getBytes(), person);
         return new Draft(Objects.requireNonNullElse(task.requestId(), fallback), task.name(), task.spec(), traceparent);
     }
 

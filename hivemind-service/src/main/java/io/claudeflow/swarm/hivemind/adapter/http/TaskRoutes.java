@@ -20,7 +20,7 @@ final class TaskRoutes {
             case SUBMIT -> {
                 var wait = Queries.wait(said);
                 var trace = TraceContext.parse(request.routing().request().getHeader(TraceContext.HEADER)).header();
-                yield leader.submit(caller, TaskBody.read(body, request.requestId(), trace), wait)
+                yield leader.submit(caller, TaskBody.read(body, request.requestId(), trace, caller.person()), wait)
                         .map(TaskRoutes::created);
             }
             case READ -> leader.read(caller, request.id(), Queries.wait(said))

@@ -8,9 +8,9 @@ import io.claudeflow.swarm.hivemind.leader.tasks.TaskSubmissions;
 import io.claudeflow.swarm.hivemind.leader.term.Admission;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.llm.Account;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.VariableSource;
-import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
@@ -21,15 +21,11 @@ import io.claudeflow.swarm.mesh.agent.v1.ResultPage;
 import io.claudeflow.swarm.mesh.agent.v1.SubmitTask;
 import io.claudeflow.swarm.mesh.agent.v1.TaskSubmitted;
 import io.claudeflow.swarm.mesh.agent.v1.Variables;
-import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
-import io.claudeflow.swarm.mesh.hivemind.Matching;
-import io.claudeflow.swarm.mesh.hivemind.Resume;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
-import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
-import io.claudeflow.swarm.mesh.hivemind.Workspace;
-import java.util.List;
-import java.util.Map;
+import io.claudeflow.swarm.taskjson.FrameFields;
+import io.claudeflow.swarm.taskjson.TaskPlan;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,10 +69,12 @@ public final class ScriptRequestHandler {
             return;
         }
         var answer = Variables.newBuilder().setStep(read.getStep()).setNumber(read.getNumber());
-        var _ = variables.read(task.about().name(), task.uid())
-                .map(found -> answer.putAllSecrets(found.secrets())
-                        .putAllPlain(found.plain())
-                        .putAllInputs(found.inputs()))
+        // A delegated task has the inputs of its SwarmTask, but not its variables.
+        var owner = Objects.requireNonNullElse(view.task(Account.of(task.uid())), task);
+        var _ = variables.read(owner.about().name(), owner.uid())
+                .map(found -> (owner.uid().equals(task.uid())
+                        ? answer.putAllSecrets(found.secrets()).putAllPlain(found.plain())
+                        : answer).putAllInputs(found.inputs()))
                 .otherwise(cause -> answer.setMessage(String.valueOf(cause.getMessage()))
                         .setCode((cause instanceof SwarmException known && known.code().equals(ErrorCode.INVALID)
                                 ? ErrorCode.INVALID
@@ -105,9 +103,9 @@ public final class ScriptRequestHandler {
             answer(agentUid, refused(submit, "Fenced", "another attempt has taken this one's place"));
             return;
         }
-        var priority = submit.hasPriority() ? submit.getPriority() : parent.spec().priority();
-        if (priority < 0 || priority > 100) {
-            answer(agentUid, refused(submit, "Invalid", "priority: " + priority + " is not in 0 to 100"));
+        var plan = FrameFields.plan(submit, parent.spec());
+        if (plan instanceof TaskPlan.Refused refused) {
+            failed(agentUid, submit, refused.error());
             return;
         }
         if (!submit.getExecutor().isEmpty() && key.taskUid().length() > LONGEST_PARENT_UID) {
@@ -118,7 +116,7 @@ public final class ScriptRequestHandler {
         var uid = key.taskUid() + "/" + key.path() + "/" + key.attempt() + "/" + submit.getNumber();
         var about = new Task.About(uid, TaskOrigin.CLIENT, parent.about().namespace(), submit.getName(),
                 TopologyPlacement.account(holder.agentName()), 1,
-                submissions.withFullName(spec(submit, priority, parent.spec())),
+                submissions.withFullName(plan.orThrow()),
                 parent.about().traceparent());
         submissions.submit(about, Admission.Work.CONTINUED).onComplete(written -> {
             if (written.failed()) {
@@ -129,24 +127,6 @@ public final class ScriptRequestHandler {
                 answer(agentUid, answer(submit).setTaskUid(uid));
             }
         });
-    }
-
-    private static TaskSpec spec(SubmitTask submit, int priority, TaskSpec parent) {
-        boolean llm = submit.getExecutor().equals(ExecutorType.LLM.word());
-        return TaskSpec.builder()
-                .executor(submit.getExecutor().isEmpty() ? null : submit.getExecutor())
-                .llm(parent.llm().inherited(llm))
-                .workspace(new Workspace(List.of(),
-                        parent.sandboxed(submit.getStep().getPath()) ? Boolean.TRUE : parent.workspace().sandbox(),
-                        null))
-                .agentFields(InheritedFields.of(parent))
-                .resume(Resume.of(llm, null, null))
-                .script(submit.getScript())
-                .parameters(submit.getParametersMap())
-                .priority(priority)
-                .matching(Matching.of(submit.getAgentType(), submit.getRequiredCapabilitiesList(), Map.of(),
-                        submit.getAgentName().isEmpty() ? null : submit.getAgentName()))
-                .build();
     }
 
     private void failed(String agentUid, SubmitTask submit, Throwable cause) {
@@ -168,11 +148,4 @@ public final class ScriptRequestHandler {
         sessions.tell(agentUid, GatewayFrame.newBuilder().setTaskSubmitted(answer).build());
     }
 
-    /** The fields for agents that a submitted task gets from its parent. A script cannot choose them. */
-    record InheritedFields(@Nullable String borrow) {
-        static String of(TaskSpec parent) {
-            var fields = Json.read(parent.agentFields().isEmpty() ? "{}" : parent.agentFields(), InheritedFields.class);
-            return fields.borrow() == null ? "" : Json.write(fields);
-        }
-    }
 }

@@ -4,14 +4,6 @@ import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskWarnings;
 import io.claudeflow.swarm.kit.http.UnreadableRequestException;
-import io.claudeflow.swarm.mesh.hivemind.Matching;
-import io.claudeflow.swarm.mesh.hivemind.OnLost;
-import io.claudeflow.swarm.mesh.hivemind.Resume;
-import io.claudeflow.swarm.mesh.hivemind.Retries;
-import io.claudeflow.swarm.mesh.hivemind.StepPlace;
-import io.claudeflow.swarm.mesh.hivemind.TaskPriority;
-import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
-import io.claudeflow.swarm.mesh.hivemind.Timeouts;
 import io.claudeflow.swarm.mesh.task.TasksClient;
 import io.claudeflow.swarm.mesh.task.v1.Accepted;
 import io.claudeflow.swarm.mesh.task.v1.Finished;
@@ -21,9 +13,8 @@ import io.claudeflow.swarm.mesh.task.v1.TaskEnd;
 import io.claudeflow.swarm.mesh.task.v1.TaskFrame;
 import io.claudeflow.swarm.mesh.task.v1.Welcome;
 import io.claudeflow.swarm.mesh.task.v1.Work;
+import io.claudeflow.swarm.taskjson.FrameFields;
 import io.claudeflow.swarm.taskjson.SubmittedTask;
-import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
 /** Converts between the clients' protocol and the ledger's records. */
 final class ClientFrames {
@@ -32,11 +23,12 @@ final class ClientFrames {
     /**
      * The task, with every default resolved.
      *
-     * @throws IllegalArgumentException with a sentence for the client
+     * @throws IllegalArgumentException if the frame cannot be read
+     * @throws SwarmException if the task is refused
      */
-    static SubmittedTask task(Work work) {
+    static SubmittedTask task(Work work, boolean person) {
         if (work.getJson().isEmpty()) {
-            return new SubmittedTask(null, "", spec(work));
+            return new SubmittedTask(null, "", FrameFields.plan(work, person).orThrow());
         }
         var others = work.toBuilder().clearJson();
         if (others.getExecutor().equals(TasksClient.JSON_EXECUTOR)) {
@@ -47,7 +39,7 @@ final class ClientFrames {
                     "work.json: does not go with other fields of work; move them into the JSON");
         }
         try {
-            var task = SubmittedTask.read(work.getJsonBytes().toByteArray());
+            var task = SubmittedTask.read(work.getJsonBytes().toByteArray(), person);
             if (task.requestId() != null) {
                 throw new IllegalArgumentException(
                         "requestId: is not used over gRPC, where the session and the request's number identify a task");
@@ -56,40 +48,6 @@ final class ClientFrames {
         } catch (UnreadableRequestException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-    }
-
-    private static TaskSpec spec(Work work) {
-        var timeouts = Timeouts.of(duration("timeout_millis", work.getTimeoutMillis()),
-                duration("queue_timeout_millis", work.getQueueTimeoutMillis()),
-                duration("start_timeout_millis", work.getStartTimeoutMillis()),
-                duration("heartbeat_timeout_millis", work.getHeartbeatTimeoutMillis()),
-                duration("deadline_millis", work.getDeadlineMillis()), StepPlace.AGENT);
-        var matching = Matching.of(work.getAgentType(), work.getRequiredCapabilitiesList(), work.getAgentSelectorMap(),
-                null);
-        return TaskSpec.builder()
-                .executor(work.getExecutor().isEmpty() ? null : work.getExecutor())
-                .script(work.getScript())
-                .parameters(work.getParametersMap())
-                .environment(work.getEnvironmentMap())
-                .priority(work.hasPriority() ? work.getPriority() : TaskPriority.DEFAULT)
-                .matching(matching)
-                .timeouts(timeouts)
-                .retries(retries(work))
-                .resume(Resume.of(work.getResume(), null, null))
-                .build();
-    }
-
-    private static Retries retries(Work work) {
-        return Retries.of(work.hasRetryLimit() ? work.getRetryLimit() : null,
-                duration("retry_backoff_millis", work.getRetryBackoffMillis()),
-                work.getLostNever() ? OnLost.NEVER : OnLost.RETRY);
-    }
-
-    private static @Nullable Duration duration(String field, long millis) {
-        if (millis < 0) {
-            throw new IllegalArgumentException("work." + field + ": " + millis + " is below 0");
-        }
-        return millis == 0 ? null : Duration.ofMillis(millis);
     }
 
     static TaskFrame welcome(int leader, int credit) {

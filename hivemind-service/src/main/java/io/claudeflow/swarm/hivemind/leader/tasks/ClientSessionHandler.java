@@ -188,13 +188,11 @@ public final class ClientSessionHandler {
         } else {
             try {
                 var about = about(client, uid, submit);
-                var refusal = TaskSubmissions.forbidden(client.caller.agentUid() == null, about.spec());
-                if (refusal != null) {
-                    reject(client, request, ErrorCode.FORBIDDEN, refusal);
-                    return;
-                }
+
                 client.outstanding.put(uid, request);
                 submissions.submit(about).onComplete(written -> submitted(client, request, uid, written));
+            } catch (SwarmException e) {
+                reject(client, request, e.code(), String.valueOf(e.getMessage()));
             } catch (IllegalArgumentException e) {
                 reject(client, request, ErrorCode.INVALID, String.valueOf(e.getMessage()));
             }
@@ -207,7 +205,7 @@ public final class ClientSessionHandler {
             throw new IllegalArgumentException("name or traceparent: is longer than " + MAX_NAME_CHARS + " or "
                     + MAX_TRACEPARENT_CHARS + " characters");
         }
-        var task = ClientFrames.task(submit.getWork());
+        var task = ClientFrames.task(submit.getWork(), client.caller.agentUid() == null);
         return submissions.about(uid, name.isEmpty() ? task.name() : name, client.caller.submitter(),
                 submissions.withFullName(task.spec()), submit.getTraceparent());
     }

@@ -67,10 +67,7 @@ public final class TaskService implements TaskRequests {
 
     @Override
     public Future<Submitted> submit(Caller caller, Draft draft, Duration wait) {
-        var refusal = TaskSubmissions.forbidden(caller.person(), draft.spec());
-        if (refusal != null) {
-            return failed(ErrorCode.FORBIDDEN, refusal);
-        }
+
         var uid = new ClientTask(draft.requestId(), 1).uid();
         var about = submissions.about(uid, draft.name(), caller.submitter(), submissions.withFullName(draft.spec()),
                 draft.traceparent());

@@ -16,22 +16,18 @@ import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.hivemind.scheduler.Slot;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
-import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply.Submitted.Outcome;
-import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
-import io.claudeflow.swarm.mesh.hivemind.Workflow;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
+import io.claudeflow.swarm.taskjson.TaskPlan;
+import io.claudeflow.swarm.taskjson.TaskPlanner;
+import io.claudeflow.swarm.taskjson.TaskSource;
 import io.vertx.core.Future;
-import java.util.HashSet;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Checks tasks and their changes, and writes them into the log; used by every way to submit. */
+/** Checks planned tasks and their changes against the state of the swarm, and writes them into the log. */
 public final class TaskSubmissions {
     private static final String NAMELESS = "task";
 
@@ -121,7 +117,7 @@ public final class TaskSubmissions {
                 || known.does(spec, view.settings().topology())) {
             return log.submit(plain);
         }
-        var problem = known.begun() ? tooLate() : problem(known.about().with(spec));
+        var problem = known.begun() ? tooLate() : problemOfChange(known, spec);
         if (problem != null) {
             // A change that can be tried again must not use up its generation.
             return problem.code().equals(ErrorCode.UNAVAILABLE)
@@ -163,7 +159,7 @@ public final class TaskSubmissions {
         var known = view.task(rerun.taskUid());
         var problem = known == null
                 ? null
-                : problem(known.about().with(known.spec().withParameters(rerun.parameters())));
+                : problemOfChange(known, known.spec().withParameters(rerun.parameters()));
         var obstacle = problem == null ? releases.rerunsUnreadable() : problem;
         if (obstacle != null) {
             return Future.failedFuture(obstacle);
@@ -186,31 +182,20 @@ public final class TaskSubmissions {
                 + " delete it and apply it again, or apply it under another name");
     }
 
+    private @Nullable SwarmException problemOfChange(Task task, TaskSpec spec) {
+        return TaskPlanner.plan(spec, source(task.about().origin())) instanceof TaskPlan.Refused refused
+                ? refused.error()
+                : problem(task.about().with(spec));
+    }
+
+    /** The members of the bus have the rights of people. */
+    public static TaskSource source(TaskOrigin origin) {
+        return origin == TaskOrigin.KUBERNETES ? TaskSource.SWARMTASK : TaskSource.PERSON;
+    }
+
     private @Nullable SwarmException problem(Task.About about) {
         if (about.uid().isBlank()) {
             return new SwarmException(ErrorCode.INVALID, "taskUid: is empty");
-        }
-        if (ExecutorType.of(about.spec().executor()).isEmpty()) {
-            return new SwarmException(ErrorCode.INVALID, "executor: '" + about.spec().executor()
-                    + "' is not available in this release; allowed is " + ExecutorType.allowed());
-        }
-        if (about.spec().usesLlm() && about.spec().place() == StepPlace.FOREIGN_JOB) {
-            return new SwarmException(ErrorCode.INVALID,
-                    "executor: llm needs an image with the agent in it; remove executorImage, or set executorRuntime: inject");
-        }
-        var settings = about.spec().llm().problem();
-        var words = settings == null ? ScriptInputValidator.problem(about.spec()) : settings;
-        if (words != null) {
-            return new SwarmException(ErrorCode.INVALID, words);
-        }
-        if (about.origin() != TaskOrigin.KUBERNETES && about.spec().workspace().needsKubernetes()) {
-            return new SwarmException(ErrorCode.INVALID,
-                    "inputs: each needs an upload; git and configMap are for SwarmTasks");
-        }
-        var conflict = conflict(about.spec());
-        var graph = conflict == null ? problem(about.spec().workflow()) : conflict;
-        if (graph != null) {
-            return new SwarmException(ErrorCode.INVALID, graph);
         }
         var edge = dispatch.obstacle(about);
         if (edge != null) {
@@ -243,60 +228,4 @@ public final class TaskSubmissions {
                 : null;
     }
 
-    /** Fields that do not go together. */
-    private static @Nullable String conflict(TaskSpec spec) {
-        if (spec.place() == StepPlace.FOREIGN_JOB
-                && spec.workflow().subtasks().stream().anyMatch(subtask -> subtask.itemsFrom() != null)) {
-            return "itemsFrom: needs an image with the agent in it; list the items in the spec, or set executorRuntime: inject";
-        }
-        if (!spec.artifacts().isEmpty() && spec.place() == StepPlace.FOREIGN_JOB) {
-            return "artifacts: need an image with the agent in it; use a volume instead, or set executorRuntime: inject";
-        }
-        if (!spec.artifacts().isEmpty() && spec.strategy() == Strategy.CONSENSUS) {
-            return "artifacts: do not go with strategy consensus, where agents vote only on results";
-        }
-        if (spec.place() == StepPlace.FOREIGN_JOB && (spec.workspace().hasFiles() || spec.sandboxed(""))) {
-            return "inputs, sandbox: need an image with the agent in it; set executorRuntime: inject";
-        }
-        if (spec.place() == StepPlace.FOREIGN_JOB && !spec.agentFields().isEmpty()) {
-            return "setup, borrow, protect: need an image with the agent in it; set executorRuntime: inject";
-        }
-        if (!spec.resume().paths().isEmpty() && spec.sandboxed(StepKey.CHECK)) {
-            // The agent copies those folders from outside the sandbox.
-            return "checkpoint.path: does not go with the sandbox; remove it, or set sandbox: false";
-        }
-        if (spec.workspace().continues() != null && (!spec.prompts("") || spec.script().isEmpty())) {
-            return "continues: needs executor llm, and the next message in task";
-        }
-        return spec.artifacts()
-                .stream()
-                .map(ArtifactFiles::problem)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(spec.workspace().problem());
-    }
-
-    private static @Nullable String problem(Workflow workflow) {
-        var names = new HashSet<String>();
-        for (var subtask : workflow.subtasks()) {
-            if (!names.add(subtask.name())) {
-                return "subtasks: '" + subtask.name() + "' is there twice";
-            }
-        }
-        for (var subtask : workflow.subtasks()) {
-            for (var needed : subtask.dependsOn()) {
-                if (!names.contains(needed)) {
-                    return "subtasks: '" + subtask.name() + "' depends on '" + needed + "', which is not there";
-                }
-            }
-        }
-        return null;
-    }
-
-    /** Why a client may not submit that task; null: it may. A shell has its agent's token, and could leave the approvals of its task behind. */
-    static @Nullable String forbidden(boolean person, TaskSpec spec) {
-        return person || spec.llm().tools().isEmpty()
-                ? null
-                : "tools: an agent may not choose them; a task from swarm-agent submit inherits those of its parent";
-    }
 }

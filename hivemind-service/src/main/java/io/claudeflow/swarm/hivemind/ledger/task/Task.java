@@ -222,7 +222,9 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
 
     /** Whether that spec would leave the task as it is, apart from its priority. */
     public boolean does(TaskSpec other, Topology topology) {
-        var same = about.with(other.withPriority(spec().priority())).in(topology).spec();
+        var same = about.with(other.toBuilder().priority(spec().priority()).warnings(spec().warnings()).build())
+                .in(topology)
+                .spec();
         return (birth.choice() == null ? same : same.with(spec().strategy())).equals(spec());
     }
 

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.ledger.task;
 
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import java.util.ArrayList;
@@ -38,6 +39,12 @@ public final class TaskWarnings {
     }
 
     private List<String> collect() {
+        warnings.addAll(task.spec().warnings());
+        if (task.birth().choice() != null && task.spec().strategy() != Strategy.CONSENSUS && task.spec().checked()
+                && task.spec().workflow().none() && !task.spec().place().job()) {
+            warnings.add(
+                    "consensus.check does not run, because strategy adaptive has chosen one agent; set strategy: consensus");
+        }
         var outcome = task.outcome();
         if (outcome != null && outcome.phase() == TaskPhase.COMPLETED) {
             if (outcome.truncated() && task.spec().script().isEmpty()) {

@@ -93,7 +93,7 @@ class OpenApiTest {
         if (example.status().isEmpty()) {
             var body = Buffer.buffer(example.value().toString());
             switch (example.schema()) {
-                case "NewTask" -> TaskBody.read(body, ID, "");
+                case "NewTask" -> TaskBody.read(body, ID, "", true);
                 case "Change" -> TaskChangeBody.change(body);
                 case "Retry" -> TaskChangeBody.retry(body);
                 case "Cancellation" -> TaskChangeBody.reason(body);
@@ -182,7 +182,7 @@ class OpenApiTest {
     }
 
     private static void read(String body) {
-        var draft = TaskBody.read(Buffer.buffer(body.replace('\'', '"')), ID, "");
+        var draft = TaskBody.read(Buffer.buffer(body.replace('\'', '"')), ID, "", true);
         assertEquals("shell", draft.spec().executor());
     }
 }

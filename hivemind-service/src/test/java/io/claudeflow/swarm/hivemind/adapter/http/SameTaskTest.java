@@ -64,7 +64,7 @@ class SameTaskTest extends TestLeader {
 
     private TaskSpec byHttp(String body) {
         var tasks = Objects.requireNonNull(leader.role().services()).tasks();
-        var draft = TaskBody.read(Buffer.buffer(body.replace('\'', '"')), REQUEST, "");
+        var draft = TaskBody.read(Buffer.buffer(body.replace('\'', '"')), REQUEST, "", true);
         var answer = tasks.submit(tasks.caller("pod-a"), draft, Duration.ZERO);
         commit();
         return stored(answer.result().task().state().taskUid());

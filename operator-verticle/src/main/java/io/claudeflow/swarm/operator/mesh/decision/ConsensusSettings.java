@@ -5,7 +5,6 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.api.v1alpha1.consensus.ConsensusSpec;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.taskjson.TaskReader;
-import java.util.HashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Maps {@code spec.consensus} to the hive-mind's decision settings; fields that the spec leaves out stay out. */
@@ -22,13 +21,7 @@ public final class ConsensusSettings {
     }
 
     static DecisionSettings of(@Nullable ConsensusSpec spec) {
-        return spec == null ? DecisionSettings.NONE : implemented(TaskReader.consensus(spec));
+        return spec == null ? DecisionSettings.NONE : TaskReader.consensus(spec);
     }
 
-    /** This release learns no weights; the condition ConsensusReady says so. */
-    public static DecisionSettings implemented(DecisionSettings settings) {
-        var fields = new HashMap<>(settings.fields());
-        fields.remove("weights.by", "learned");
-        return new DecisionSettings(fields);
-    }
 }

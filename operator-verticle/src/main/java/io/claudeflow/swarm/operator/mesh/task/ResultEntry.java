@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.operator.mesh.task;
 
-import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -8,12 +7,9 @@ import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.operator.mesh.memory.MemoryGateway;
-import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
-import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the result of a task with {@code spec.result.memoryKey} into the shared memory, before its status says that it is complete. */
@@ -35,17 +31,6 @@ final class ResultEntry {
     private static @Nullable String key(SwarmTask task) {
         var result = task.getSpec().result();
         return result == null ? null : result.memoryKey();
-    }
-
-    /** Condition Accepted if the swarm cannot keep the result or the artifacts. */
-    static Optional<ConditionState> obstacle(SwarmTask task, SwarmCluster cluster) {
-        var field = key(task) != null
-                ? "spec.result.memoryKey"
-                : task.getSpec().artifacts().isEmpty() ? null : "spec.artifacts";
-        return field != null && cluster.getSpec().memoryOrDefault() == null
-                ? Optional.of(ConditionState.no(ConditionCatalog.ACCEPTED, ConditionCatalog.INVALID,
-                        field + ": the SwarmCluster has no memory; give it spec.memory."))
-                : Optional.empty();
     }
 
     /** Blocks. */

@@ -7,7 +7,6 @@ import io.claudeflow.swarm.kit.trace.Span;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.hivemind.Capacity;
-import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.operator.mesh.job.TaskJobs;
 import io.claudeflow.swarm.operator.mesh.ledger.Acknowledgements;
 import io.claudeflow.swarm.operator.mesh.ledger.DrainState;
@@ -26,6 +25,7 @@ import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.reference.ClusterIdentity;
 import io.claudeflow.swarm.operator.shared.reference.ClusterResolution;
 import io.claudeflow.swarm.operator.shared.reference.TaskBinding;
+import io.claudeflow.swarm.taskjson.TaskPlan;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -58,9 +58,8 @@ public record SwarmTaskParts(SwarmId swarm, Images images, TaskJobs jobs,
         return new RestoredStatus(swarm, clock.instant());
     }
 
-    /** The task's spec as the ledger takes it, with the defaults of its SwarmCluster. */
-    TaskSpec resolved(SwarmTask task, SwarmCluster cluster) {
-        return TaskSpecMapper.of(task, cluster, images, name -> agents.get(swarm.namespace(), name).isPresent());
+    TaskPlan plan(SwarmTask task, SwarmCluster cluster) {
+        return TaskSpecMapper.plan(task, cluster, images, name -> agents.get(swarm.namespace(), name).isPresent());
     }
 
     /** Whether the leader has said that it refuses new tasks. */

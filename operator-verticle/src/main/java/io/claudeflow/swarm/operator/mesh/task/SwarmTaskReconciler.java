@@ -285,7 +285,9 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         sender.update(task, state, cluster);
         boolean jobs = JobImage.place(task.getSpec(), cluster.getSpec().executor(), parts.images()).job();
         var failure = jobs
-                ? parts.jobs().reconcile(task, state, parts.resolved(task, cluster), cluster, context.getClient())
+                ? parts.jobs()
+                        .reconcile(task, state, TaskSpecMapper.accepted(task, cluster, parts.images()), cluster,
+                                context.getClient())
                 : Optional.<String>empty();
         var job = jobs ? JobNames.current(task, state) : null;
         var time = parts.clock().instant();

@@ -5,12 +5,11 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.UpdateTask;
-import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
+import io.claudeflow.swarm.taskjson.TaskPlan;
 import io.claudeflow.swarm.taskjson.TaskReader;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,17 +30,17 @@ final class TaskChange {
      * Sends the present spec to the ledger. Blocks.
      *
      * @param restored whether a restore has suspended the task; it then goes on even if its spec is refused
-     * @param resolved the spec with all defaults
      * @return why the change was refused; null: it was accepted
      */
-    static @Nullable ConditionState tell(SwarmTask task, boolean restored, Supplier<TaskSpec> resolved,
+    static @Nullable ConditionState tell(SwarmTask task, boolean restored, Supplier<TaskPlan> planner,
             HivemindClient hivemind) {
         var spec = task.getSpec();
         var uid = task.ledgerUid();
         boolean fixed = fixed(task);
-        var refusal = fixed ? Optional.<ConditionState>empty() : UnsupportedFields.of(spec);
+        var plan = fixed ? null : planner.get();
         var update = new UpdateTask(uid, task.getMetadata().getGeneration(), TaskSpecMapper.suspended(spec),
-                TaskReader.priorityOfSwarmTask(spec.priority()), fixed || refusal.isPresent() ? null : resolved.get(),
+                TaskReader.priorityOfSwarmTask(spec.priority()),
+                plan instanceof TaskPlan.Planned(var planned) ? planned : null,
                 fixed ? TaskSpecMapper.budget(spec) : null);
         try {
             hivemind.ask(CommandTrigger.TASK_CHANGED, update, TraceContext.ofUid(uid));
@@ -56,6 +55,6 @@ final class TaskChange {
             }
             return TaskStatus.changeRefused(e.getMessage());
         }
-        return refusal.map(missing -> TaskStatus.changeRefused(missing.message())).orElse(null);
+        return plan instanceof TaskPlan.Refused refused ? TaskStatus.changeRefused(refused.message()) : null;
     }
 }

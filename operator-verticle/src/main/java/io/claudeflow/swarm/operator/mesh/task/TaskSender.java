@@ -8,6 +8,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.CancelTask;
+import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.shared.adapter.kube.StatusWriter;
@@ -16,6 +17,7 @@ import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
 import io.claudeflow.swarm.operator.shared.reference.TaskBinding;
 import io.claudeflow.swarm.operator.shared.retry.RetryDelay;
+import io.claudeflow.swarm.taskjson.TaskPlan;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Duration;
@@ -65,20 +67,19 @@ final class TaskSender {
         if (TaskSpecMapper.cancelled(task.getSpec())) {
             return cancelledEarly(task, context);
         }
-        var hopeless = UnsupportedFields.hopeless(task.getSpec());
-        if (hopeless.isPresent()) {
+        var plan = parts.plan(task, cluster);
+        if (plan instanceof TaskPlan.Refused(var reason, var message) && reason == TaskPlan.Reason.NOT_PLANNED) {
             status.writeOnVersion(task,
-                    TaskStatus.unplanned(task, parts.swarm(), hopeless.get(), parts.clock().instant()), context);
+                    TaskStatus.unplanned(task, parts.swarm(), message, parts.clock().instant()), context);
             return UpdateControl.noUpdate();
         }
-        var refusal = TaskSubmission.obstacle(task, cluster);
-        if (refusal.isPresent()) {
-            return hold(task, Phase.PENDING, refusal.get(), context);
+        if (plan instanceof TaskPlan.Refused refused) {
+            return hold(task, Phase.PENDING, TaskSubmission.refused(refused), context);
         }
         if (TaskSpecMapper.suspended(task.getSpec())) {
             return hold(task, Phase.SUSPENDED, TaskSubmission.suspended(), context);
         }
-        return parts.gate().open() ? submit(task, cluster, context) : awaitHivemind(task, context);
+        return parts.gate().open() ? submit(task, plan.orThrow(), context) : awaitHivemind(task, context);
     }
 
     Duration untilSubmissionIsLate(SwarmTask task) {
@@ -97,9 +98,9 @@ final class TaskSender {
                 : hold(task, Phase.PENDING, TaskSubmission.withoutLeader(parts.swarm().cluster()), context);
     }
 
-    private UpdateControl<SwarmTask> submit(SwarmTask task, SwarmCluster cluster, Context<SwarmTask> context) {
+    private UpdateControl<SwarmTask> submit(SwarmTask task, TaskSpec spec, Context<SwarmTask> context) {
         var meta = task.getMetadata();
-        var spec = parts.resolved(task, cluster);
+
         try {
             TaskSubmission.send(task, spec, parts.hivemind(), parts.span("submit task", task));
         } catch (SwarmException e) {
@@ -173,7 +174,7 @@ final class TaskSender {
                 || !parts.gate().open()) {
             return;
         }
-        var refused = TaskChange.tell(task, restored, () -> parts.resolved(task, cluster), parts.hivemind());
+        var refused = TaskChange.tell(task, restored, () -> parts.plan(task, cluster), parts.hivemind());
         sent.put(state.taskUid(), before.updated(generation, refused));
         if (refused != null) {
             parts.eventRecorder().warning(task, refused.reason(), refused.message());

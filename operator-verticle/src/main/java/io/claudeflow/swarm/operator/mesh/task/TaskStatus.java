@@ -18,7 +18,6 @@ import io.claudeflow.swarm.mesh.hivemind.TaskPlacement.WaitingPart;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.mesh.llm.LlmState;
 import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
-import io.claudeflow.swarm.operator.shared.adapter.kube.TaskOutlines;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
@@ -175,11 +174,7 @@ final class TaskStatus {
                 .decision(decision(state.decision()))
                 .strategy(strategy(state.chosen()))
                 .usage(TaskUsage.of(state.llm()))
-                .warnings(Stream.concat(
-                        TaskOutlines.isOutline(task)
-                                ? Stream.empty()
-                                : IgnoredFields.of(task.getSpec(), state, job != null).stream(),
-                        state.output().warnings().stream()).toList())
+                .warnings(state.output().warnings())
                 .data(state.output()
                         .data()
                         .stream()

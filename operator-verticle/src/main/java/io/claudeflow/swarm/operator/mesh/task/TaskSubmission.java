@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.operator.mesh.task;
 
-import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -13,7 +12,7 @@ import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
-import java.util.Optional;
+import io.claudeflow.swarm.taskjson.TaskPlan;
 
 /** Sends a new SwarmTask to the ledger, and says what the condition Accepted is if that has not worked. */
 final class TaskSubmission {
@@ -35,11 +34,10 @@ final class TaskSubmission {
         }
     }
 
-    /** Why the task cannot be sent to this swarm as it is. */
-    static Optional<ConditionState> obstacle(SwarmTask task, SwarmCluster cluster) {
-        return UnsupportedFields.of(task.getSpec())
-                .or(() -> ResultEntry.obstacle(task, cluster))
-                .or(() -> UnsupportedFields.missingModel(task.getSpec(), cluster.getSpec()));
+    static ConditionState refused(TaskPlan.Refused refused) {
+        return notAccepted(refused.reason() == TaskPlan.Reason.NOT_AVAILABLE
+                ? ConditionCatalog.NOT_AVAILABLE
+                : ConditionCatalog.INVALID, refused.message());
     }
 
     /** Whether the status says that the ledger had no room for the present spec. */

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.operator.Golden;
 import io.claudeflow.swarm.operator.mesh.job.TaskJobs;
 import io.claudeflow.swarm.operator.shared.identity.Images;
+import io.claudeflow.swarm.taskjson.TaskPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +25,12 @@ class TaskGoldenTest {
         return Golden.cases("task", in -> {
             var task = Golden.one(in, SwarmTask.class);
             var cluster = Golden.one(in, SwarmCluster.class);
-            var refusal = UnsupportedFields.of(task.getSpec());
-            if (refusal.isPresent()) {
-                return List.of(Map.of("refused", refusal.get().message()));
-            }
             var name = cluster.getMetadata().getName();
-            var spec = TaskSpecMapper.of(task, cluster, IMAGES, agent -> agent.equals(name + "-analyst-1"));
+            var plan = TaskSpecMapper.plan(task, cluster, IMAGES, agent -> agent.equals(name + "-analyst-1"));
+            if (plan instanceof TaskPlan.Refused refused) {
+                return List.of(Map.of("refused", refused.message()));
+            }
+            var spec = plan.orThrow();
             var out = new ArrayList<Object>(List.of(Map.of("submitted", spec.toString())));
             if (spec.place().job()) {
                 var subtasks = spec.workflow().subtasks();

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.leader.tasks;
+package io.claudeflow.swarm.taskjson;
 
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;

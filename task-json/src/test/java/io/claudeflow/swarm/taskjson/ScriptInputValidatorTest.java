@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.leader.tasks;
+package io.claudeflow.swarm.taskjson;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;

@@ -1,0 +1,12 @@
+# Further values for the random tasks of TaskPlannerTest, besides those in every-field.yaml. None of them is a default.
+strategy: [consensus, adaptive]
+consensus: [{check: {task: "false"}}, {candidates: 3}]
+checkpoint: [{interval: 1m}]
+sandbox: [true]
+resume: [true]
+subtasks: [[{name: one, task: ls, answer: {type: object}}], [{name: one, task: ls}]]
+resources: [{cpu: "1"}]
+nodeSelector: [{disk: ssd}]
+tolerations: [[{operator: Exists}]]
+executorRuntime: [inject]
+unmasked: [[NOBODY]]
