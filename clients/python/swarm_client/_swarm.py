@@ -118,7 +118,7 @@ class Swarm:
         try:
             return self.task(self._connection.send("hivemind", "POST", "/v1/tasks", json={"requestId": str(request_id), **body}).json()["uid"])
         except SwarmError as error:
-            if error.status == 409 and key and "requestId" in str(error):
+            if error.status == 409 and key:
                 # The ID is a hash of all other fields, so the earlier task differs only in what it has borrowed.
                 return self.task(f"{request_id}.1")
             if error.status == 410:

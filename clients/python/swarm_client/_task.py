@@ -1,4 +1,3 @@
-import re
 import sys
 import time
 import warnings
@@ -11,8 +10,6 @@ from urllib.parse import quote
 from . import _files
 from ._connection import Connection
 from ._errors import SwarmError, SwarmWarning, TaskFailed
-
-KEPT_IN_MEMORY = re.compile(r"\n\[\.\.\. \d+ bytes left out; all of it: swarm memory get (results/\S+) \.\.\.]\n")
 
 
 @dataclass(frozen=True)
@@ -52,7 +49,7 @@ class Task:
                 raise
             for text in status.get("warnings", ()) if "finishedAt" in status else ():
                 # That one does not concern the items, and whole_result raises an error for it.
-                if not text.startswith("the task's result is cut"):
+                if text != status.get("resultWarning"):
                     warnings.warn(text, SwarmWarning, stacklevel=3)
             yield status
             if "finishedAt" in status:
@@ -85,8 +82,8 @@ class Task:
         text: str = status.get("result", "")
         if not status.get("resultTruncated"):
             return text
-        if kept := KEPT_IN_MEMORY.search(text):
-            return self._connection.send("memory", "GET", f"/v1/memory/{quote(kept[1])}").text
+        if key := status.get("resultKey"):
+            return self._connection.send("memory", "GET", f"/v1/memory/{quote(key)}").text
         raise SwarmError(f"the result of {self.uid} was too long to be kept whole; read its items, or use artifacts")
 
     def items(self) -> Iterator[dict[str, Any]]:

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.agent.artifact;
 
+import io.claudeflow.swarm.agent.files.FileVersion;
+import io.claudeflow.swarm.agent.files.ZipFiles;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
@@ -15,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.zip.Deflater;
 
 /** The artifacts of one run. Used on the run's virtual thread. */
 public final class RunArtifacts {
@@ -90,18 +94,20 @@ public final class RunArtifacts {
             ArtifactFiles.checkCount(found);
         }
         var files = new ArrayList<Path>();
+        var archive = new TreeMap<String, FileVersion>();
         for (var file : found) {
             if (!attributes(work.resolve(file)).equals(fetched.getOrDefault(file, given.get(file)))) {
                 files.add(file);
+                archive.put(file.toString(), FileVersion.of(work.resolve(file).toRealPath()));
             }
         }
         var upload = client.upload(key.taskUid(), StoredArchive.step(key.path()), key.attempt(), output::warn);
-        if (!files.isEmpty()) {
-            ArtifactFiles.pack(work, files, upload);
+        if (!archive.isEmpty()) {
+            ZipFiles.write(archive, upload, Deflater.NO_COMPRESSION);
         }
-        if (!files.isEmpty() || key.attempt() > 1) {
+        if (!archive.isEmpty() || key.attempt() > 1) {
             var stored = upload.complete();
-            if (!files.isEmpty()) {
+            if (!archive.isEmpty()) {
                 output.stored(DataPiece.Kind.ARTIFACTS, Objects.requireNonNull(stored.digest()), stored.bytes());
             }
         }

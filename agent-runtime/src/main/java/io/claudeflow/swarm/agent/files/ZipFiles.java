@@ -20,6 +20,7 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipEntry;
+import org.apache.commons.compress.archivers.zip.AsiExtraField;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.commons.compress.archivers.zip.ZipFile;
@@ -41,13 +42,24 @@ public final class ZipFiles {
 
     /** Closes the stream. A name that ends with a slash is an empty folder. */
     public static void write(SortedMap<String, FileVersion> files, OutputStream target) throws IOException {
+        write(files, target, Deflater.BEST_SPEED);
+    }
+
+    /** The same with that level of {@link Deflater}. */
+    public static void write(SortedMap<String, FileVersion> files, OutputStream target, int level) throws IOException {
         try (var zip = new ZipArchiveOutputStream(new BufferedOutputStream(target))) {
-            zip.setLevel(Deflater.BEST_SPEED);
+            zip.setLevel(level);
             for (var file : files.entrySet()) {
                 var entry = new ZipArchiveEntry(file.getKey());
                 entry.setUnixMode(entry.isDirectory() ? 040755 : file.getValue().mode().bits());
                 entry.setSize(file.getValue().size());
                 entry.setTime(TIME.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli());
+                if (file.getValue().mode() == FileVersion.Mode.EXECUTABLE) {
+                    // The mode is in the index at the end, which comes too late for those who unpack a stream.
+                    var unix = new AsiExtraField();
+                    unix.setMode(0755);
+                    entry.addExtraField(unix);
+                }
                 zip.putArchiveEntry(entry);
                 file.getValue().copyTo(zip);
                 zip.closeArchiveEntry();

@@ -132,7 +132,7 @@ final class TaskRecords {
             record.setStartedMillis(step.startedAt().toEpochMilli());
         }
         if (step.end() != null) {
-            record.setEnd(WorkflowRecords.write(step.end()));
+            record.setEnd(WorkflowRecords.write(step.path(), step.end()));
         }
         if (step.last() != null) {
             record.setLastMillis(step.last().millis()).setLastFailure(step.last().failure());
@@ -177,7 +177,7 @@ final class TaskRecords {
                 record.hasAssignment() ? AgentRecords.read(record.getAssignment()) : null, progress, work,
                 record.hasStartedMillis() ? Instant.ofEpochMilli(record.getStartedMillis()) : null,
                 record.hasExitCode() ? record.getExitCode() : null,
-                record.hasEnd() ? WorkflowRecords.read(record.getEnd()) : null,
+                record.hasEnd() ? WorkflowRecords.read(record.getPath(), record.getEnd()) : null,
                 record.hasLastMillis() ? new Step.LastAttempt(record.getLastMillis(), record.getLastFailure()) : null,
                 record.hasOutput() ? OutputRecords.read(record.getPath(), record.getOutput()) : null);
     }

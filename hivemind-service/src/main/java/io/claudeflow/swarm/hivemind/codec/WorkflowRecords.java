@@ -9,13 +9,17 @@ import io.claudeflow.swarm.hivemind.codec.v1.StrategyRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.SubtaskRecord;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.DecideSubtask;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Converts graphs of subtasks to records of the file format and back. */
 final class WorkflowRecords {
+    private static final String CHOSEN = "chosen";
+
     private WorkflowRecords() {}
 
     static void write(Workflow workflow, SpecRecord.Builder spec) {
@@ -99,20 +103,25 @@ final class WorkflowRecords {
         return new DecideSubtask(record.getTaskUid(), record.getSubtask(), decision, record.getMessage());
     }
 
-    static StepEndRecord write(Step.End end) {
+    /** The released format has the winner and the reason in its message, and replicas of release 0.2.0 read them there. */
+    static StepEndRecord write(String path, Step.End end) {
         var record = StepEndRecord.newBuilder().setKind(switch (end.kind()) {
             case COMPLETED -> StepEndKindRecord.STEP_END_COMPLETED;
             case SKIPPED -> StepEndKindRecord.STEP_END_SKIPPED;
             case FAILED -> StepEndKindRecord.STEP_END_FAILED;
             case CANCELLED -> StepEndKindRecord.STEP_END_CANCELLED;
-        }).setTruncated(end.truncated()).setMessage(end.message());
+        })
+                .setTruncated(end.truncated())
+                .setMessage(path.isEmpty()
+                        ? Objects.toString(end.reason(), "") + "\n" + end.message()
+                        : end.chosen() ? CHOSEN : end.message());
         if (end.result() != null) {
             record.setResult(end.result());
         }
         return record.build();
     }
 
-    static Step.End read(StepEndRecord record) {
+    static Step.End read(String path, StepEndRecord record) {
         var kind = switch (record.getKind()) {
             case STEP_END_COMPLETED -> Step.End.Kind.COMPLETED;
             case STEP_END_SKIPPED -> Step.End.Kind.SKIPPED;
@@ -121,7 +130,11 @@ final class WorkflowRecords {
             case STEP_END_UNSPECIFIED, UNRECOGNIZED -> throw SpecRecords.unknown("end of a step",
                     record.getKindValue());
         };
+        var lines = record.getMessage().split("\n", path.isEmpty() ? 2 : 1);
+        boolean chosen = path.startsWith(StepKey.CANDIDATE) && kind == Step.End.Kind.COMPLETED
+                && lines[0].equals(CHOSEN);
         return new Step.End(kind, record.hasResult() ? record.getResult() : null, record.getTruncated(),
-                record.getMessage());
+                chosen ? "" : lines[lines.length - 1], chosen,
+                lines.length == 1 || lines[0].isEmpty() ? null : lines[0]);
     }
 }

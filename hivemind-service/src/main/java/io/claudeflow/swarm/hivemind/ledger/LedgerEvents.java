@@ -11,7 +11,6 @@ import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Agent;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Queen;
 import io.claudeflow.swarm.hivemind.ledger.swarm.SwarmSettings;
-import io.claudeflow.swarm.hivemind.ledger.task.PendingOutcome;
 import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.text.EnumNames;
@@ -21,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,7 +140,7 @@ public final class LedgerEvents {
                 case SKIPPED -> EventType.STEP_SKIPPED;
                 case CANCELLED -> EventType.STEP_CANCELLED;
             }, task, step,
-                    step.path().isEmpty() ? Objects.requireNonNull(PendingOutcome.of(task)).message() : end.message());
+                    end.message());
         }
     }
 

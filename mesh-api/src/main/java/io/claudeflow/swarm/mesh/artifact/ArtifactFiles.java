@@ -28,7 +28,7 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the artifacts in a step's folder, and packs and unpacks them as zip files. No path leads out of the folder. Blocking. */
+/** Finds the artifacts in a step's folder, and unpacks their zip files. No path leads out of the folder. Blocking. */
 public final class ArtifactFiles {
     /** The most paths in a task's spec. */
     public static final int MOST_PATHS = 32;
@@ -115,7 +115,12 @@ public final class ArtifactFiles {
         }
     }
 
-    /** Writes the files without compression, and closes the stream. */
+    /**
+     * Writes the files without compression, and closes the stream.
+     *
+     * @deprecated the swarm no longer uses it; any zip library writes an archive that {@link #unpack} reads
+     */
+    @Deprecated
     public static void pack(Path folder, Collection<Path> files, OutputStream target) throws IOException {
         try (var zip = new ZipOutputStream(new BufferedOutputStream(target, BUFFER))) {
             zip.setLevel(Deflater.NO_COMPRESSION);

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@SuppressWarnings("deprecation") // pack writes the archives of the releases up to 0.2.0.
 class ArtifactFilesTest {
     private Path from = Path.of("");
     private Path to = Path.of("");

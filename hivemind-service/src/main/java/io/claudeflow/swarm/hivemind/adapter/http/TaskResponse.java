@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
+import io.claudeflow.swarm.hivemind.ledger.task.Results;
+import io.claudeflow.swarm.hivemind.ledger.task.TaskWarnings;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Page;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Seen;
 import io.claudeflow.swarm.kit.config.Durations;
@@ -26,7 +28,7 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
         @Nullable Checkpoint checkpoint, @Nullable String lostWork, @Nullable String traceId,
         @Nullable Strategy strategy, @Nullable List<Subtask> subtasks, UsageResponse.@Nullable Usage usage,
         @Nullable List<LlmState.Approval> approvals, String submitter, @Nullable List<String> warnings,
-        @Nullable List<TaskOutput.Total> data) {
+        @Nullable List<TaskOutput.Total> data, @Nullable String resultKey, @Nullable String resultWarning) {
 
     /** The strategy that {@code adaptive} has chosen. */
     record Strategy(String chosen, String reason) {
@@ -85,7 +87,9 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
                 whole && !state.subtasks().isEmpty() ? state.subtasks().stream().map(Subtask::of).toList() : null,
                 llm == null ? null : UsageResponse.Usage.of(llm.usage(), llm.models()),
                 whole && llm != null && !llm.approvals().isEmpty() ? llm.approvals() : null, task.submitter(),
-                output.warnings().isEmpty() ? null : output.warnings(), output.data().isEmpty() ? null : output.data());
+                output.warnings().isEmpty() ? null : output.warnings(), output.data().isEmpty() ? null : output.data(),
+                whole ? Results.key(state.result(), state.resultTruncated()) : null,
+                output.warnings().contains(TaskWarnings.RESULT_CUT) ? TaskWarnings.RESULT_CUT : null);
     }
 
     /** Null: the header is not valid. Parsing it would return a new random id each time. */

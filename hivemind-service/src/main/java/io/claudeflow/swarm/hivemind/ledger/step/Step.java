@@ -82,8 +82,15 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
      * How a subtask's step ended.
      *
      * @param result its output; null: none
+     * @param chosen whether it is the candidate whose patch has won
+     * @param reason of the task's own step: the reason of the task's outcome; null: none
      */
-    public record End(Kind kind, @Nullable String result, boolean truncated, String message) {
+    public record End(Kind kind, @Nullable String result, boolean truncated, String message, boolean chosen,
+            @Nullable String reason) {
+        public End(Kind kind, @Nullable String result, boolean truncated, String message) {
+            this(kind, result, truncated, message, false, null);
+        }
+
         public enum Kind {
             COMPLETED, SKIPPED, FAILED, CANCELLED
         }

@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * candidate keeps its vote when it moves to another agent. Each option is a distinct patch that has passed, named after its first candidate.
  */
 public final class PatchVote {
-    /** The message of the step that has won. */
-    private static final String CHOSEN = "chosen";
 
     private static final String UNCHANGED = "no changes ";
     private static final String CHANGES_TESTS = "changes tests ";
@@ -140,11 +138,11 @@ public final class PatchVote {
     public static Task withWinner(Task task, String candidate) {
         var step = Objects.requireNonNull(task.step(candidate));
         var end = Objects.requireNonNull(step.end());
-        return task.with(step.ended(new Step.End(end.kind(), end.result(), end.truncated(), CHOSEN)));
+        return task.with(step.ended(new Step.End(end.kind(), end.result(), end.truncated(), "", true, null)));
     }
 
     public static boolean won(Step step) {
-        return step.end() != null && CHOSEN.equals(step.end().message());
+        return step.end() != null && step.end().chosen();
     }
 
     public static List<Candidate> candidates(Task task) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** How a task has ended, while its onExit still runs. It is stored as the end of the task's own step, with the reason as the first line. */
+/** How a task has ended, while its onExit still runs. It is stored as the end of the task's own step. */
 public record PendingOutcome(TaskPhase phase, @Nullable String reason, String message, @Nullable String result,
         boolean truncated) {
     /** The reason of a task whose work has completed, and whose onExit has failed. */
@@ -17,12 +17,10 @@ public record PendingOutcome(TaskPhase phase, @Nullable String reason, String me
     /** Null: the task's onExit does not run now. */
     public static @Nullable PendingOutcome of(Task task) {
         var end = task.root().end();
-        if (end == null) {
-            return null;
-        }
-        var lines = end.message().split("\n", 2);
-        return new PendingOutcome(TaskPhase.valueOf(end.kind().name()), lines[0].isEmpty() ? null : lines[0], lines[1],
-                end.result(), end.truncated());
+        return end == null
+                ? null
+                : new PendingOutcome(TaskPhase.valueOf(end.kind().name()), end.reason(), end.message(),
+                        end.result(), end.truncated());
     }
 
     /** The outcome of the work of a task that has failed only by its onExit; otherwise null. */
@@ -43,7 +41,7 @@ public record PendingOutcome(TaskPhase phase, @Nullable String reason, String me
 
     public Step.End stored() {
         return new Step.End(Step.End.Kind.valueOf(phase.name()), result, truncated,
-                Objects.toString(reason, "") + "\n" + message);
+                message, false, reason);
     }
 
     /** What onExit is told; empty while it does not run. */

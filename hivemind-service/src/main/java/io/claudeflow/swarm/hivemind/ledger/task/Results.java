@@ -4,12 +4,14 @@ import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
+import io.claudeflow.swarm.mesh.agent.HeadAndTail;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Results of a task's subtasks, in the form that later steps and the task's own result use. */
 public final class Results {
@@ -29,6 +31,13 @@ public final class Results {
      * @param truncated whether a part of it is missing
      */
     public record Said(String value, boolean truncated) {}
+
+    /** The key of the whole result in the shared memory; null: it is not there, or the ledger has all of it. */
+    public static @Nullable String key(@Nullable String result, boolean truncated) {
+        return result == null || !truncated
+                ? null
+                : HeadAndTail.name(result).map(name -> AgentVariables.RESULTS + "/" + name).orElse(null);
+    }
 
     /** A step's end as the ledger keeps it: if the task has no room for its result, that is dropped and the step does not complete. */
     public static Step.End fitted(Task task, Step.End end) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record StepSummary(String subtask, @Nullable String item, String phase, @Nullable String agent, int attempts,
         @Nullable String duration, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
-        @Nullable String message) {
+        @Nullable String message, @Nullable String resultKey) {
     /** @param step of a subtask */
     public static StepSummary of(Task task, Step step) {
         var workflow = task.spec().workflow();
@@ -30,7 +30,8 @@ public record StepSummary(String subtask, @Nullable String item, String phase, @
                 phase(step).word(),
                 assignment == null ? null : assignment.agentName(), step.begun(),
                 last == null ? null : Durations.format(Duration.ofMillis(last.millis())), step.exitCode(),
-                end == null ? null : end.result(), end != null && end.truncated(), message(step));
+                end == null ? null : end.result(), end != null && end.truncated(), message(step),
+                Results.key(step.said(), end != null && end.truncated()));
     }
 
     public static SubtaskState.Phase phase(Step step) {

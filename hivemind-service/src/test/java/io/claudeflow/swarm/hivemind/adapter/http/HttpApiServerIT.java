@@ -133,7 +133,9 @@ class HttpApiServerIT {
         @Override
         public Future<Items> items(Caller caller, String uid, ItemQuery query) {
             return Future.succeededFuture(new Items(
-                    List.of(new StepSummary("count", "a.txt", "Failed", "a", 2, "1s", 3, "r", false, "no")), "1"));
+                    List.of(new StepSummary("count", "a.txt", "Failed", "a", 2, "1s", 3, "r", false, "no",
+                            "results/a")),
+                    "1"));
         }
 
         @Override
