@@ -106,9 +106,15 @@ class Task:
     def cancel(self) -> None:
         self._connection.send("hivemind", "POST", f"{self._path}/cancel")
 
-    def retry(self) -> None:
-        """Runs the steps again that have not completed."""
-        self._connection.send("hivemind", "POST", f"{self._path}/retry")
+    def retry(self, corrections: dict[str, str] | None = None) -> None:
+        """Runs the steps again that have not completed. `corrections` has new scripts for "task", "subtasks.NAME", "check" or "setup"."""
+        status = self.status()
+        if "finishedAt" in status:
+            # With the generation, a request that is sent twice retries once.
+            body = {"generation": status.get("generation"), "corrections": corrections}
+            self._connection.send("hivemind", "POST", f"{self._path}/retry", json={name: value for name, value in body.items() if value})
+        elif corrections:
+            raise SwarmError(f"the task {self.uid} has not ended, so it cannot be corrected")
 
 
 def say_that_it_goes_on(task: Task) -> None:

@@ -113,7 +113,11 @@ public final class ConversationLoop {
         // The last reply tells nothing about a budget that has been raised since.
         boolean retried = justRetried();
         asked = true;
-        if (retried && hurried() && !repairs) {
+        var baseline = retried && !repairs ? PromptData.baseline(work.prompt().text()) : "";
+        if (conversation.all(Entry.Prompt.class).noneMatch(first -> first.text().contains(baseline))) {
+            conversation.add(new Entry.Notice(Entry.Notice.Kind.CONTINUE,
+                    "The task was retried, and its check has run again. Go on until the task is done." + baseline));
+        } else if (retried && hurried() && !repairs) {
             conversation.add(new Entry.Notice(Entry.Notice.Kind.CONTINUE,
                     "There is more budget now. Go on until the task is done."));
         } else if (!replies.isEmpty() && !repairs && !hurried()

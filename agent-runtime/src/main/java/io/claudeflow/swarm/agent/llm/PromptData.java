@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.llm;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -48,6 +49,21 @@ public final class PromptData {
             shorter = new Entry.Prompt(prompt.api(), prompt.system(), fitted(prompt.text(), chars), prompt.model());
         }
         return shorter;
+    }
+
+    /** The block that says how the check has ended on the unchanged inputs; empty: there is none. */
+    static String baseline(String text) {
+        return BLOCK.matcher(text)
+                .results()
+                .filter(block -> block.group(1).contains("\"result of baseline\""))
+                .map(MatchResult::group)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** The baseline runs again in a retry, and its output is rarely the same twice. */
+    public static String withoutBaseline(String text) {
+        return text.replace(baseline(text), "");
     }
 
     /** The length of the beginning that all items share; -1: the prompt is not for an item. */

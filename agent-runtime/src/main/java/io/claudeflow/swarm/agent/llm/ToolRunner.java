@@ -23,6 +23,7 @@ final class ToolRunner {
     private final Conversation conversation;
     private final Assignment work;
     private final Schemas schemas;
+    private boolean hasAsked;
 
     ToolRunner(Conversation conversation, Assignment work, Schemas schemas) {
         this.conversation = conversation;
@@ -63,7 +64,9 @@ final class ToolRunner {
         if (!tool.approve()) {
             return run(index, tool, arguments);
         }
-        if (!(last instanceof Entry.Asked asked)) {
+        // A retry may have changed the set-up, so the id that a person has seen before it approves nothing.
+        if (!(last instanceof Entry.Asked asked) || work.retried() && !hasAsked) {
+            hasAsked = true;
             conversation.add(new Entry.Asked(index, newId()));
             return Optional.empty();
         }

@@ -285,7 +285,8 @@ public final class RunFiles implements AutoCloseable {
         if (bytes > MAX_CHECKPOINT_BYTES) {
             throw new IOException("they have more than " + (MAX_CHECKPOINT_BYTES >> 20) + " MiB" + ADVICE);
         }
-        var upload = memory.upload(owner(), StoredArchive.CHECKPOINT + UUID.randomUUID(), 1, _ -> {});
+        var upload = memory.upload(owner(), StoredArchive.checkpoints(key.taskUid(), key.path()) + UUID.randomUUID(), 1,
+                _ -> {});
         ZipFiles.write(files, upload);
         return new SavedFolder(upload.complete(), null, emptyFolders, missing);
     }

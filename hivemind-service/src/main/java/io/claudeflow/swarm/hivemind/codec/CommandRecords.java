@@ -105,13 +105,15 @@ final class CommandRecords {
             }
             case LedgerCommand.JobReport report -> record.setJobReport(JobRecords.write(report));
             case LedgerCommand.DecideSubtask decide -> record.setDecide(WorkflowRecords.write(decide));
-            case LedgerCommand.Rerun(var task, var generation, var all, var parameters, var again, var budget) -> {
+            case LedgerCommand.Rerun(var task, var generation, var all, var parameters, var again, var budget, var corrections, var reopensVote) -> {
                 var rerun = RerunRecord.newBuilder()
                         .setTaskUid(task)
                         .setGeneration(generation)
                         .setAll(all)
                         .putAllParameters(parameters)
-                        .addAllAgain(again);
+                        .addAllAgain(again)
+                        .putAllCorrections(corrections)
+                        .setReopensVote(reopensVote);
                 record.setRerun(budget == null ? rerun : rerun.setBudget(LlmCodec.write(budget)));
             }
             case LedgerCommand.ListItems(var task, var subtask, var items) -> record
@@ -193,7 +195,8 @@ final class CommandRecords {
             case DECIDE -> WorkflowRecords.read(record.getDecide());
             case RERUN -> new LedgerCommand.Rerun(record.getRerun().getTaskUid(), record.getRerun().getGeneration(),
                     record.getRerun().getAll(), record.getRerun().getParametersMap(), record.getRerun().getAgainList(),
-                    record.getRerun().hasBudget() ? LlmCodec.read(record.getRerun().getBudget()).budget() : null);
+                    record.getRerun().hasBudget() ? LlmCodec.read(record.getRerun().getBudget()).budget() : null,
+                    record.getRerun().getCorrectionsMap(), record.getRerun().getReopensVote());
             case LIST_ITEMS -> new LedgerCommand.ListItems(record.getListItems().getTaskUid(),
                     record.getListItems().getSubtask(), record.getListItems().getItemsList());
             case EVICT -> new LedgerCommand.Evict(record.getEvict().getTaskUidsList());

@@ -19,6 +19,7 @@ final class FeatureLevels {
             case LedgerCommand.Update update when update.budget() != null -> LedgerEntry.DATA_LEVEL;
             case LedgerCommand.Update update when update.spec() != null ->
                 Math.max(LedgerEntry.REGISTER_LEVEL, level(update.spec()));
+            case LedgerCommand.Rerun rerun when rerun.needsBaselineLevel() -> LedgerEntry.BASELINE_LEVEL;
             case LedgerCommand.Rerun rerun when !rerun.again().isEmpty() || rerun.budget() != null ->
                 LedgerEntry.DATA_LEVEL;
             case LedgerCommand.Rerun _,LedgerCommand.ListItems _ -> LedgerEntry.RERUN_LEVEL;

@@ -183,4 +183,9 @@ public record Decision(About about, VotingRules rules, State state, Round round,
     public Decision at(long changed) {
         return new Decision(about, rules, state, round, electorate, ballots, tallies, outcome, changed);
     }
+
+    /** Names the present round. A retry of a task opens another decision with the same id. */
+    public String roundId() {
+        return round.number() + (about.task().isEmpty() ? "" : "-" + about.openedAt().toEpochMilli());
+    }
 }

@@ -27,7 +27,6 @@ import io.claudeflow.swarm.mesh.token.Trust;
 import io.claudeflow.swarm.taskjson.TaskPlan;
 import io.claudeflow.swarm.taskjson.TaskPlanner;
 import io.vertx.core.Future;
-import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -83,8 +82,7 @@ final class BusCommandHandler {
             case HivemindCommand.UpdateTask update ->
                 reply(submissions.update(new LedgerCommand.Update(update.taskUid(),
                         update.generation(), update.suspend(), update.priority(), update.spec(), update.budget())));
-            case HivemindCommand.RerunTask(var uid, var generation, var all, var parameters, var budget) ->
-                reply(submissions.rerun(new LedgerCommand.Rerun(uid, generation, all, parameters, List.of(), budget)));
+            case HivemindCommand.RerunTask rerun -> reply(submissions.rerun(rerun));
             case HivemindCommand.JobReport report -> commit(new LedgerCommand.JobReport(report.step(), report.phase(),
                     report.exitCode(), report.reason(), report.message()));
             case HivemindCommand.SweepTasks(var uids, var asOf) -> commit(new LedgerCommand.Sweep(known(uids), asOf));

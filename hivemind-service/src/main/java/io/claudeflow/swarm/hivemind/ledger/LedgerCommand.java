@@ -13,6 +13,7 @@ import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.AckTasks;
 import io.claudeflow.swarm.mesh.hivemind.JobPhase;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.llm.LlmState;
 import io.claudeflow.swarm.mesh.llm.ModelUsage;
@@ -199,12 +200,30 @@ public sealed interface LedgerCommand {
      * @param all false: steps that have completed keep their results
      * @param parameters added to the task's, or in their place
     * @param again the paths of completed steps that run again all the same, because their data cannot be used
+     * @param corrections see {@link TaskScripts}
+     * @param reopensVote false in the entries of earlier releases, which refuse to run a vote again
      */
-    record Rerun(String taskUid, long generation, boolean all,
-            Map<String, String> parameters, List<String> again, @Nullable TaskBudget budget) implements LedgerCommand {
+    record Rerun(String taskUid, long generation, boolean all, Map<String, String> parameters, List<String> again,
+            @Nullable TaskBudget budget, Map<String, String> corrections,
+            boolean reopensVote) implements LedgerCommand {
         public Rerun {
             parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
             again = List.copyOf(again);
+            corrections = Collections.unmodifiableMap(new TreeMap<>(corrections));
+        }
+
+        public TaskSpec applyTo(TaskSpec spec) {
+            return TaskScripts.corrected(spec, corrections).withParameters(parameters);
+        }
+
+        public boolean needsBaselineLevel() {
+            return reopensVote || !corrections.isEmpty();
+        }
+
+        /** The scripts stay. */
+        public Rerun(String taskUid, long generation, boolean all, Map<String, String> parameters, List<String> again,
+                @Nullable TaskBudget budget) {
+            this(taskUid, generation, all, parameters, again, budget, Map.of(), false);
         }
 
         /** The budget stays. */

@@ -24,7 +24,7 @@ public record LedgerEntry(int featureLevel, long epoch, long time, long wallMill
     public static final int RERUN_LEVEL = 6;
     /** The first level with evictions, reruns of completed steps whose data is lost, fields that only agents read, changed budgets, judges and {@link Registers#CONVERSATIONS}. */
     public static final int DATA_LEVEL = 7;
-    /** The first level whose votes on patches run a baseline, rank changed tests last, and stop candidates that cannot win. */
+    /** The first level whose votes on patches run a baseline, rank changed tests last, and stop candidates that cannot win. Its reruns may correct scripts and reopen votes. */
     public static final int BASELINE_LEVEL = 8;
     /** The highest level that this release reads. */
     public static final int FEATURE_LEVEL = BASELINE_LEVEL;

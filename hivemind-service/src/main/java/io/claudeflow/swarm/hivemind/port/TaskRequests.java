@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.port;
 
 import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
+import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.ErrorCode.Blame;
 import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Requests about tasks to the leader, from clients without a stream. Call on the hive-mind's context. An object is valid for one term;
  * afterwards every call fails with {@code Unavailable}.
  *
- * <p>All failures are SwarmExceptions. A task of another submitter is {@code NotFound}; so is a SwarmTask, which belongs to Kubernetes.
+ * <p>All failures are SwarmExceptions. An agent finds only its own tasks. A SwarmTask is {@code NotFound}, because it belongs to Kubernetes.
  * {@code Forgotten}: the task has ended, and its result is no longer in the ledger. The number of waiting requests is limited: beyond it
  * {@code Exhausted}.
  */
@@ -54,7 +55,15 @@ public interface TaskRequests {
     Future<Seen> cancel(Caller caller, String uid, String reason);
 
     /** Runs a task that has ended again. One that has not ended stays as it is, so a lost answer can be asked for again at once. */
-    Future<Seen> retry(Caller caller, String uid, boolean all, Map<String, String> parameters, TaskBudget budget);
+    Future<Seen> retry(Caller caller, String uid, Retry retry);
+
+    /**
+     * What a retry changes.
+     *
+     * @param generation it has no effect unless the task has this one, so that it can be repeated; null: any
+     */
+    record Retry(boolean all, Map<String, String> parameters, TaskBudget budget, Map<String, String> corrections,
+            @Nullable Integer generation) {}
 
     /** The runs of a task's subtasks. People may ask about the tasks of any submitter. */
     Future<Items> items(Caller caller, String uid, ItemQuery query);
@@ -137,7 +146,8 @@ public interface TaskRequests {
      * @param retriesLeft how many more failed attempts are retried
      * @param traceparent empty: it has none
      */
-    record Seen(TaskState state, int priority, int retriesLeft, String traceparent, String submitter) {}
+    record Seen(TaskState state, int priority, int retriesLeft, String traceparent, String submitter,
+            @Nullable VoteSummary vote) {}
 
     /**
      * A task that is in the ledger.
@@ -156,10 +166,10 @@ public interface TaskRequests {
      * @param everybody also the tasks of other submitters
      */
     record Query(@Nullable TaskPhase phase, int limit, @Nullable Long after, @Nullable Duration since,
-            boolean everybody) {
+            boolean everybody, @Nullable String name) {
         /** The caller's own tasks of any age. */
         public Query(@Nullable TaskPhase phase, int limit, @Nullable Long after) {
-            this(phase, limit, after, null, false);
+            this(phase, limit, after, null, false, null);
         }
     }
 

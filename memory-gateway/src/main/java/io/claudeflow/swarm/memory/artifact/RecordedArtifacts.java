@@ -27,8 +27,9 @@ public final class RecordedArtifacts {
      * The archives of a task. Lost ones are included, so that their readers fail. Without a record, the stored ones are listed.
      *
      * @param subtasks only those of these subtasks; empty: all
+     * @param outvoted also the changes of candidates that have lost
      */
-    public Future<List<StoredArchive>> list(String taskUid, Set<String> subtasks) {
+    public Future<List<StoredArchive>> list(String taskUid, Set<String> subtasks, boolean outvoted) {
         return tasks.artifacts(taskUid, subtasks).compose(found -> {
             if (found.isEmpty()) {
                 return stored(taskUid, archive -> subtasks.isEmpty() || archive.isOf(subtasks));
@@ -37,7 +38,7 @@ public final class RecordedArtifacts {
             var older = unrecorded.isEmpty()
                     ? Future.succeededFuture(List.<StoredArchive>of())
                     : stored(taskUid, archive -> unrecorded.contains(Artifacts.Run.of(taskUid, archive)));
-            return older.map(first -> Stream.concat(first.stream(), recorded(found.get())).toList());
+            return older.map(first -> Stream.concat(first.stream(), recorded(found.get(), outvoted)).toList());
         });
     }
 
@@ -49,8 +50,9 @@ public final class RecordedArtifacts {
                         .toList());
     }
 
-    private static Stream<StoredArchive> recorded(HivemindReply.Artifacts record) {
-        return record.recorded().stream().map(archive -> StoredArchive.of(archive.label(), archive.piece()));
+    private static Stream<StoredArchive> recorded(HivemindReply.Artifacts record, boolean outvoted) {
+        return Stream.concat(record.recorded().stream(), outvoted ? record.outvoted().stream() : Stream.empty())
+                .map(archive -> StoredArchive.of(archive.label(), archive.piece()));
     }
 
     /** Whether every part of a recorded archive is there. */
@@ -62,20 +64,23 @@ public final class RecordedArtifacts {
     /**
      * Deletes the archives of attempts that no longer count, and completes with their number. The memory is listed before the ledger is
      * read, so that an attempt that starts meanwhile loses nothing.
+     *
+     * @param finished the saved folders whose names begin like this go too
      */
-    public Future<Integer> prune(String taskUid) {
+    public Future<Integer> prune(String taskUid, Set<String> finished) {
         return artifacts.runs(taskUid).compose(stored -> tasks.artifacts(taskUid, Set.of()).compose(found -> {
             if (found.isEmpty()) {
                 return Future.succeededFuture(0);
             }
             var outdated = new HashSet<>(stored);
-            recorded(found.get()).forEach(archive -> outdated.remove(Artifacts.Run.of(taskUid, archive)));
+            recorded(found.get(), true).forEach(archive -> outdated.remove(Artifacts.Run.of(taskUid, archive)));
             Stream.concat(found.get().unrecorded().stream(), found.get().underWay().stream())
                     .map(Artifacts.Run::of)
                     .flatMap(run -> Stream.of(run,
                             new Artifacts.Run(taskUid, StoredArchive.CHANGES + run.step(), run.attempt())))
                     .forEach(outdated::remove);
-            outdated.removeIf(run -> run.step().startsWith(StoredArchive.CHECKPOINT));
+            outdated.removeIf(run -> run.step().startsWith(StoredArchive.CHECKPOINT)
+                    && !finished.contains(run.step().substring(0, run.step().lastIndexOf('.') + 1)));
             return Batches.run(List.copyOf(outdated), artifacts::remove).map(List::size);
         }));
     }

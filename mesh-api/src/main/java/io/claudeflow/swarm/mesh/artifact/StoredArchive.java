@@ -61,6 +61,11 @@ public record StoredArchive(String step, int attempt, int parts, long bytes, @Nu
         return path.startsWith(StepKey.SUB) || path.startsWith(StepKey.CANDIDATE) ? path.replace('/', '.') : OWN;
     }
 
+    /** Begins the names of the saved folders of that step's conversation. It ends with their last dot. */
+    public static String checkpoints(String taskUid, String path) {
+        return CHECKPOINT + Sha256.hex(taskUid + "#" + path).substring(0, 16) + ".";
+    }
+
     /** Whether a step of one of these subtasks has stored it. */
     public boolean isOf(Collection<String> subtasks) {
         return subtasks.contains(subtask());

@@ -104,11 +104,20 @@ public sealed interface HivemindCommand {
      *
      * @param all false: only the steps that did not complete
      * @param parameters added to the task's, or in their place
+     * @param corrections see {@link TaskScripts}
      */
-    record RerunTask(String taskUid, long generation, boolean all,
-            Map<String, String> parameters, @Nullable TaskBudget budget) implements HivemindCommand {
+    record RerunTask(String taskUid, long generation, boolean all, Map<String, String> parameters,
+            @Nullable TaskBudget budget, Map<String, String> corrections) implements HivemindCommand {
         public RerunTask {
             parameters = Map.copyOf(parameters);
+            // Earlier releases send none.
+            corrections = corrections == null ? Map.of() : Map.copyOf(corrections);
+        }
+
+        /** Leaves the scripts unchanged. */
+        public RerunTask(String taskUid, long generation, boolean all, Map<String, String> parameters,
+                @Nullable TaskBudget budget) {
+            this(taskUid, generation, all, parameters, budget, Map.of());
         }
 
         /** Leaves the budget unchanged. */

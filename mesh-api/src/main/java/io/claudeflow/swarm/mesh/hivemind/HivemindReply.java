@@ -68,7 +68,17 @@ public sealed interface HivemindReply {
      * @param underWay attempts that may be storing an archive now
      */
     record Artifacts(List<Archive> recorded, List<StepKey> unrecorded,
-            List<StepKey> underWay) implements HivemindReply {
+            List<StepKey> underWay, List<Archive> outvoted) implements HivemindReply {
+        public Artifacts {
+            // Earlier releases send none.
+            outvoted = outvoted == null ? List.of() : outvoted;
+        }
+
+        /** Without the changes of candidates that have lost. */
+        public Artifacts(List<Archive> recorded, List<StepKey> unrecorded, List<StepKey> underWay) {
+            this(recorded, unrecorded, underWay, List.of());
+        }
+
         /** @param label names the step for people */
         public record Archive(String label, DataPiece piece) {}
     }

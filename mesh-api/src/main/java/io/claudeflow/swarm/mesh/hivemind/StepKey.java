@@ -28,4 +28,9 @@ public record StepKey(String taskUid, String path, int attempt) {
     public static String checkedBy(String check) {
         return CANDIDATE + check.substring((check.startsWith(INVALID) ? INVALID : CHECK).length());
     }
+
+    /** Whether that step is a candidate or a check. */
+    public static boolean isOfVote(String path) {
+        return path.startsWith(CANDIDATE) || path.startsWith(CHECK);
+    }
 }

@@ -85,6 +85,11 @@ public record Subtask(String name, String script, List<String> dependsOn, @Nulla
         return idle() || !items.isEmpty();
     }
 
+    Subtask withScript(String other) {
+        return new Subtask(name, other, dependsOn, agentType, when, items, parallelism, optional, executor, answer,
+                itemsFrom, itemOnly);
+    }
+
     /** A copy that depends on other subtasks. */
     Subtask after(List<String> others) {
         return new Subtask(name, script, others, agentType, when, items, parallelism, optional, executor, answer,

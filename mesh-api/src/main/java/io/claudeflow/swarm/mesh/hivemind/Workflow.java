@@ -90,9 +90,9 @@ public record Workflow(List<Subtask> subtasks, boolean failFast) {
                 : subtask.items().get(Integer.parseInt(path.substring(last + 1)));
     }
 
-    /** The name of a step's subtask, and after a slash its item; empty for other steps than those and onExit. */
+    /** The name of a step's subtask, and after a slash its item; the path of a candidate, a check or onExit; empty for the task itself. */
     public String label(String path) {
-        if (path.equals(StepKey.EXIT)) {
+        if (path.equals(StepKey.EXIT) || StepKey.isOfVote(path)) {
             return path;
         }
         var subtask = of(path);

@@ -48,8 +48,22 @@ public sealed interface MemoryCommand {
         }
     }
 
-    /** Deletes the archives that the ledger does not count as the task's. Answer: Swept, when that is done. */
-    record PruneArtifacts(String taskUid) implements MemoryCommand {}
+    /**
+     * Deletes the archives that the ledger does not count as the task's. Answer: Swept, when that is done.
+     *
+     * @param finished the {@code StoredArchive.checkpoints} of the conversations that will not go on
+     */
+    record PruneArtifacts(String taskUid, Set<String> finished) implements MemoryCommand {
+        public PruneArtifacts {
+            // Earlier releases send none.
+            finished = finished == null ? Set.of() : Set.copyOf(finished);
+        }
+
+        /** Keeps all saved folders. */
+        public PruneArtifacts(String taskUid) {
+            this(taskUid, Set.of());
+        }
+    }
 
     /** Reads a long result by its SHA-256. Answer: Result. Fails as NotFound. */
     record ReadResult(String digest) implements MemoryCommand {}

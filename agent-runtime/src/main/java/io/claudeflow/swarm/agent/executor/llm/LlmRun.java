@@ -15,6 +15,7 @@ import io.claudeflow.swarm.agent.llm.Entry;
 import io.claudeflow.swarm.agent.llm.JsonValues;
 import io.claudeflow.swarm.agent.llm.Model;
 import io.claudeflow.swarm.agent.llm.NoAnswerException;
+import io.claudeflow.swarm.agent.llm.PromptData;
 import io.claudeflow.swarm.agent.llm.Tool;
 import io.claudeflow.swarm.agent.llm.Transcript;
 import io.claudeflow.swarm.agent.result.InlineResult;
@@ -30,6 +31,7 @@ import io.claudeflow.swarm.mesh.agent.AttemptLog;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -170,7 +172,9 @@ final class LlmRun implements StepRun {
                     && Stream
                             .concat(conversation.all(Entry.Prompt.class).map(Entry.Prompt::text),
                                     conversation.all(Entry.Notice.class).map(Entry.Notice::text))
-                            .anyMatch(prompt.text()::equals);
+                            .anyMatch(text -> text.equals(prompt.text())
+                                    || StepKey.isOfVote(files.step()) && PromptData.withoutBaseline(text)
+                                            .equals(PromptData.withoutBaseline(prompt.text())));
             return continues ? Optional.of(converse(conversation, work, prompt)) : Optional.empty();
         } catch (NoAnswerException e) {
             if (advanced) {

@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
  */
 final class ScriptOutput {
     private static final int LAST_LINE = 1_024;
+    private static final int LAST_LINES = 3;
+    private static final int LAST_LINES_CHARS = 600;
     private static final int TAIL_CHARS = 4_000;
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]");
     private static final Pattern PORT_IN_USE = Pattern
@@ -83,6 +85,15 @@ final class ScriptOutput {
     /** The end of both streams as plain text. */
     synchronized String tail() {
         return COLOUR.matcher(tail).replaceAll("").replaceAll("[\\p{Cc}&&[^\n\t]]", "").strip();
+    }
+
+    /** The last few lines of both streams on one line, because test runners report on either. */
+    String lastLines() {
+        var lines = tail().lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+        var text = String.join(" | ", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
+        return text.length() <= LAST_LINES_CHARS
+                ? text
+                : "…" + text.substring(text.offsetByCodePoints(text.length() - LAST_LINES_CHARS, 1));
     }
 
     /** Whether a line has said that a port was taken. */

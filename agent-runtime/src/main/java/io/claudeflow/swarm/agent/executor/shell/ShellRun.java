@@ -176,9 +176,10 @@ final class ShellRun {
                 Duration.ofNanos(System.nanoTime() - begin), message, null, result.flaw());
     }
 
-    private static String failure(int exit, ScriptOutput output, StepFolder folder) {
+    private String failure(int exit, ScriptOutput output, StepFolder folder) {
         // bash names the script's file, but its folder no longer exists when a person reads the message.
-        var line = output.lastErrorLine().replace(folder.script() + ": ", "");
+        var line = (files != null && files.isCheck() ? output.lastLines() : output.lastErrorLine())
+                .replace(folder.script() + ": ", "");
         var sentence = "exit code " + exit + (line.isEmpty() ? "" : ": " + line);
         return exit == NOT_FOUND && (line.endsWith("not found") || line.endsWith("No such file or directory"))
                 ? sentence + "; install that command in the agent's image, or on this machine"

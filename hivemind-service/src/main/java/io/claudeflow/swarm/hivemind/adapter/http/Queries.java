@@ -91,11 +91,11 @@ final class Queries {
     }
 
     static Query tasks(MultiMap said) {
-        var parameters = new QueryParameters(said, Set.of("phase", "limit", "after", "since", "submitter"));
+        var parameters = new QueryParameters(said, Set.of("phase", "limit", "after", "since", "submitter", "name"));
         var query = new Query(parameters.word("phase", TaskPhase.values()), limit(parameters),
                 parameters.value("after", "what a page before said as next", Long::valueOf),
                 parameters.duration("since", MAX_AGE),
-                parameters.value("submitter", "all", Map.of("all", true)::get) != null);
+                parameters.value("submitter", "all", Map.of("all", true)::get) != null, said.get("name"));
         parameters.finish();
         return query;
     }

@@ -1,12 +1,11 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
+import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Change;
 import io.claudeflow.swarm.kit.http.JsonFields;
-import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import io.claudeflow.swarm.taskjson.TaskReader;
 import io.claudeflow.swarm.taskjson.TaskSchema;
 import io.vertx.core.buffer.Buffer;
-import java.util.Map;
 import java.util.Objects;
 
 /** Reads bodies of requests that change a task; each method throws UnreadableRequestException. */
@@ -51,16 +50,16 @@ final class TaskChangeBody {
         return approval;
     }
 
-    record Retry(boolean all, Map<String, String> parameters, TaskBudget budget) {}
-
     /** {@code {"all": true, "parameters": {"file": "b.txt"}}}, or an empty body. */
-    static Retry retry(Buffer body) {
+    static TaskRequests.Retry retry(Buffer body) {
         var fields = JsonFields.of(body);
         boolean all = Boolean.TRUE.equals(fields.flag("all"));
         TaskSchema.checkField(fields, "parameters");
         TaskSchema.checkField(fields, "budget");
+        var corrections = fields.texts("corrections", Integer.MAX_VALUE);
+        var generation = fields.number("generation", 0, Integer.MAX_VALUE);
         fields.finish();
-        return new Retry(all, fields.texts("parameters", Integer.MAX_VALUE),
-                TaskReader.budget(fields.json().path("budget")));
+        return new TaskRequests.Retry(all, fields.texts("parameters", Integer.MAX_VALUE),
+                TaskReader.budget(fields.json().path("budget")), corrections, generation);
     }
 }

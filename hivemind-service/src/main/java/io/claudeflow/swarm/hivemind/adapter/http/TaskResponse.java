@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.adapter.http;
 
 import io.claudeflow.swarm.hivemind.ledger.task.Results;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskWarnings;
+import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Page;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Seen;
 import io.claudeflow.swarm.kit.config.Durations;
@@ -28,7 +29,8 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
         @Nullable Checkpoint checkpoint, @Nullable String lostWork, @Nullable String traceId,
         @Nullable Strategy strategy, @Nullable List<Subtask> subtasks, UsageResponse.@Nullable Usage usage,
         @Nullable List<LlmState.Approval> approvals, String submitter, @Nullable List<String> warnings,
-        @Nullable List<TaskOutput.Total> data, @Nullable String resultKey, @Nullable String resultWarning) {
+        @Nullable List<TaskOutput.Total> data, @Nullable String resultKey, @Nullable String resultWarning,
+        long generation, @Nullable VoteSummary vote, @Nullable Boolean inputRequired) {
 
     /** The strategy that {@code adaptive} has chosen. */
     record Strategy(String chosen, String reason) {
@@ -89,7 +91,8 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
                 whole && llm != null && !llm.approvals().isEmpty() ? llm.approvals() : null, task.submitter(),
                 output.warnings().isEmpty() ? null : output.warnings(), output.data().isEmpty() ? null : output.data(),
                 whole ? Results.key(state.result(), state.resultTruncated()) : null,
-                output.warnings().contains(TaskWarnings.RESULT_CUT) ? TaskWarnings.RESULT_CUT : null);
+                output.warnings().contains(TaskWarnings.RESULT_CUT) ? TaskWarnings.RESULT_CUT : null,
+                state.generation(), whole ? task.vote() : null, llm == null || llm.approvals().isEmpty() ? null : true);
     }
 
     /** Null: the header is not valid. Parsing it would return a new random id each time. */

@@ -48,8 +48,8 @@ final class TaskRoutes {
             }
             case RETRY -> {
                 QueryParameters.none(said);
-                var retry = TaskChangeBody.retry(body);
-                yield leader.retry(caller, request.id(), retry.all(), retry.parameters(), retry.budget())
+
+                yield leader.retry(caller, request.id(), TaskChangeBody.retry(body))
                         .map(task -> HttpReply.json(202, TaskResponse.of(task)));
             }
             case ITEMS ->

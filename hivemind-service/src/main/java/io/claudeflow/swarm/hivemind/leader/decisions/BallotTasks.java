@@ -133,7 +133,7 @@ public final class BallotTasks {
     }
 
     private static String uid(Decision decision, Voter voter) {
-        return decision.id() + BALLOT + decision.round().number() + "/" + voter.agentUid();
+        return decision.id() + BALLOT + decision.roundId() + "/" + voter.agentUid();
     }
 
     private boolean asked(String uid) {

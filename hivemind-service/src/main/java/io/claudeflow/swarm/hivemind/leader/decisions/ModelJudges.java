@@ -144,7 +144,7 @@ public final class ModelJudges {
     }
 
     private static String uid(Decision decision, Voter voter) {
-        return decision.id() + "/judge/" + decision.round().number() + "/" + voter.agentUid();
+        return decision.id() + "/judge/" + decision.roundId() + "/" + voter.agentUid();
     }
 
     private boolean runs(String uid) {

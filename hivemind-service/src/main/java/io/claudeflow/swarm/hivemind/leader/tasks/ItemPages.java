@@ -6,8 +6,10 @@ import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import java.util.ArrayList;
+import java.util.List;
 
 /** Divides the runs of a task's subtasks into pages. */
 final class ItemPages {
@@ -20,16 +22,19 @@ final class ItemPages {
     static TaskRequests.Items of(Task task, TaskRequests.ItemQuery query) {
         var workflow = task.spec().workflow();
         var subtask = query.subtask();
-        if (subtask != null && workflow.named(subtask).isEmpty()) {
+        var names = task.spec().strategy() == Strategy.CONSENSUS
+                ? List.of("candidate", "check")
+                : workflow.subtasks().stream().map(Subtask::name).toList();
+        if (subtask != null && !names.contains(subtask)) {
             throw new SwarmException(ErrorCode.NOT_FOUND, "subtask: the task has none called '" + subtask + "'; it has "
-                    + workflow.subtasks().stream().map(Subtask::name).toList());
+                    + names);
         }
         var page = new ArrayList<StepSummary>();
         int chars = 0;
         for (int at = query.after() + 1; at < task.steps().size(); at++) {
             var step = task.steps().get(at);
-            if (step.path().startsWith(StepKey.SUB)
-                    && (subtask == null || step.path().split("/", -1)[1].equals(subtask))
+            if ((step.path().startsWith(StepKey.SUB) || StepKey.isOfVote(step.path()))
+                    && (subtask == null || workflow.label(step.path()).split("/", -1)[0].equals(subtask))
                     && (query.phase() == null || query.phase() == StepSummary.phase(step))) {
                 if (page.size() == query.limit() || chars >= RESULT_CHARS) {
                     return new TaskRequests.Items(page, String.valueOf(at - 1));

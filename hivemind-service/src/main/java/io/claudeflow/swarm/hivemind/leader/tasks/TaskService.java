@@ -9,21 +9,24 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.client.ClientTask;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.hivemind.port.SharedMemory;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply.Submitted.Outcome;
+import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
-import io.claudeflow.swarm.mesh.llm.TaskBudget;
+import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
+import io.claudeflow.swarm.taskjson.TaskPlanner;
+import io.claudeflow.swarm.taskjson.TaskSource;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
@@ -144,6 +147,7 @@ public final class TaskService implements TaskRequests {
             if (task.birth().order() < before
                     && (query.everybody() ? task.about().origin() == TaskOrigin.CLIENT : theirs(task, caller))
                     && (task.outcome() == null || task.outcome().time() >= ended)
+                    && (query.name() == null || query.name().equals(task.about().name()))
                     && (query.phase() == null || query.phase() == task.phase())) {
                 newest.add(task);
                 if (newest.size() > query.limit() + 1) {
@@ -170,14 +174,23 @@ public final class TaskService implements TaskRequests {
     }
 
     @Override
-    public Future<Seen> retry(Caller caller, String uid, boolean all, Map<String, String> parameters,
-            TaskBudget budget) {
-        return find(caller, uid).compose(task -> task.terminal()
-                ? accepted(
-                        submissions.rerun(new LedgerCommand.Rerun(uid, task.about().generation() + 1, all, parameters,
-                                List.of(), budget.over(task.spec().llm().budget()))))
-                        .compose(_ -> find(caller, uid))
-                : Future.succeededFuture(task)).map(this::seen);
+    public Future<Seen> retry(Caller caller, String uid, Retry retry) {
+        return find(caller, uid).compose(task -> {
+            long generation = task.about().generation();
+            if (!task.terminal() || retry.generation() != null && retry.generation() != generation) {
+                return Future.succeededFuture(task);
+            }
+            if (!retry.corrections().isEmpty()) {
+                // Only those who could submit the corrected task may correct it.
+                var _ = TaskPlanner
+                        .plan(TaskScripts.corrected(task.spec(), retry.corrections()),
+                                TaskSource.client(caller.person()))
+                        .orThrow();
+            }
+            return accepted(submissions.rerun(new HivemindCommand.RerunTask(uid, generation + 1, retry.all(),
+                    retry.parameters(), retry.budget().over(task.spec().llm().budget()), retry.corrections())))
+                    .compose(_ -> find(caller, uid));
+        }).map(this::seen);
     }
 
     @Override
@@ -265,7 +278,7 @@ public final class TaskService implements TaskRequests {
 
     private Future<Task> find(Caller caller, String uid) {
         var task = view.task(uid);
-        if (task != null && theirs(task, caller)) {
+        if (task != null && (theirs(task, caller) || caller.person() && task.about().origin() == TaskOrigin.CLIENT)) {
             return Future.succeededFuture(task);
         }
         return task == null && view.forgotten(uid)
@@ -281,7 +294,8 @@ public final class TaskService implements TaskRequests {
     private Seen seen(Task task) {
         int left = task.spec().retries().limit() - task.root().charged();
         return new Seen(view.state(task), task.spec().priority(), Math.max(0, left), task.about().traceparent(),
-                task.about().submitter());
+                task.about().submitter(),
+                task.spec().strategy() == Strategy.CONSENSUS ? VoteSummary.of(task, view.decision(task.uid())) : null);
     }
 
     private static String forgotten(String uid) {

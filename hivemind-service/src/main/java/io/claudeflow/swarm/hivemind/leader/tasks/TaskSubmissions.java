@@ -16,15 +16,18 @@ import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.hivemind.scheduler.Slot;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply.Submitted.Outcome;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import io.claudeflow.swarm.taskjson.TaskPlan;
 import io.claudeflow.swarm.taskjson.TaskPlanner;
 import io.claudeflow.swarm.taskjson.TaskSource;
 import io.vertx.core.Future;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Checks planned tasks and their changes against the state of the swarm, and writes them into the log. */
@@ -134,11 +137,13 @@ public final class TaskSubmissions {
     }
 
     /** Writes a rerun. Returns Done or Refused; fails as {@link #submit} does. */
-    public Future<LedgerResult> rerun(LedgerCommand.Rerun rerun) {
+    public Future<LedgerResult> rerun(HivemindCommand.RerunTask rerun) {
         var known = view.task(rerun.taskUid());
         return storedData.repeated(rerun, known)
                 .compose(again -> write(new LedgerCommand.Rerun(rerun.taskUid(), rerun.generation(), rerun.all(),
-                        rerun.parameters(), again, changed(known, rerun.budget()))));
+                        rerun.parameters(), again, changed(known, rerun.budget()),
+                        known == null ? Map.of() : TaskScripts.changed(known.spec(), rerun.corrections()),
+                        known != null && known.spec().strategy() == Strategy.CONSENSUS)));
     }
 
     /** Null if the task has that budget already. */
@@ -152,21 +157,29 @@ public final class TaskSubmissions {
     }
 
     private Future<LedgerResult> write(LedgerCommand.Rerun rerun) {
+        if (rerun.needsBaselineLevel() && !releases.readBaselineLevel()) {
+            return Future
+                    .failedFuture(needsThisRelease(rerun.reopensVote() ? "a retry of a vote" : "a corrected script"));
+        }
         if ((!rerun.again().isEmpty() || rerun.budget() != null) && !releases.readDataLevel()) {
             return Future.failedFuture(
                     needsThisRelease(rerun.budget() == null ? "making lost data again" : "a changed budget"));
         }
         var known = view.task(rerun.taskUid());
+        var misfit = known == null ? null : TaskScripts.problem(known.spec(), rerun.corrections());
+        if (misfit != null) {
+            return Future.failedFuture(new SwarmException(ErrorCode.INVALID, misfit));
+        }
         var problem = known == null
                 ? null
-                : problemOfChange(known, known.spec().withParameters(rerun.parameters()));
+                : problemOfChange(known, rerun.applyTo(known.spec()));
         var obstacle = problem == null ? releases.rerunsUnreadable() : problem;
         if (obstacle != null) {
             return Future.failedFuture(obstacle);
         }
         return known == null
                 ? log.submit(rerun)
-                : change(known, known.spec().withParameters(rerun.parameters()), rerun);
+                : change(known, rerun.applyTo(known.spec()), rerun);
     }
 
     /** Writes a command that gives a task another spec, which needs room only if it is larger. */

@@ -67,7 +67,7 @@ final class AnswerRules {
             candidates.addAll(checks.firstSteps(task, command.rules()));
         } else {
             for (var voter : command.electorate()) {
-                candidates.add(attempts.ready(task, Step.blocked(StepKey.CANDIDATE + candidates.size()))
+                candidates.add(attempts.ready(task, StepKey.CANDIDATE + candidates.size())
                         .with(new Assignment(voter.agentUid(), voter.name(), "", "")));
             }
         }
@@ -147,7 +147,7 @@ final class AnswerRules {
         var candidate = Objects.requireNonNull(task.step(StepKey.CANDIDATE + number));
         boolean well = Objects.requireNonNull(step.end()).kind() == Step.End.Kind.COMPLETED;
         if (well && step == candidate && task.spec().checked()) {
-            state.put(limited(task.and(List.of(attempts.ready(task, Step.blocked(StepKey.CHECK + number)))), decision));
+            state.put(limited(task.and(List.of(attempts.ready(task, StepKey.CHECK + number))), decision));
             return;
         }
         state.put(limited(task, decision));

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
+import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
@@ -32,16 +33,18 @@ final class CheckRules {
 
     List<Step> firstSteps(Task task, VotingRules rules) {
         return rules.hasCheckRules() && PatchVote.wantsBaseline(task)
-                ? List.of(ready(task, StepKey.BASELINE))
+                ? List.of(attempts.ready(task, StepKey.BASELINE))
                 : candidates(task, rules);
     }
 
+    /** A candidate whose patch has outlived a retry goes straight to its check. */
     private List<Step> candidates(Task task, VotingRules rules) {
-        return PatchVote.electorate(rules).stream().map(voter -> ready(task, voter.name())).toList();
-    }
-
-    private Step ready(Task task, String path) {
-        return attempts.ready(task, Step.blocked(path));
+        return PatchVote.electorate(rules)
+                .stream()
+                .map(Voter::name)
+                .map(path -> attempts.ready(task,
+                        PatchVote.current(task, path) == null ? path : path.replace(StepKey.CANDIDATE, StepKey.CHECK)))
+                .toList();
     }
 
     /** Only a check that cannot start ends the task. Any other failure may be the bug that is to be fixed. */
@@ -63,7 +66,7 @@ final class CheckRules {
                 .filter(winner -> baseline != null && Objects.equals(baseline.exitCode(), 0) && winner.output() != null
                         && winner.output().patchBytes() > 0)
                 .findFirst()
-                .map(winner -> ready(task, winner.path().replace(StepKey.CANDIDATE, StepKey.INVALID)));
+                .map(winner -> attempts.ready(task, winner.path().replace(StepKey.CANDIDATE, StepKey.INVALID)));
     }
 
     /**
@@ -105,6 +108,7 @@ final class CheckRules {
         long longest = task.steps()
                 .stream()
                 .filter(step -> step.end() != null && step.end().kind() == Step.End.Kind.COMPLETED)
+                .filter(step -> step.path().startsWith(StepKey.CHECK))
                 .flatMap(step -> Stream.ofNullable(step.last()))
                 .mapToLong(Step.LastAttempt::millis)
                 .max()

@@ -34,6 +34,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -277,6 +278,11 @@ final class LedgerState {
         changes.add(new LedgerChange.DecisionChanged(after));
     }
 
+    void remove(Decision closed) {
+        decisions.remove(closed);
+        changed(new LedgerChange.DecisionGone(closed.id()));
+    }
+
     /** Transitions of decisions at the present time and with the present queen. */
     DecisionTransitions transitions() {
         var first = roster.get(queen.agentUid());
@@ -365,17 +371,13 @@ final class LedgerState {
     /** Removes tasks of clients that are settled, too old or too many, old decisions, tombstones and sessions. */
     void expire() {
         for (var uid : clients.takeSettledEnds()) {
-            var task = tasks.get(uid);
-            if (task != null) {
-                settle(task);
-            }
+            Optional.ofNullable(tasks.get(uid)).ifPresent(this::settle);
         }
         for (var task = finished.due(time); task != null; task = finished.due(time)) {
             forget(task);
         }
         for (var old = decisions.leaving(time); old != null; old = decisions.leaving(time)) {
-            decisions.remove(old);
-            changed(new LedgerChange.DecisionGone(old.id()));
+            remove(old);
         }
         tail.expire(time);
         clients.expire(time);

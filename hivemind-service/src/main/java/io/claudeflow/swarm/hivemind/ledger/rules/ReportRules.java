@@ -129,7 +129,7 @@ final class ReportRules {
             case FAILED -> exited(report);
             case TIMED_OUT, NOT_STARTED, BUDGET_SPENT, NO_ANSWER -> report.message();
         };
-        return step.path().startsWith(StepKey.SUB) || step.path().startsWith(StepKey.CHECK)
+        return step.path().startsWith(StepKey.SUB) || StepKey.isOfVote(step.path())
                 ? reported.with(new Step.LastAttempt(millis, failure))
                 : reported;
     }

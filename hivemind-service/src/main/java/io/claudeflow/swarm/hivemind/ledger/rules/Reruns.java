@@ -1,13 +1,18 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
+import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.hivemind.ledger.swarm.Decisions;
+import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.task.PendingOutcome;
 import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides which steps of a task that has ended run again. Pure. */
 final class Reruns {
+    /** The steps of a vote keep the numbers of their attempts, and stay ended until the new vote needs them. */
+    private static final Step.End NOT_RUN = new Step.End(Step.End.Kind.SKIPPED, null, false,
+            "it has not run since the retry");
+
     private Reruns() {}
 
     /** Why the task cannot run again; null: it can. */
@@ -28,14 +37,48 @@ final class Reruns {
         if (!task.terminal()) {
             return "the task has not ended";
         }
-        if (task.spec().strategy() == Strategy.CONSENSUS) {
-            return "the agents have voted on the task, and a vote is final; submit it as a new task";
+        if (task.spec().strategy() == Strategy.CONSENSUS
+                && !(rerun.reopensVote() && (!decided(task) || onlyExit(task, rerun)))) {
+            return "the agents have decided on the task, and a decision is final; submit it as a new task";
+        }
+        for (var key : rerun.corrections().keySet()) {
+            if (!rerun.all() && completed(task, key, Set.copyOf(rerun.again()))) {
+                return key + " has completed, so its correction would not run; undo it, or use the option all";
+            }
         }
         boolean failed = task.phase() != TaskPhase.COMPLETED
                 || task.tree().having(StepTrait.FAILED).anyMatch(step -> step.path().startsWith(StepKey.SUB));
         return rerun.all() || failed || !rerun.again().isEmpty()
                 ? null
                 : "nothing of the task has failed; use the option all to run every step again";
+    }
+
+    /** Whether the task's work stays, and only its onExit runs again. */
+    static boolean onlyExit(Task task, LedgerCommand.Rerun rerun) {
+        return PendingOutcome.beforeFailure(task) != null && !rerun.all() && rerun.again().isEmpty();
+    }
+
+    /** The ledger keeps the decision itself only for a day. */
+    private static boolean decided(Task task) {
+        return task.phase() == TaskPhase.COMPLETED || PendingOutcome.beforeFailure(task) != null
+                || task.steps().stream().anyMatch(PatchVote::won)
+                || task.transitions()
+                        .stream()
+                        .anyMatch(transition -> transition.kind().equals(Decisions.news(Decision.Outcome.Kind.VETOED)));
+    }
+
+    /** Whether no step is left that would run the script with that key. */
+    private static boolean completed(Task task, String key, Set<String> again) {
+        if (!key.startsWith(TaskScripts.SUBTASK)) {
+            return again.isEmpty() && PendingOutcome.beforeFailure(task) != null
+                    && (key.equals(TaskScripts.TASK) || key.equals(TaskScripts.CHECK));
+        }
+        return task.spec()
+                .workflow()
+                .named(key.substring(TaskScripts.SUBTASK.length()))
+                .stream()
+                .flatMap(subtask -> new SubtaskGraph(task).steps(subtask).stream())
+                .allMatch(step -> completed(step) && !again.contains(step.path()));
     }
 
     /**
@@ -71,8 +114,20 @@ final class Reruns {
                 .filter(step -> step.path().startsWith(StepKey.HEDGE) && step.end() != null
                         && paths.contains(step.twinPath()))
                 .forEach(steps::add);
-        Stream.ofNullable(task.step(StepKey.EXIT)).forEach(exit -> steps.add(exit.reset(false)));
-        var spec = task.spec().with(workflow).withParameters(rerun.parameters()).withBudget(rerun.budget());
+        var spec = rerun.applyTo(task.spec().with(workflow)).withBudget(rerun.budget());
+        if (rerun.reopensVote()) {
+            boolean keepsPatches = spec.votesOnPatches() && spec.checked()
+                    && !rerun.corrections().containsKey(TaskScripts.TASK);
+            task.steps()
+                    .stream()
+                    .skip(1)
+                    .map(step -> !step.path().startsWith(StepKey.CANDIDATE)
+                            ? step.reset(false).ended(NOT_RUN)
+                            : keepsPatches && stays.test(step) ? step : reset.apply(step).ended(NOT_RUN))
+                    .forEach(steps::add);
+        } else {
+            Stream.ofNullable(task.step(StepKey.EXIT)).forEach(exit -> steps.add(exit.reset(false)));
+        }
         var limit = spec.timeouts().deadline();
         var birth = task.birth();
         return new Task(task.about().with(spec).at(rerun.generation(), spec.priority()),

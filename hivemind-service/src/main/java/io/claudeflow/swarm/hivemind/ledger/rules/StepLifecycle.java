@@ -70,6 +70,12 @@ final class StepLifecycle {
         return step.to(StepPhase.WAITING, after(timeouts.queue()));
     }
 
+    /** The same for a step of a vote, which the task has already if it was retried. */
+    Step ready(Task task, String path) {
+        var earlier = task.step(path);
+        return ready(task, earlier == null ? Step.blocked(path) : earlier.reset(true));
+    }
+
     private static Timeouts timeouts(Task task, Step step) {
         return (step.path().equals(StepKey.EXIT) ? task.spec().at(StepKey.EXIT) : task.spec()).timeouts();
     }

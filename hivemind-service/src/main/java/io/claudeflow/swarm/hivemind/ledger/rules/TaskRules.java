@@ -133,14 +133,18 @@ final class TaskRules {
             return new Refused(ErrorCode.INVALID, obstacle);
         }
         var work = PendingOutcome.beforeFailure(task);
-        if (work != null && !rerun.all() && rerun.again().isEmpty()) {
+        if (work != null && Reruns.onlyExit(task, rerun)) {
             var about = task.about()
-                    .with(task.spec().withParameters(rerun.parameters()))
+                    .with(rerun.applyTo(task.spec()))
                     .at(rerun.generation(), task.spec().priority());
             attempts.exit()
                     .begin(state.note(task.with(about, false), "Rerun", null, task.root().begun(), "runs onExit again"),
                             work);
             return new Done(state.seq());
+        }
+        var vote = rerun.reopensVote() ? state.decision(task.uid()) : null;
+        if (vote != null) {
+            state.remove(vote);
         }
         begin(state.note(Reruns.reset(task, rerun, state.time, state.registers.conversationRules()), "Rerun", null,
                 task.root().begun(),

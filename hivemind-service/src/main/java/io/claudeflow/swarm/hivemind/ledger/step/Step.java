@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param startedAt  when the first attempt began, as shown to people
  * @param exitCode   of the last attempt that reported
  * @param end        how a subtask's step ended; null until then. The task's own step has one only while onExit runs
- * @param last of a subtask's step or a check; null: none has reported its end
+ * @param last of a subtask's step, a candidate or a check; null: none has reported its end
  * @param output null: no attempt has reported any
  */
 public record Step(String path, StepPhase phase, Count count, long deadline, @Nullable Assignment assignment,

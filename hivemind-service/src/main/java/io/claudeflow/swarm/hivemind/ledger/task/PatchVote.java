@@ -5,6 +5,7 @@ import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
+import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.ArrayList;
@@ -34,9 +35,10 @@ public final class PatchVote {
      *
      * @param check passed or failed; null: none has ended
      * @param message why the candidate or its check has failed
+     * @param phase that of its check, or its own until it has one
      */
     public record Candidate(String name, @Nullable String agent, long patchBytes, @Nullable String check,
-            @Nullable String message, @Nullable String changedTest) {}
+            @Nullable String message, @Nullable String changedTest, String phase) {}
 
     public static List<Voter> electorate(VotingRules rules) {
         return IntStream.range(0, Integer.parseInt(rules.settings().fields().getOrDefault("candidates", "1")))
@@ -94,7 +96,7 @@ public final class PatchVote {
 
     /** How the check has ended on the unchanged inputs, with its last lines; null: it has not. */
     public static @Nullable String baseline(Task task) {
-        var step = task.step(StepKey.BASELINE);
+        var step = current(task, StepKey.BASELINE);
         return step == null || step.said().isEmpty() ? null : step.said();
     }
 
@@ -114,7 +116,7 @@ public final class PatchVote {
                 warnings.add(
                         "it is unknown whether the check tests the patch, because it could not run to its end with the changed files made invalid");
             }
-            var baseline = task.step(StepKey.BASELINE);
+            var baseline = current(task, StepKey.BASELINE);
             if (wantsBaseline(task) && baseline == null) {
                 warnings.add(
                         "the check did not run on the unchanged inputs, and changed tests did not count against a patch, because a replica of the hive-mind was away or of an older release");
@@ -131,7 +133,13 @@ public final class PatchVote {
     }
 
     private static @Nullable Step check(Task task, String candidate) {
-        return task.step(candidate.replace(StepKey.CANDIDATE, StepKey.CHECK));
+        return current(task, candidate.replace(StepKey.CANDIDATE, StepKey.CHECK));
+    }
+
+    /** Null if the task has no such step, or has it only from before a retry. */
+    public static @Nullable Step current(Task task, String path) {
+        var step = task.step(path);
+        return step == null || StepTrait.SKIPPED.holds(step) ? null : step;
     }
 
     /** A copy in which that candidate has won. */
@@ -153,7 +161,7 @@ public final class PatchVote {
                 .toList();
     }
 
-    private static Candidate candidate(Task task, Step step) {
+    static Candidate candidate(Task task, Step step) {
         var check = check(task, step.path());
         var end = check == null ? step.end() : check.end();
         var output = step.finalOutput();
@@ -164,7 +172,8 @@ public final class PatchVote {
                         ? null
                         : passed ? "passed" : "failed",
                 end == null || passed ? null : end.message(),
-                output == null || output.changedTest().isEmpty() ? null : output.changedTest());
+                output == null || output.changedTest().isEmpty() ? null : output.changedTest(),
+                StepSummary.phase(check == null ? step : check).word());
     }
 
     /** The message of a task whose vote has ended. */

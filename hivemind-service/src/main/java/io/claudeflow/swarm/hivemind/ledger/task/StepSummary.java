@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a subtask, as shown to people. Null: unknown, or none.
+ * One run of a subtask, a candidate or a check, as shown to people. Null: unknown, or none.
  *
  * @param phase as for a subtask
  * @param agent that runs it, or ran it last
@@ -19,19 +19,19 @@ import org.jspecify.annotations.Nullable;
  */
 public record StepSummary(String subtask, @Nullable String item, String phase, @Nullable String agent, int attempts,
         @Nullable String duration, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
-        @Nullable String message, @Nullable String resultKey) {
-    /** @param step of a subtask */
+        @Nullable String message, @Nullable String resultKey, String step) {
+    /** The candidates and the checks count as the items of two subtasks with these names. */
     public static StepSummary of(Task task, Step step) {
-        var workflow = task.spec().workflow();
+        var label = task.spec().workflow().label(step.path()).split("/", 2);
         var end = step.end();
         var last = step.last();
         var assignment = step.assignment();
-        return new StepSummary(Objects.requireNonNull(workflow.of(step.path())).name(), workflow.item(step.path()),
+        return new StepSummary(label[0], label.length == 1 ? null : label[1],
                 phase(step).word(),
                 assignment == null ? null : assignment.agentName(), step.begun(),
                 last == null ? null : Durations.format(Duration.ofMillis(last.millis())), step.exitCode(),
                 end == null ? null : end.result(), end != null && end.truncated(), message(step),
-                Results.key(step.said(), end != null && end.truncated()));
+                Results.key(step.said(), end != null && end.truncated()), step.path());
     }
 
     public static SubtaskState.Phase phase(Step step) {

@@ -356,11 +356,11 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         return new Task(about, birth, seq, indexed().with(changed), suspended, termination, outcome, transitions);
     }
 
-    /** With further steps. */
+    /** With further steps, which replace those with the same paths. */
     public Task and(List<Step> more) {
         var next = indexed();
         for (var step : more) {
-            next = next.and(step);
+            next = next.find(step.path()) < 0 ? next.and(step) : next.with(step);
         }
         return new Task(about, birth, seq, next, suspended, termination, outcome, transitions);
     }

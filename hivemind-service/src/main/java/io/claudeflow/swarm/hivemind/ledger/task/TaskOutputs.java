@@ -122,7 +122,13 @@ public final class TaskOutputs {
                         .map(piece -> new HivemindReply.Artifacts.Archive(label(step), piece)));
         return new HivemindReply.Artifacts(recorded.toList(),
                 steps.stream().filter(this::unrecorded).map(task::key).toList(),
-                steps.stream().filter(step -> step.phase().underWay()).map(task::key).toList());
+                steps.stream().filter(step -> step.phase().underWay()).map(task::key).toList(),
+                steps.stream()
+                        .filter(step -> outvoted(step) && completed(step))
+                        .flatMap(step -> Stream.ofNullable(step.finalOutput()))
+                        .flatMap(output -> output.pieces(DataPiece.Kind.CHANGES))
+                        .map(piece -> new HivemindReply.Artifacts.Archive(piece.step(), piece))
+                        .toList());
     }
 
     /** In a task with artifacts: whether an older release has completed the step. */

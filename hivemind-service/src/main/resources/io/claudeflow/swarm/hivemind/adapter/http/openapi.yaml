@@ -144,6 +144,7 @@ paths:
           in: query
           description: Only for people. Also lists the tasks that agents have submitted.
           schema: {enum: [all]}
+        - {name: name, in: query, description: Only tasks with this name., schema: {type: string}}
       responses:
         '200':
           description: Some tasks.
@@ -348,7 +349,7 @@ paths:
       - $ref: '#/components/parameters/uid'
     get:
       operationId: items
-      summary: Lists the runs of a task's subtasks. People may also ask about SwarmTasks and the tasks of agents.
+      summary: Lists the runs of a task's subtasks, or its candidates and checks. People may also ask about SwarmTasks and the tasks of agents.
       parameters:
         - {name: subtask, in: query, description: Only runs of that subtask., schema: {type: string}}
         - {name: phase, in: query, description: Only runs of that phase., schema: {$ref: '#/components/schemas/SubtaskPhase'}}
@@ -1027,6 +1028,7 @@ components:
               agent: {type: string}
               patchBytes: {type: integer}
               check: {enum: [passed, failed]}
+              phase: {type: string, description: "That of its check, or its own until it has one."}
               message: {type: string, description: Why the candidate or its check has failed.}
               changedTest: {type: string, description: "The first file in which it removes, skips or changes an existing test."}
         baseline: {type: string, description: "In a vote on patches, how the check has ended on the unchanged inputs, with its last lines."}
@@ -1519,6 +1521,11 @@ components:
       additionalProperties: false
       properties:
         all: {type: boolean, default: false, description: "Whether the steps that have completed run again too."}
+        generation: {type: integer, minimum: 0, maximum: 2147483647, description: "The request has no effect unless the task has this generation, so it is safe to repeat."}
+        corrections:
+          type: object
+          description: New scripts or prompts for the steps that have not completed. The keys are task, subtasks.NAME, check, setup and onExit.
+          additionalProperties: {type: string}
         parameters:
           type: object
           maxProperties: 256
@@ -1548,6 +1555,8 @@ components:
               exitCode: {type: integer}
               result: {type: string}
               resultTruncated: {type: boolean}
+              step: {type: string, description: "Its path, as a conversation has it."}
+              resultKey: {type: string, description: "The key of the whole result in the shared memory, if it is truncated here."}
               message: {type: string, description: "Why it has not completed, or why its last attempt has failed."}
     Logs:
       type: object
@@ -1676,6 +1685,20 @@ components:
         exitCode: {type: integer}
         result: {type: string, description: "What it said; at most 64 KiB."}
         resultTruncated: {type: boolean, description: "Whether only head and tail of the result were kept."}
+        resultKey: {type: string, description: "The key of the whole result in the shared memory, if it is truncated here."}
+        resultWarning: {type: string, description: "That one of the warnings which concerns only the combined result, and not the results of the items."}
+        generation: {type: integer, description: It grows with each change and each retry.}
+        inputRequired: {type: boolean, description: Whether a call waits for approval.}
+        vote:
+          type: object
+          description: Of a task with candidates.
+          additionalProperties: false
+          required: [candidates]
+          properties:
+            candidates: {$ref: '#/components/schemas/Decision/properties/candidates'}
+            winner: {type: string, description: The name of the candidate whose patch or answer was chosen.}
+            reason: {type: string, description: Why it has won.}
+            baseline: {$ref: '#/components/schemas/Decision/properties/baseline'}
         warnings: {type: array, items: {type: string}, description: "What was cut, dropped, masked or ignored."}
         data:
           type: array

@@ -17,7 +17,6 @@ import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
-import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -72,7 +71,7 @@ class HttpApiServerIT {
                     40, "", Instant.EPOCH, Instant.EPOCH, Instant.EPOCH.plusSeconds(90), 0, "r", false, null, null,
                     new CheckpointInfo(1, 2L, Instant.EPOCH, Duration.ofSeconds(3)), List.of(), List.of(), List.of()),
                     50, 3,
-                    "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01", "user");
+                    "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01", "user", null);
         }
 
         @Override
@@ -120,8 +119,7 @@ class HttpApiServerIT {
         }
 
         @Override
-        public Future<Seen> retry(Caller caller, String uid, boolean all, Map<String, String> parameters,
-                TaskBudget budget) {
+        public Future<Seen> retry(Caller caller, String uid, Retry retry) {
             return answer.future();
         }
 
@@ -134,7 +132,7 @@ class HttpApiServerIT {
         public Future<Items> items(Caller caller, String uid, ItemQuery query) {
             return Future.succeededFuture(new Items(
                     List.of(new StepSummary("count", "a.txt", "Failed", "a", 2, "1s", 3, "r", false, "no",
-                            "results/a")),
+                            "results/a", "sub/count/0")),
                     "1"));
         }
 

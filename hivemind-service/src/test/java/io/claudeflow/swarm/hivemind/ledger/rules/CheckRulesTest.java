@@ -10,6 +10,7 @@ import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskWarnings;
+import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -33,6 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CheckRulesTest {
     private final TestLedger ledger = new TestLedger();
 
+    private VotingRules rules = VotingRules.of(DecisionSettings.NONE);
+
     private void submit(int candidates, boolean baseline, boolean checkRules) {
         var spec = TaskSpec.builder()
                 .script("fix")
@@ -42,7 +45,7 @@ class CheckRulesTest {
                 .consensus(new DecisionSettings(
                         Map.of("candidates", "" + candidates, "check.task", "test", "baseline", "" + baseline)))
                 .build();
-        var rules = VotingRules.of(VotingRules.edition(AnswerVote.rules(spec, DecisionSettings.NONE).settings(), true));
+        rules = VotingRules.of(VotingRules.edition(AnswerVote.rules(spec, DecisionSettings.NONE).settings(), true));
         ledger.apply(new LedgerCommand.Lead(1, 0, 5_000),
                 new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 9)), Long.MAX_VALUE),
                 Samples.submit("t", TaskOrigin.KUBERNETES, spec),
@@ -50,7 +53,7 @@ class CheckRulesTest {
     }
 
     private StepKey start(String path) {
-        var key = new StepKey("t", path, 1);
+        var key = ledger.task("t").key(Objects.requireNonNull(ledger.task("t").step(path)));
         ledger.apply(new LedgerCommand.Assign(key, Samples.assignment("a")), new LedgerCommand.StepStarted(key, "a"));
         return key;
     }
@@ -69,6 +72,10 @@ class CheckRulesTest {
 
     private void passes(int candidate, int bytes, String changedTest, long millis) {
         patch(candidate, bytes, changedTest);
+        checkPasses(candidate, millis);
+    }
+
+    private void checkPasses(int candidate, long millis) {
         var content = PatchVote.content(
                 Objects.requireNonNull(ledger.task("t").step(StepKey.CANDIDATE + candidate)).output(), "", true);
         ledger.apply(new LedgerCommand.StepFinished(start(StepKey.CHECK + candidate), "a",
@@ -172,5 +179,44 @@ class CheckRulesTest {
         ledger.tick(Duration.ofDays(1).toMillis());
         assertEquals(TaskPhase.COMPLETED, ledger.task("t").phase());
         assertTrue(TaskWarnings.of(ledger.task("t")).getFirst().startsWith("it is unknown whether the check tests"));
+    }
+
+    private void retry(boolean reopensVote, Map<String, String> corrections) {
+        ledger.apply(
+                new LedgerCommand.Rerun("t", ledger.task("t").about().generation() + 1, false, Map.of(), List.of(),
+                        null, corrections, reopensVote),
+                new LedgerCommand.Elect("t", rules.withCheckRules(), PatchVote.electorate(rules)));
+    }
+
+    private void failWithOnePatch() {
+        submit(2, true, true);
+        run(StepKey.BASELINE, LedgerCommand.Ending.SUCCEEDED, 1);
+        patch(0, 9, "");
+        run("check/0", LedgerCommand.Ending.FAILED, 5);
+        run("candidate/1", LedgerCommand.Ending.BUDGET_SPENT, 1);
+    }
+
+    @Test
+    void aRetryChecksStoredPatchesAgainAndContinuesTheOtherCandidates() {
+        failWithOnePatch();
+        retry(false, Map.of());
+        assertEquals(List.of(), open(), "an entry of release 0.2.0 is refused, as it was then");
+        retry(true, Map.of("check", "test -q", "setup", "npm ci"));
+        assertEquals("test -q", ledger.task("t").spec().at("check/0").script());
+        run(StepKey.BASELINE, LedgerCommand.Ending.SUCCEEDED, 1);
+        assertEquals(List.of("candidate/1", "check/0"), open());
+        checkPasses(0, 1);
+        run("candidate/1", LedgerCommand.Ending.NO_ANSWER, 1);
+        assertEquals("it is the only candidate that passed the check", VoteSummary.of(ledger.task("t"), null).reason());
+        retry(true, Map.of("check", "true"));
+        assertEquals("COMPLETED: candidate/0 was chosen; 1 of 2 candidates passed the check", outcome());
+    }
+
+    @Test
+    void aCorrectedPromptRunsAllCandidatesAgain() {
+        failWithOnePatch();
+        retry(true, Map.of("task", "fix it well"));
+        run(StepKey.BASELINE, LedgerCommand.Ending.SUCCEEDED, 1);
+        assertEquals(List.of("candidate/0", "candidate/1"), open());
     }
 }

@@ -85,7 +85,8 @@ public final class DeclaredEntriesServer {
             case MemoryCommand.ListArtifactOwners() -> data.artifacts().owners().map(MemoryReply.ArtifactOwners::new);
             case MemoryCommand.DeleteArtifacts(var uid) -> inBackground(data.artifacts().delete(uid));
             case MemoryCommand.SweepTaskData() -> inBackground(data.sweep().round());
-            case MemoryCommand.PruneArtifacts(var uid) -> data.recorded().prune(uid).map(MemoryReply.Swept::new);
+            case MemoryCommand.PruneArtifacts(var uid, var finished) ->
+                data.recorded().prune(uid, finished).map(MemoryReply.Swept::new);
             case MemoryCommand.FindMissing(var uid, var pieces) ->
                 data.missing(uid, pieces).map(MemoryReply.Missing::new);
             case MemoryCommand.ReadResult(var digest) -> data.results()

@@ -72,7 +72,9 @@ public final class ArtifactRequests {
 
     private Future<HttpReply> list(RoutingContext routing) {
         boolean changes = "true".equals(QueryParameters.of(routing).get("changes"));
-        return recorded.list(segment(routing, "task", NAME), subtasks(routing))
+        return recorded
+                .list(segment(routing, "task", NAME), subtasks(routing),
+                        "true".equals(QueryParameters.of(routing).get("outvoted")))
                 .map(all -> HttpReply.json(200,
                         new StoredArchive.Listing(all.stream()
                                 .filter(archive -> archive.step().startsWith(StoredArchive.CHANGES) == changes)

@@ -283,6 +283,7 @@ paths:
       parameters:
         - {name: of, in: query, description: 'Only the archives of these subtasks, separated by commas.', schema: {type: string}}
         - {name: changes, in: query, description: "Lists the steps' changes instead. Each has the old files below a/, and the new ones below b/.", schema: {type: boolean}}
+        - {name: outvoted, in: query, description: "With changes, also lists those of the candidates that have lost.", schema: {type: boolean}}
       responses:
         '200':
           description: The archives. The list is empty for an unknown task.

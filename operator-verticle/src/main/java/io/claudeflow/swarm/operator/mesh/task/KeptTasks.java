@@ -11,7 +11,7 @@ import java.util.TreeSet;
 
 /**
  * Chooses the SwarmTasks that stay in the ledger after their end, so that people can list their items and run them again. When there are
- * too many, completed tasks without subtasks go first, because their status says everything; then those that ended first. Any thread.
+ * too many, completed tasks without subtasks or candidates go first, because their status says everything; then those that ended first. Any thread.
  */
 final class KeptTasks {
     static final int MOST = 1_000;
@@ -31,7 +31,7 @@ final class KeptTasks {
     synchronized List<Kept> keep(TaskState state, long ledgerLimit) {
         forget(state.taskUid());
         var kept = new Kept(state.taskUid(), state.seq(), state.size(),
-                state.phase() != TaskPhase.COMPLETED || !state.subtasks().isEmpty());
+                state.phase() != TaskPhase.COMPLETED || !state.subtasks().isEmpty() || state.decision() != null);
         byUid.put(kept.taskUid(), kept);
         order.add(kept);
         bytes += kept.bytes();

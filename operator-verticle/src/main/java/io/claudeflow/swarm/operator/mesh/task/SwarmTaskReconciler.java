@@ -4,6 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.CancelTask;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
@@ -27,6 +28,7 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -163,7 +165,8 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
             return true;
         }
         return TaskSpecMapper.suspended(task.getSpec()) || !parts.gate().open()
-                || TaskRerun.ask(task, parts.hivemind()) == null;
+                || TaskRerun.ask(task, task.getStatus() == null ? Map.of() : task.getStatus().corrections(),
+                        parts.hivemind()) == null;
     }
 
     private UpdateControl<SwarmTask> scheduled(SwarmTask template, Context<SwarmTask> context) {
@@ -190,10 +193,25 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
             return UpdateControl.noUpdate();
         }
         kept.forget(task.ledgerUid());
-        var refusal = TaskRerun.ask(task, parts.hivemind());
-        if (refusal != null
-                && status.writeOnVersion(task, TaskStatus.notRerun(task, refusal, parts.clock().instant()), context)) {
-            parts.eventRecorder().warning(task, ConditionCatalog.CHANGE_REFUSED, "spec.rerun: " + refusal);
+        var corrections = task.getStatus().corrections();
+        String refusal = null;
+        try {
+            corrections = TaskRerun.corrections(task, context.getClient());
+        } catch (SwarmException e) {
+            refusal = e.getMessage();
+        }
+        boolean corrected = !corrections.equals(task.getStatus().corrections());
+        // The status has the corrections before the ledger does, because the task's Jobs take them from there.
+        if (corrected && !status.writeOnVersion(task, task.getStatus().toBuilder().corrections(corrections).build(),
+                context)) {
+            return UpdateControl.noUpdate();
+        }
+        refusal = refusal == null ? TaskRerun.ask(task, corrections, parts.hivemind()) : refusal;
+        if (refusal != null) {
+            var refused = TaskStatus.notRerun(task, refusal, parts.clock().instant());
+            if (corrected ? status.write(task, refused, context) : status.writeOnVersion(task, refused, context)) {
+                parts.eventRecorder().warning(task, ConditionCatalog.CHANGE_REFUSED, "spec.rerun: " + refusal);
+            }
         }
         return UpdateControl.noUpdate();
     }

@@ -8,6 +8,10 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
+import io.claudeflow.swarm.taskjson.SpecScripts;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +35,31 @@ final class TaskRerun {
                 .requireNonNullElse(task.getStatus().observedGeneration(), Long.MAX_VALUE);
     }
 
+    /**
+     * The corrections with which the task is to run again. They come from another SwarmTask, so that Kubernetes has checked the right to create
+     * such a task, and its admission policies have seen the scripts. Blocks; throws Invalid.
+     */
+    static Map<String, String> corrections(SwarmTask task, KubernetesClient client) {
+        var from = Objects.requireNonNull(task.getSpec().rerun()).from();
+        var earlier = task.getStatus().corrections();
+        if (from == null) {
+            return earlier;
+        }
+        var copy = client.resources(SwarmTask.class)
+                .inNamespace(task.getMetadata().getNamespace())
+                .withName(from)
+                .get();
+        if (copy == null) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "there is no SwarmTask " + from + "; create it, or remove spec.rerun.from");
+        }
+        var corrections = new HashMap<>(earlier);
+        corrections.putAll(SpecScripts.corrections(SpecScripts.corrected(task.getSpec(), earlier), copy.getSpec()));
+        return corrections;
+    }
+
     /** Blocks. Returns why the rerun is refused, or null. */
-    static @Nullable String ask(SwarmTask task, HivemindClient hivemind) {
+    static @Nullable String ask(SwarmTask task, Map<String, String> corrections, HivemindClient hivemind) {
         if (TaskSpecMapper.cancelled(task.getSpec())) {
             return "spec.cancel is true, and cannot be taken back; apply the task under another name";
         }
@@ -42,7 +69,7 @@ final class TaskRerun {
             hivemind.ask(CommandTrigger.TASK_RERUN,
                     new HivemindCommand.RerunTask(task.ledgerUid(), meta.getGeneration(),
                             Boolean.TRUE.equals(rerun.all()), rerun.parameters(),
-                            TaskSpecMapper.budget(task.getSpec())),
+                            TaskSpecMapper.budget(task.getSpec()), corrections),
                     TraceContext.ofUid(task.ledgerUid()));
             return null;
         } catch (SwarmException e) {

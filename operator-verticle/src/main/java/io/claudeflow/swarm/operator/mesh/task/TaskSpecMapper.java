@@ -6,6 +6,7 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
+import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import io.claudeflow.swarm.operator.mesh.job.JobImage;
@@ -48,7 +49,10 @@ final class TaskSpecMapper {
 
     private static TaskSpec withRerun(SwarmTask task, TaskSpec spec) {
         var rerun = task.getSpec().rerun();
-        return rerun == null ? spec : spec.withParameters(rerun.parameters());
+        return rerun == null
+                ? spec
+                : TaskScripts.corrected(spec, task.getStatus() == null ? Map.of() : task.getStatus().corrections())
+                        .withParameters(rerun.parameters());
     }
 
     static boolean cancelled(SwarmTaskSpec spec) {

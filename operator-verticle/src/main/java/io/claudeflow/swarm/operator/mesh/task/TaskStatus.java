@@ -195,6 +195,7 @@ final class TaskStatus {
                 .observedGeneration(task.getMetadata().getGeneration())
                 .clusterUid(swarm.clusterUid())
                 .ledgerUid(before.ledgerUid())
+                .corrections(before.corrections())
                 .rerun(TaskRerun.number(task))
                 .traceId(task.ledgerUid().replace("-", ""));
     }
@@ -236,10 +237,11 @@ final class TaskStatus {
                 : new StrategyStatus(chosen.strategy().name().toLowerCase(Locale.ROOT), chosen.reason());
     }
 
-    private static @Nullable DecisionStatus decision(@Nullable DecisionState decision) {
+    private @Nullable DecisionStatus decision(@Nullable DecisionState decision) {
         return decision == null || decision.margin() == null
                 ? null
-                : new DecisionStatus(decision.outcome(), decision.margin());
+                : new DecisionStatus(decision.outcome(), decision.margin(),
+                        task.getSpec().inputs().isEmpty() ? null : decision.option());
     }
 
     private static Optional<ConditionState> decided(@Nullable DecisionState decision) {

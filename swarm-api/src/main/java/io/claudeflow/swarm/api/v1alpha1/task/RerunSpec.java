@@ -20,8 +20,16 @@ public record RerunSpec(
         @JsonPropertyDescription("Whether the steps that have completed run again too. Default false.") //
         @Nullable Boolean all,
         @JsonPropertyDescription("They are added to the task's parameters, and replace those of the same names.") //
-        @Size(max = 256) Map<String, String> parameters) {
+        @Size(max = 256) Map<String, String> parameters,
+        @JsonPropertyDescription("Name of a suspended copy of this task, whose corrected scripts and prompts are taken for the steps that have not completed.") //
+        @Size(min = 1, max = 253) @Nullable String from) {
     public RerunSpec {
         parameters = Absent.map(parameters);
+    }
+
+    /** @deprecated leaves {@code from} unset; use the constructor with all components */
+    @Deprecated
+    public RerunSpec(Integer number, @Nullable Boolean all, Map<String, String> parameters) {
+        this(number, all, parameters, null);
     }
 }

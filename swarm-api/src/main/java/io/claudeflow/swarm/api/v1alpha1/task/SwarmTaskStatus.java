@@ -8,6 +8,7 @@ import io.claudeflow.swarm.api.v1alpha1.schema.Absent;
 import io.claudeflow.swarm.api.v1alpha1.schema.EnumWords;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The status of a task, written by the mesh operator. */
@@ -76,13 +77,34 @@ public record SwarmTaskStatus(
         @JsonPropertyDescription("What was cut, dropped, masked or ignored.") //
         List<String> warnings,
         @JsonPropertyDescription("What a task that has ended has produced besides its result.") //
-        List<DataStatus> data) {
+        List<DataStatus> data,
+        @JsonPropertyDescription("The scripts and prompts that a retry has put in the place of those in the spec.") //
+        Map<String, String> corrections) {
     public SwarmTaskStatus {
         assignedAgents = Absent.list(assignedAgents);
         subtasks = Absent.list(subtasks);
         conditions = Absent.list(conditions);
         warnings = Absent.list(warnings);
         data = Absent.list(data);
+        corrections = Absent.map(corrections);
+    }
+
+    /** @deprecated leaves {@code corrections} unset; use {@link #builder()} */
+    @Deprecated
+    public SwarmTaskStatus(@Nullable Phase phase, @Nullable Long observedGeneration, @Nullable String clusterUid,
+            @Nullable Integer attempts, List<String> assignedAgents, @Nullable String placedBy,
+            @Nullable Integer progress, @Nullable String message, @Nullable Integer exitCode, @Nullable String result,
+            @Nullable Boolean resultTruncated, @Nullable String startedAt, @Nullable String finishedAt,
+            @Nullable String duration, @Nullable Integer resumeCount, @Nullable CheckpointStatus checkpoint,
+            @Nullable String lostWork, @Nullable String decisionId, @Nullable DecisionStatus decision,
+            @Nullable StrategyStatus strategy, @Nullable String traceId, @Nullable String jobName,
+            List<SubtaskStatus> subtasks, List<Condition> conditions, @Nullable UsageStatus usage,
+            @Nullable Integer rerun, @Nullable ScheduleStatus schedule, @Nullable String ledgerUid,
+            List<String> warnings, List<DataStatus> data) {
+        this(phase, observedGeneration, clusterUid, attempts, assignedAgents, placedBy, progress, message, exitCode,
+                result, resultTruncated, startedAt, finishedAt, duration, resumeCount, checkpoint, lostWork, decisionId,
+                decision, strategy, traceId, jobName, subtasks, conditions, usage, rerun, schedule, ledgerUid, warnings,
+                data, Map.of());
     }
 
     /** @deprecated leaves the fields after {@code schedule} unset; use {@link #builder()} */
@@ -187,7 +209,15 @@ public record SwarmTaskStatus(
             @JsonPropertyDescription("Selected, NoMajority, Tied, NoQuorum, Vetoed or Cancelled.") //
             @Nullable String outcome,
             @JsonPropertyDescription("By how much of the votes the first answer leads, 0 to 1.") //
-            @Nullable String margin) {}
+            @Nullable String margin,
+            @JsonPropertyDescription("The candidate whose patch was chosen, such as candidate/0.") //
+            @Nullable String winner) {
+        /** @deprecated leaves {@code winner} unset; use the constructor with all components */
+        @Deprecated
+        public DecisionStatus(@Nullable String outcome, @Nullable String margin) {
+            this(outcome, margin, null);
+        }
+    }
 
     /** The strategy that {@code adaptive} has chosen. */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -249,6 +279,7 @@ public record SwarmTaskStatus(
         private @Nullable String ledgerUid;
         private List<String> warnings = List.of();
         private List<DataStatus> data = List.of();
+        private Map<String, String> corrections = Map.of();
 
         private Builder() {}
 
@@ -283,6 +314,7 @@ public record SwarmTaskStatus(
             ledgerUid = from.ledgerUid;
             warnings = from.warnings;
             data = from.data;
+            corrections = from.corrections;
         }
 
         public Builder phase(@Nullable Phase value) {
@@ -435,12 +467,17 @@ public record SwarmTaskStatus(
             return this;
         }
 
+        public Builder corrections(Map<String, String> value) {
+            corrections = value;
+            return this;
+        }
+
         public SwarmTaskStatus build() {
             return new SwarmTaskStatus(phase, observedGeneration, clusterUid, attempts, assignedAgents, placedBy,
                     progress,
                     message, exitCode, result, resultTruncated, startedAt, finishedAt, duration, resumeCount,
                     checkpoint, lostWork, decisionId, decision, strategy, traceId, jobName, subtasks, conditions,
-                    usage, rerun, schedule, ledgerUid, warnings, data);
+                    usage, rerun, schedule, ledgerUid, warnings, data, corrections);
         }
     }
 }

@@ -1,0 +1,76 @@
+package io.claudeflow.swarm.hivemind.ledger.task;
+
+import io.claudeflow.swarm.hivemind.decision.Decision;
+import io.claudeflow.swarm.hivemind.decision.DecisionTransitions;
+import io.claudeflow.swarm.hivemind.ledger.step.Step;
+import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The candidates of a task, and who has won, as shown to people. Null: not yet, or none.
+ *
+ * @param reason continues the words "it has won, because"
+ * @param baseline how the check has ended on the unchanged inputs
+ */
+public record VoteSummary(List<PatchVote.Candidate> candidates, @Nullable String winner, @Nullable String reason,
+        @Nullable String baseline) {
+    /** @param decision null: the ledger no longer has it */
+    public static VoteSummary of(Task task, @Nullable Decision decision) {
+        var all = task.steps()
+                .stream()
+                .filter(step -> step.path().startsWith(StepKey.CANDIDATE) && !StepTrait.SKIPPED.holds(step))
+                .toList();
+        var passed = all.stream().filter(step -> PatchVote.passed(task, step.path())).toList();
+        var winner = passed.stream().filter(step -> won(task, step)).findFirst();
+        return new VoteSummary(all.stream().map(step -> PatchVote.candidate(task, step)).toList(),
+                winner.map(Step::path).orElse(null),
+                winner.map(step -> reason(task, step, passed, decision)).orElse(null), PatchVote.baseline(task));
+    }
+
+    private static boolean won(Task task, Step step) {
+        var outcome = task.outcome();
+        return task.spec().votesOnPatches()
+                ? PatchVote.won(step)
+                : outcome != null && outcome.phase() == TaskPhase.COMPLETED
+                        && step.said().equals(Objects.toString(outcome.result(), ""));
+    }
+
+    private static String reason(Task task, Step winner, List<Step> passed, @Nullable Decision decision) {
+        var verb = task.spec().checked() ? "passed the check" : "finished";
+        if (passed.size() == 1) {
+            return task.step(StepKey.CANDIDATE + 1) == null ? "it " + verb : "it is the only candidate that " + verb;
+        }
+        long same = passed.stream().filter(step -> content(step).equals(content(winner))).count();
+        if (2 * same > passed.size()) {
+            return (same == passed.size() ? "all " : same + " of the ") + passed.size() + " candidates that " + verb
+                    + " gave this " + (task.spec().votesOnPatches() ? "patch" : "answer");
+        }
+        var outcome = decision == null ? null : decision.outcome();
+        if (decision == null || outcome == null) {
+            return "the vote chose it among the " + passed.size() + " candidates that " + verb;
+        }
+        if (outcome.reason().equals(DecisionTransitions.ONLY_ANSWER)) {
+            return "the other candidates that " + verb + " change tests, or no file at all";
+        }
+        if (outcome.reason().startsWith("TieBroken")) {
+            return task.spec().votesOnPatches()
+                    ? "the vote was a tie, and it has the smallest of the tied patches"
+                    : "the vote was a tie, which consensus.tieBreak has decided";
+        }
+        var ballots = decision.ballots()
+                .stream()
+                .filter(ballot -> ballot.round() == decision.round().number() && !ballot.ranking().isEmpty())
+                .toList();
+        return "it got "
+                + ballots.stream().filter(ballot -> ballot.ranking().getFirst().equals(outcome.option())).count()
+                + " of " + ballots.size() + " votes";
+    }
+
+    private static String content(Step step) {
+        return PatchVote.content(step.finalOutput(), step.said(), false);
+    }
+}

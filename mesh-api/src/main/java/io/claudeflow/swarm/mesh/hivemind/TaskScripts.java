@@ -1,0 +1,86 @@
+package io.claudeflow.swarm.mesh.hivemind;
+
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The scripts and prompts of a task by their keys, which a retry may correct. An empty one is absent. Pure. */
+public final class TaskScripts {
+    public static final String TASK = "task";
+    public static final String CHECK = "check";
+    public static final String SETUP = "setup";
+    public static final String ON_EXIT = "onExit";
+    /** It is followed by the name of a subtask. */
+    public static final String SUBTASK = "subtasks.";
+
+    private TaskScripts() {}
+
+    /** Those that can be corrected. A task may gain a set-up and an onExit, and a vote a check. */
+    public static Map<String, String> of(TaskSpec spec) {
+        var scripts = new TreeMap<>(
+                Map.of(SETUP, Objects.toString(agentFields(spec).get(SETUP), ""), ON_EXIT, spec.onExit()));
+        if (!spec.script().isEmpty()) {
+            scripts.put(TASK, spec.script());
+        }
+        if (spec.strategy() == Strategy.CONSENSUS || spec.checked()) {
+            scripts.put(CHECK, spec.consensus().fields().getOrDefault(TaskSpec.CHECK, ""));
+        }
+        spec.workflow().subtasks().forEach(subtask -> scripts.put(SUBTASK + subtask.name(), subtask.script()));
+        return scripts;
+    }
+
+    /** The corrections that differ from what the spec has. */
+    public static Map<String, String> changed(TaskSpec spec, Map<String, String> corrections) {
+        var changed = new TreeMap<>(corrections);
+        of(spec).forEach(changed::remove);
+        return changed;
+    }
+
+    /** Which correction does not fit the spec; null: all fit. */
+    public static @Nullable String problem(TaskSpec spec, Map<String, String> corrections) {
+        var known = of(spec).keySet();
+        for (var correction : corrections.entrySet()) {
+            var key = correction.getKey();
+            if (!known.contains(key)) {
+                return "corrections: the task has no " + key + "; a retry can correct " + String.join(", ", known);
+            }
+            if (correction.getValue().isEmpty() && (key.equals(TASK) || key.startsWith(SUBTASK))) {
+                return "corrections: " + key + " is empty";
+            }
+        }
+        return null;
+    }
+
+    public static TaskSpec corrected(TaskSpec spec, Map<String, String> corrections) {
+        var next = spec.toBuilder()
+                .script(corrections.get(TASK))
+                .onExit(corrections.getOrDefault(ON_EXIT, spec.onExit()))
+                .workflow(new Workflow(spec.workflow()
+                        .subtasks()
+                        .stream()
+                        .map(subtask -> subtask
+                                .withScript(corrections.getOrDefault(SUBTASK + subtask.name(), subtask.script())))
+                        .toList(), spec.workflow().failFast()));
+        var check = corrections.get(CHECK);
+        if (check != null) {
+            var settings = new TreeMap<>(spec.consensus().fields());
+            settings.compute(TaskSpec.CHECK, (_, _) -> check.isEmpty() ? null : check);
+            next.consensus(new DecisionSettings(settings));
+        }
+        var setup = corrections.get(SETUP);
+        if (setup != null) {
+            var fields = agentFields(spec);
+            fields.compute(SETUP, (_, _) -> setup.isEmpty() ? null : setup);
+            next.agentFields(fields.isEmpty() ? "" : Json.write(fields));
+        }
+        return next.build();
+    }
+
+    private static Map<Object, Object> agentFields(TaskSpec spec) {
+        Map<?, ?> fields = spec.agentFields().isEmpty() ? Map.of() : Json.read(spec.agentFields(), Map.class);
+        return new TreeMap<>(fields);
+    }
+}
