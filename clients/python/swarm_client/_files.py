@@ -127,7 +127,9 @@ def upload(connection: Connection, files: Mapping[str, Path | bytes]) -> dict[st
 
 def download(connection: Connection, path: str, folder: Path) -> list[Path]:
     files = set()
-    for stored in connection.send("memory", "GET", path).json()["archives"]:
+    settled = set()
+    # The step that has ended last decides about a file. An empty folder below .swarm-deleted says that it has deleted it.
+    for stored in reversed(connection.send("memory", "GET", path).json()["archives"]):
         with tempfile.TemporaryFile() as packed:
             digest = hashlib.sha256()
             for number in range(stored["parts"]):
@@ -137,7 +139,10 @@ def download(connection: Connection, path: str, folder: Path) -> list[Path]:
             if stored.get("digest") not in (None, digest.hexdigest()):
                 raise SwarmError(f"the artifacts of {stored['label']} are not those that it has stored; retry the task")
             with zipfile.ZipFile(packed) as archive:
-                files |= {extract(archive, entry, folder) for entry in archive.infolist()}
+                for entry in archive.infolist():
+                    if not entry.is_dir() and entry.filename not in settled:
+                        files.add(extract(archive, entry, folder))
+                    settled.add(entry.filename.removeprefix(".swarm-deleted/")[:-1] if entry.is_dir() else entry.filename)
     if not files:
         raise SwarmError("the task has no artifacts; a step stores those that artifacts=[...] names when it succeeds")
     return sorted(files)

@@ -57,14 +57,18 @@ public final class RunArtifacts {
             return;
         }
         var archives = client.list(key.taskUid(), "of=" + String.join(",", sources));
-        var producers = new HashMap<Path, String>();
-        for (var archive : archives.stream().filter(one -> one.isOf(sources)).toList()) {
-            for (var file : ArtifactFiles.unpack(archive.open(key.taskUid(), client::get), work)) {
-                fetched.put(file, version(work.resolve(file)));
-                if (archive.subtask().equals(producers.put(file, archive.subtask()))) {
+        var producers = new HashMap<String, String>();
+        var latest = new LatestArtifacts();
+        for (var archive : archives.stream().filter(one -> one.isOf(sources)).toList().reversed()) {
+            var files = ArtifactFiles.unpack(archive.open(key.taskUid(), client::get), work, entry -> {
+                if (!entry.endsWith("/") && archive.subtask().equals(producers.put(entry, archive.subtask()))) {
                     output.warn("several items of " + archive.subtask()
                             + " have written the same file, and it got only the last one");
                 }
+                return latest.test(entry);
+            });
+            for (var file : files) {
+                fetched.put(file, version(work.resolve(file)));
             }
         }
     }
@@ -101,6 +105,10 @@ public final class RunArtifacts {
                 archive.put(file.toString(), FileVersion.of(work.resolve(file).toRealPath()));
             }
         }
+        fetched.keySet()
+                .stream()
+                .filter(file -> !found.contains(file))
+                .forEach(file -> archive.put(LatestArtifacts.deletion(file), FileVersion.of(new byte[0])));
         var upload = client.upload(key.taskUid(), StoredArchive.step(key.path()), key.attempt(), output::warn);
         if (!archive.isEmpty()) {
             ZipFiles.write(archive, upload, Deflater.NO_COMPRESSION);
@@ -112,10 +120,7 @@ public final class RunArtifacts {
             }
         }
         output.artifacts(matched, files.stream());
-        if (!found.containsAll(fetched.keySet())) {
-            output.warn(
-                    "it has deleted or renamed artifacts of earlier steps; later steps and the download still get those");
-        }
+
     }
 
     /** The artifacts that the folder has now. */

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -141,6 +142,11 @@ public final class ArtifactFiles {
      * @param folder a real path
      */
     public static List<Path> unpack(InputStream archive, Path folder) throws IOException {
+        return unpack(archive, folder, _ -> true);
+    }
+
+    /** The same for some of its entries. {@code wanted} gets the name of each, also of a folder. */
+    public static List<Path> unpack(InputStream archive, Path folder, Predicate<String> wanted) throws IOException {
         var files = new ArrayList<Path>();
         try (var zip = new ZipInputStream(archive)) {
             for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
@@ -149,7 +155,7 @@ public final class ArtifactFiles {
                     throw new IOException(
                             "the archive has the path '" + entry.getName() + "', which is not inside the folder");
                 }
-                if (!entry.isDirectory()) {
+                if (wanted.test(entry.getName()) && !entry.isDirectory()) {
                     write(zip, folder, file, Arrays.equals(entry.getExtra(), EXECUTABLE));
                     files.add(folder.relativize(file));
                 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.files;
 
+import io.claudeflow.swarm.agent.artifact.LatestArtifacts;
 import io.claudeflow.swarm.agent.files.Changes;
 import io.claudeflow.swarm.agent.files.FileVersion;
 import io.claudeflow.swarm.agent.files.Folder;
@@ -62,8 +63,9 @@ public final class TaskChanges implements Closeable {
     Changes readWithArtifacts(NamedTask task) throws IOException, InterruptedException {
         var changes = read(task, null);
         var folder = Files.createDirectory(downloads.root().resolve("artifacts")).toRealPath();
-        for (var archive : ArtifactDownload.archives(memory, task, DataPiece.Kind.ARTIFACTS)) {
-            for (var file : ArtifactFiles.unpack(archive.open(task.uid(), memory::part), folder)) {
+        var latest = new LatestArtifacts();
+        for (var archive : ArtifactDownload.archives(memory, task, DataPiece.Kind.ARTIFACTS).reversed()) {
+            for (var file : ArtifactFiles.unpack(archive.open(task.uid(), memory::part), folder, latest)) {
                 changes.after().put(file.toString(), FileVersion.of(folder.resolve(file)));
             }
         }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.task;
 
+import io.claudeflow.swarm.agent.artifact.LatestArtifacts;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.terminal.Progress;
 import io.claudeflow.swarm.cli.terminal.Terminal;
@@ -13,7 +14,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
@@ -45,16 +45,14 @@ public final class ArtifactDownload {
         }
         var real = Files.createDirectories(folder).toRealPath();
         var files = new TreeSet<Path>();
-        var replaced = new TreeSet<Path>();
-        for (var archive : archives) {
-            ArtifactFiles.unpack(archive.open(task.uid(), path -> progress.add(memory.part(path))), real)
-                    .stream()
-                    .filter(file -> !files.add(file))
-                    .forEach(replaced::add);
+        var latest = new LatestArtifacts();
+        for (var archive : archives.reversed()) {
+            files.addAll(ArtifactFiles.unpack(archive.open(task.uid(), path -> progress.add(memory.part(path))), real,
+                    latest));
         }
         files.forEach(file -> terminal.line(shown.resolve(file).toString().replaceAll("\\p{Cc}", "?")));
-        if (!replaced.isEmpty()) {
-            terminal.say("swarm: several steps have produced " + replaced.size()
+        if (latest.replaced() > 0) {
+            terminal.say("swarm: several steps have produced " + latest.replaced()
                     + " of these files; each is that of the step that ended last");
         }
         terminal.say(String.format(Locale.ROOT, "%d %s, %.1f MiB", files.size(), files.size() == 1 ? "file" : "files",
@@ -69,14 +67,14 @@ public final class ArtifactDownload {
                     "the artifacts have more than 64 MiB; use: swarm task download " + task.name());
         }
         var bytes = new ByteArrayOutputStream();
-        var names = new HashSet<String>();
+        var latest = new LatestArtifacts();
         try (var zip = new ZipOutputStream(bytes)) {
             for (var archive : archives.reversed()) {
                 // Only the last byte shows whether the digest is right.
                 try (var stored = archive.open(task.uid(), memory::part);
                         var files = new ZipInputStream(new ByteArrayInputStream(stored.readAllBytes()))) {
                     for (var entry = files.getNextEntry(); entry != null; entry = files.getNextEntry()) {
-                        if (names.add(entry.getName())) {
+                        if (latest.test(entry.getName())) {
                             zip.putNextEntry(new ZipEntry(entry.getName()));
                             files.transferTo(zip);
                         }
