@@ -28,6 +28,10 @@ public final class RunOutput {
         mask = secrets;
     }
 
+    public SecretMask mask() {
+        return mask;
+    }
+
     /** Writes a sentence to the step's log only. */
     public void say(String sentence) {
         log.accept(mask.on(sentence));

@@ -13,6 +13,7 @@ import io.claudeflow.swarm.agent.files.SavedFolder;
 import io.claudeflow.swarm.agent.files.WorkingCopy;
 import io.claudeflow.swarm.agent.files.ZipFiles;
 import io.claudeflow.swarm.agent.output.RunOutput;
+import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.mesh.agent.AttemptLog;
 import io.claudeflow.swarm.mesh.agent.OutputLimits;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
@@ -35,6 +36,7 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,7 @@ public final class RunFiles implements AutoCloseable {
     private final RunOutput output;
     private final Changes earlier = new Changes();
     private final List<String> conflicts = new ArrayList<>();
+    private List<String> droppedEdits = List.of();
     private NavigableMap<String, FileVersion> inputs = Collections.emptyNavigableMap();
     private @Nullable NavigableMap<String, FileVersion> base;
 
@@ -208,6 +211,12 @@ public final class RunFiles implements AutoCloseable {
 
     /** Stores what a step has produced. Without inputs, only a task's own conversation has changes, and it does not depend on them. */
     public void store(WorkingCopy copy, @Nullable List<String> protect) throws IOException {
+        if (!owner().equals(key.taskUid())) {
+            droppedEdits = workspace.hasFiles()
+                    ? copy.changesWithout(Set.of()).paths().stream().limit(OutputLimits.MAX_ELEMENTS).toList()
+                    : List.of();
+            return;
+        }
         artifacts.store(copy.folder().root());
         for (var pattern : Objects.requireNonNullElse(protect, List.<String>of())) {
             if (!pattern.startsWith("!") && inputs.keySet().stream().noneMatch(FolderScan.matcher(List.of(pattern)))) {
@@ -217,7 +226,7 @@ public final class RunFiles implements AutoCloseable {
         boolean required = workspace.hasFiles() && !isCheck() && !key.path().equals(StepKey.EXIT);
         try {
             if (required
-                    || conversation && memory.available() && key.path().isEmpty() && owner().equals(key.taskUid())) {
+                    || conversation && memory.available() && key.path().isEmpty()) {
                 var changes = copy.changesWithout(artifacts.find(copy.folder().root()));
                 var forbidden = changes.paths()
                         .stream()
@@ -244,7 +253,15 @@ public final class RunFiles implements AutoCloseable {
         }
     }
 
+    /** The first files that a delegated task has changed in its copy of the inputs, which nobody gets. Call it after {@link #store}. */
+    public List<String> droppedEdits() {
+        return droppedEdits;
+    }
+
     private void storeChanges(Changes changes) throws IOException {
+        MaskedEdits.first(changes, output.mask())
+                .ifPresent(path -> output.warn(path + " had a secret, and the patch puts " + SecretMask.STARS
+                        + " in its place; correct that after you apply it"));
         var upload = memory.upload(key.taskUid(), StoredArchive.CHANGES + StoredArchive.step(key.path()), key.attempt(),
                 warning -> Optional.of(warning.replace("artifacts", "changes"))
                         .filter(_ -> workspace.hasFiles())

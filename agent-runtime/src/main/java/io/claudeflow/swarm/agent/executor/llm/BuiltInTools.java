@@ -62,7 +62,7 @@ final class BuiltInTools {
                             texts("command"), arguments -> shell.apply(arguments.path("command").asText())));
             case LlmSettings.AGENTS ->
                 List.of(tool("ask_agent",
-                        "Asks another agent, which does not see your files, and returns its answer. The agents are: "
+                        "Asks another agent, which does not see your edits, and returns its answer. The agents are: "
                                 + colleagues(),
                         false, texts("agent", "question"),
                         arguments -> ask(arguments.path("agent").asText(), arguments.path("question").asText())));
@@ -131,7 +131,8 @@ final class BuiltInTools {
                 .set("items", task);
         return tool("run_tasks",
                 "Lets other agents do independent tasks in parallel, and returns their results. They see only the text of"
-                        + " their task. The agents are: " + colleagues(),
+                        + " their task and the user's original files, and their edits are not kept. The agents are: "
+                        + colleagues(),
                 false, schema, arguments -> submitAll(arguments.path("tasks")));
     }
 

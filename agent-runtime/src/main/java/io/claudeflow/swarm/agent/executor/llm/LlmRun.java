@@ -112,8 +112,9 @@ final class LlmRun implements StepRun {
         try (files) {
             return switch (converse()) {
                 case ConversationLoop.Answered(var text) ->
-                    new StepOutcome(StepOutcome.End.SUCCEEDED, 0, text, false, duration(), "").with(
-                            new InlineResult(text, false).masked(sawMasked ? request.mask().variables() : Set.of()));
+                    new StepOutcome(StepOutcome.End.SUCCEEDED, 0, answer(text), false, duration(), "").with(
+                            new InlineResult(answer(text), false)
+                                    .masked(sawMasked ? request.mask().variables() : Set.of()));
                 case ConversationLoop.Paused(var pause) ->
                     new StepOutcome(StepOutcome.End.PAUSED, -1, "", false, duration(), "", pause, "");
             };
@@ -144,6 +145,13 @@ final class LlmRun implements StepRun {
                 return ended(StepOutcome.End.FAILED, "a defect of the agent ended the step: " + e);
             });
         }
+    }
+
+    private String answer(String text) {
+        return files.droppedEdits().isEmpty()
+                ? text
+                : Conversation.EDITS_DROPPED + request.mask().on(String.join(", ", files.droppedEdits())) + "]\n"
+                        + text;
     }
 
     private ConversationLoop.End converse() throws IOException {
