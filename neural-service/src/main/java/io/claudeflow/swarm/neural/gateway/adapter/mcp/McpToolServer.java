@@ -84,6 +84,19 @@ public final class McpToolServer implements ToolServer {
 
     @Override
     public GatewayProtocol.ToolResult call(String tool, Map<String, Object> arguments) {
+        long begun = System.nanoTime();
+        try {
+            return callOnce(tool, arguments);
+        } catch (SwarmException e) {
+            // The end of a session looks like any other error. A call that has used up its time is not repeated.
+            if (!config.repeatable().contains(tool) || System.nanoTime() - begun > McpSession.TIMEOUT.toNanos() / 2) {
+                throw e;
+            }
+            return callOnce(tool, arguments);
+        }
+    }
+
+    private GatewayProtocol.ToolResult callOnce(String tool, Map<String, Object> arguments) {
         var session = connection().session();
         try {
             return result(Json.MAPPER.valueToTree(session.call(tool, arguments)));

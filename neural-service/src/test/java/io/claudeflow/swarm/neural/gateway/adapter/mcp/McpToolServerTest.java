@@ -38,7 +38,8 @@ class McpToolServerTest {
         });
         http.start();
         var url = "http://127.0.0.1:" + http.getAddress().getPort() + "/mcp";
-        server = new McpToolServer(new GatewayConfig.ToolServer("docs", url, null, null, List.of(), List.of()),
+        server = new McpToolServer(
+                new GatewayConfig.ToolServer("docs", url, null, null, List.of("read"), List.of("read")),
                 Outbound.DIRECT,
                 () -> "hush", text -> text.replace("hush", "***"));
     }
@@ -56,6 +57,9 @@ class McpToolServerTest {
         if (!request.has("id")) {
             exchange.sendResponseHeaders(method.isEmpty() ? 405 : 202, -1);
             return;
+        }
+        if (request.at("/params/name").asText().equals("read")) {
+            session = "after the ping";
         }
         if (!method.equals("initialize") && !session.equals(named)) {
             exchange.sendResponseHeaders(named == null ? 400 : 404, -1);
@@ -127,5 +131,12 @@ class McpToolServerTest {
             assertEquals("found", server.call("search", Map.of()).text());
         }
         assertEquals(10, calls.size());
+    }
+
+    @Test
+    void aRepeatableCallIsSentAgainIfTheSessionEndsJustBeforeIt() {
+        result = "{'content': [{'type': 'text', 'text': 'found'}]}";
+        assertEquals(new GatewayProtocol.ToolResult("found", false), server.call("read", Map.of()));
+        assertEquals(1, calls.size());
     }
 }
