@@ -321,8 +321,25 @@ public sealed interface HivemindCommand {
     /**
      * Names the admitted calls of one gateway that have not ended. The leader forgets a call that is not named every few seconds. Answer:
      * Committed; fails as BudgetSpent while the swarm's budget is spent.
+     *
+     * @param gateway tells the reports of one process from those of the others
+     * @param recent its calls of the last minute if the rate is limited, which a new leader has to count
      */
-    record ReportCalls(SwarmBudget budget, List<AdmitModelCall> inFlight) implements HivemindCommand {}
+    record ReportCalls(SwarmBudget budget, List<AdmitModelCall> inFlight, long gateway,
+            List<Recent> recent) implements HivemindCommand {
+        public ReportCalls {
+            // Earlier releases send none.
+            recent = recent == null ? List.of() : List.copyOf(recent);
+        }
+
+        /** Without recent calls. */
+        public ReportCalls(SwarmBudget budget, List<AdmitModelCall> inFlight) {
+            this(budget, inFlight, 0, List.of());
+        }
+
+        /** The calls that were admitted within one second. */
+        public record Recent(String provider, long secondsAgo, long calls) {}
+    }
 
     /**
      * Adds a call to the usage of its task and of the swarm. Key: id. Answer: Committed.

@@ -4,16 +4,17 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 
 /**
  * The calls that wait for one provider, by priority. A caller asks repeatedly, because a request on the bus has a short deadline. Times
@@ -35,7 +36,7 @@ final class CallQueue {
             Comparator.comparingInt((Ticket ticket) -> -ticket.priority)
                     .thenComparing(ticket -> ticket.since)
                     .thenComparingLong(ticket -> ticket.id));
-    private final Deque<Long> admitted = new ArrayDeque<>();
+    private final Queue<Long> admitted = new PriorityQueue<>();
     private int perMinute;
     private long notBefore = Long.MIN_VALUE;
     private long pacedUntil = Long.MIN_VALUE;
@@ -83,6 +84,11 @@ final class CallQueue {
         return ticket.answer.future();
     }
 
+    /** Counts calls that an earlier leader has admitted. */
+    void admittedEarlier(long time, long calls) {
+        LongStream.range(0, calls).forEach(_ -> admitted.add(time));
+    }
+
     void tick(long now) {
         for (var ticket : List.copyOf(tickets.values())) {
             if (now - ticket.asked >= ABANDONED) {
@@ -97,8 +103,8 @@ final class CallQueue {
     }
 
     private void admit(long now) {
-        while (!admitted.isEmpty() && now - admitted.getFirst() >= WINDOW) {
-            admitted.removeFirst();
+        while (!admitted.isEmpty() && now - admitted.element() >= WINDOW) {
+            admitted.remove();
         }
         var inOrder = waiting.iterator();
         while (inOrder.hasNext() && now >= notBefore && (perMinute == 0 || admitted.size() < perMinute)) {

@@ -23,13 +23,15 @@ import io.vertx.core.Future;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Answers the model gateway, whose replicas share no state: whether a call may be made, and when. */
 public final class GatewayRequests {
-    /** A new leader waits this long for the gateways to name their calls, before it admits a call that has a budget. */
+    /** A new leader waits this long for the gateways to name their calls, before it admits a call that has a budget or a rate. */
     private static final long TAKEOVER_MILLIS = 3_000;
     /** A provider counts as the limit for this long after a call has waited for it. A rate per minute lets calls through in bursts. */
     private static final long LIMITED_MILLIS = 15_000;
@@ -42,6 +44,9 @@ public final class GatewayRequests {
     private final CallsInFlight inFlight = new CallsInFlight();
     private final Map<String, CallQueue> queues = new HashMap<>();
     private final long callsKnownAt;
+    private final long rateKnownAt;
+    /** The gateways whose calls from before this term are counted. */
+    private final Set<Long> reported = new HashSet<>();
     private long limitedUntil = Long.MIN_VALUE;
 
     public GatewayRequests(LedgerView view, TermProposer log, ReleaseCompatibility releases, InstantSource wall,
@@ -53,6 +58,7 @@ public final class GatewayRequests {
         callsKnownAt = view.tasks().stream().anyMatch(task -> task.tree().any(StepTrait.HELD))
                 ? now + TAKEOVER_MILLIS
                 : now;
+        rateKnownAt = view.llm().isEmpty() ? callsKnownAt : now + TAKEOVER_MILLIS;
     }
 
     public Future<HivemindReply> admit(HivemindCommand.AdmitModelCall call, long now) {
@@ -76,7 +82,8 @@ public final class GatewayRequests {
 
     /** Counts the call as in flight, unless the others in flight may spend a budget, or fill the provider. */
     private boolean start(HivemindCommand.AdmitModelCall call, Task task, long now) {
-        if (call.slots() > 0 && inFlight.count(call.provider()) >= call.slots()
+        if (call.budget().requestsPerMinute() != null && now < rateKnownAt
+                || call.slots() > 0 && inFlight.count(call.provider()) >= call.slots()
                 || budgets.of(task, call.budget())
                         .anyMatch(budget -> now < callsKnownAt || budget.left() <= inFlight.tokens(budget.account()))) {
             return false;
@@ -101,6 +108,14 @@ public final class GatewayRequests {
 
     public Future<HivemindReply> renew(HivemindCommand.ReportCalls report, long now) {
         report.inFlight().forEach(call -> reserve(call, now));
+        if (reported.add(report.gateway())) {
+            for (var calls : report.recent()) {
+                long time = now - 1_000 * calls.secondsAgo();
+                if (time < rateKnownAt) {
+                    queues.computeIfAbsent(calls.provider(), _ -> new CallQueue()).admittedEarlier(time, calls.calls());
+                }
+            }
+        }
         var spent = budgets.ofSwarm(report.budget()).filter(budget -> budget.left() <= 0);
         return spent.isPresent()
                 ? Future.failedFuture(spent.get().error())

@@ -86,4 +86,13 @@ class CallQueueTest {
         call(2, 50, 2, Duration.ZERO);
         assertEquals(Map.of(1, 1_250L, 2, 1_250L), admitted);
     }
+
+    @Test
+    void theCallsOfAnEarlierLeaderCount() {
+        queue.admittedEarlier(-10_000, 1);
+        queue.admittedEarlier(-40_000, 1);
+        IntStream.range(0, 3).forEach(id -> call(id, 50, 3, Duration.ZERO));
+        runUntil(60_000);
+        assertEquals(Map.of(0, 0L, 1, 21_000L, 2, 51_000L), admitted);
+    }
 }

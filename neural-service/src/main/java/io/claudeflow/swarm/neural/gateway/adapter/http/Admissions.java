@@ -14,15 +14,19 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** The gateway's questions to the hive-mind's leader. They are repeated while there is no leader. */
 final class Admissions {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration RATE_WINDOW = Duration.ofMinutes(1);
     private static final long AGAIN_MILLIS = 250;
 
     private final Vertx vertx;
@@ -30,6 +34,10 @@ final class Admissions {
     private final SwarmBudget budget;
     private final InstantSource clock;
     private final Map<Long, HivemindCommand.AdmitModelCall> inFlight = new HashMap<>();
+    private final long gateway = newId();
+    private final Deque<Admitted> recent = new ArrayDeque<>();
+
+    private record Admitted(String provider, Instant at) {}
 
     Admissions(Vertx vertx, HivemindLeader leader, SwarmBudget budget, InstantSource clock) {
         this.vertx = vertx;
@@ -55,19 +63,37 @@ final class Admissions {
                 budget, since, hold, estimate, provider.config().slots());
         return admit(call, caller).map(admitted -> {
             inFlight.put(call.id(), call);
+            if (budget.requestsPerMinute() != null) {
+                recent.add(new Admitted(provider.id(), now()));
+            }
             return new Turn(call, admitted);
         });
     }
 
     /** Tells the leader which calls are in flight. Returns why the swarm's budget allows no more; empty if it does, or no leader answers. */
     Future<String> report() {
-        if (inFlight.isEmpty() && budget.tokens() == null) {
+        recent.removeIf(call -> call.at().plus(RATE_WINDOW).isBefore(now()));
+        if (inFlight.isEmpty() && recent.isEmpty() && budget.tokens() == null) {
             return Future.succeededFuture("");
         }
-        return leader.ask(new HivemindCommand.ReportCalls(budget, List.copyOf(inFlight.values())), HivemindReply.class)
+        return leader
+                .ask(new HivemindCommand.ReportCalls(budget, List.copyOf(inFlight.values()), gateway, recentCalls()),
+                        HivemindReply.class)
                 .map("")
                 .otherwise(cause -> cause instanceof SwarmException known
                         && known.code().equals(GatewayProtocol.BUDGET_SPENT) ? String.valueOf(known.getMessage()) : "");
+    }
+
+    private List<HivemindCommand.ReportCalls.Recent> recentCalls() {
+        var now = now();
+        return recent.stream()
+                .collect(Collectors.groupingBy(call -> Map.entry(call.provider(), call.at().until(now).toSeconds()),
+                        Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(group -> new HivemindCommand.ReportCalls.Recent(group.getKey().getKey(), group.getKey().getValue(),
+                        group.getValue()))
+                .toList();
     }
 
     /** Sends the command until its call is admitted or refused. */
