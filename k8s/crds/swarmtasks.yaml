@@ -739,6 +739,12 @@ spec:
                     description: Whether the steps that have completed run again too.
                       Default false.
                     type: boolean
+                  from:
+                    description: Name of a suspended copy of this task, whose corrected
+                      scripts and prompts are taken for the steps that have not completed.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
                   number:
                     description: Raise it above status.rerun to run the task again.
                       Before the task has ended that has no effect.
@@ -1143,6 +1149,12 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              corrections:
+                additionalProperties:
+                  type: string
+                description: The scripts and prompts that a retry has put in the place
+                  of those in the spec.
+                type: object
               data:
                 description: What a task that has ended has produced besides its result.
                 items:
@@ -1168,6 +1180,9 @@ spec:
                     type: string
                   outcome:
                     description: Selected, NoMajority, Tied, NoQuorum, Vetoed or Cancelled.
+                    type: string
+                  winner:
+                    description: The candidate whose patch was chosen, such as candidate/0.
                     type: string
                 type: object
               decisionId:

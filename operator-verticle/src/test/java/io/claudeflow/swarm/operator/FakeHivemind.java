@@ -269,7 +269,7 @@ final class FakeHivemind {
                         ? before
                         : next(before, update.suspend() ? TaskPhase.SUSPENDED : TaskPhase.PENDING, before.agents(),
                                 before.attempts(), null, null, null, "Updated", ""));
-            case HivemindCommand.RerunTask _,HivemindCommand.TrustUpdate _,HivemindCommand.AdmitModelCall _,HivemindCommand.AdmitToolCall _,HivemindCommand.RecordUsage _,HivemindCommand.ReportCalls _,HivemindCommand.ReadPresence _,HivemindCommand.TailTasks _,HivemindCommand.ReadCredentials _,HivemindCommand.JobReport _,HivemindCommand.SetMembership _,HivemindCommand.SetTopology _,HivemindCommand.ProposeDecision _,HivemindCommand.ReadDecision _,HivemindCommand.Vote _,HivemindCommand.ReadPlacement _,HivemindCommand.FindTasks _,HivemindCommand.ReadDurations _,HivemindCommand.ReadArtifacts _,HivemindCommand.SetCosts _,HivemindCommand.ReadRegister _,HivemindCommand.WriteRegister _ -> {
+            case HivemindCommand.RerunTask _,HivemindCommand.CorrectTask _,HivemindCommand.TrustUpdate _,HivemindCommand.AdmitModelCall _,HivemindCommand.AdmitToolCall _,HivemindCommand.RecordUsage _,HivemindCommand.ReportCalls _,HivemindCommand.ReadPresence _,HivemindCommand.TailTasks _,HivemindCommand.ReadCredentials _,HivemindCommand.JobReport _,HivemindCommand.SetMembership _,HivemindCommand.SetTopology _,HivemindCommand.ProposeDecision _,HivemindCommand.ReadDecision _,HivemindCommand.Vote _,HivemindCommand.ReadPlacement _,HivemindCommand.FindTasks _,HivemindCommand.ReadDurations _,HivemindCommand.ReadArtifacts _,HivemindCommand.SetCosts _,HivemindCommand.ReadRegister _,HivemindCommand.WriteRegister _ -> {
                 // Has no state to change.
             }
         }

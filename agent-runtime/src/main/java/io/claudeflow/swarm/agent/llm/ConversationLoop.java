@@ -78,7 +78,8 @@ public final class ConversationLoop {
         }
         var since = List.copyOf(entries.subList(at + 1, entries.size()));
         if (entries.get(at) instanceof Entry.Reply reply) {
-            if (reply.calls().isEmpty() && since.isEmpty()) {
+            if (reply.calls().isEmpty() && since.isEmpty()
+                    && !(justRetried() && hurried() && notices(Entry.Notice.Kind.REPAIR) == 0)) {
                 return conclude(reply);
             }
             for (int index = 0; index < reply.calls().size(); index++) {
@@ -179,7 +180,10 @@ public final class ConversationLoop {
     }
 
     private boolean hurried() {
-        return notices(Entry.Notice.Kind.FINISH) > notices(Entry.Notice.Kind.CONTINUE);
+        return conversation.recent(Entry.Notice.class)
+                .map(Entry.Notice::kind)
+                .filter(kind -> kind == Entry.Notice.Kind.FINISH || kind == Entry.Notice.Kind.CONTINUE)
+                .reduce(Entry.Notice.Kind.CONTINUE, (_, later) -> later) == Entry.Notice.Kind.FINISH;
     }
 
     /** A person has retried the task, perhaps with other settings, so the model gets one more turn. */

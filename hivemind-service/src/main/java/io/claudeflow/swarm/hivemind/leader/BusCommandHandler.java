@@ -82,6 +82,7 @@ final class BusCommandHandler {
             case HivemindCommand.UpdateTask update ->
                 reply(submissions.update(new LedgerCommand.Update(update.taskUid(),
                         update.generation(), update.suspend(), update.priority(), update.spec(), update.budget())));
+            case HivemindCommand.CorrectTask(var rerun) -> reply(submissions.rerun(rerun));
             case HivemindCommand.RerunTask rerun -> reply(submissions.rerun(rerun));
             case HivemindCommand.JobReport report -> commit(new LedgerCommand.JobReport(report.step(), report.phase(),
                     report.exitCode(), report.reason(), report.message()));

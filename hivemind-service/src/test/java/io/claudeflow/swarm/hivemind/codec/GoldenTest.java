@@ -177,6 +177,15 @@ class GoldenTest {
     }
 
     @Test
+    void aRerunWithCorrectionsNeedsLevel8() throws IOException {
+        var entry = new LedgerEntry(8, 1, 1, 1, 1, List.of(
+                Samples.submit("t", TaskOrigin.CLIENT, Samples.SPEC.toBuilder().warnings(List.of("unused")).build()),
+                new LedgerCommand.Rerun("t", 2, false, Map.of(), List.of(), null, Map.of("check", "true"), true)));
+        assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-8-rerun.bin", EntryCodec.write(entry)))));
+        assertEquals(List.of(2, 8), entry.commands().stream().map(FeatureLevels::level).toList());
+    }
+
+    @Test
     void theEntryHasEveryCommand() {
         var kinds = Stream.of(GoldenSamples.entry3(), LLM_ENTRY, RERUN_ENTRY, dataEntry())
                 .flatMap(entry -> entry.commands().stream())

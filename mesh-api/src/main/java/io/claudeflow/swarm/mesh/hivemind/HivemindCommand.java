@@ -127,6 +127,9 @@ public sealed interface HivemindCommand {
 
     }
 
+    /** A rerun with corrections. A leader of release 0.2.0 would ignore those in a RerunTask, whereas it cannot read this command. */
+    record CorrectTask(RerunTask rerun) implements HivemindCommand {}
+
     /** Cancels a task that is not final. Key: taskUid. Answer: Committed, also when it is final or unknown. */
     record CancelTask(String taskUid, String reason) implements HivemindCommand {}
 

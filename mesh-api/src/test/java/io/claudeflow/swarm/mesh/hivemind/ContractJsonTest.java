@@ -42,6 +42,8 @@ class ContractJsonTest {
                 new HivemindCommand.JobReport(STEP, "p", JobPhase.FAILED, 137, "OOMKilled", "killed"),
                 new HivemindCommand.CancelTask("t", "deleted"),
                 new HivemindCommand.RerunTask("t", 2, true, Map.of("known", "g")),
+                new HivemindCommand.CorrectTask(
+                        new HivemindCommand.RerunTask("t", 2, false, Map.of(), null, Map.of("task", "true"))),
                 new HivemindCommand.SweepTasks(Set.of("t"), Long.MAX_VALUE),
                 new HivemindCommand.TailTasks(3, 100, Duration.ofSeconds(10)),
                 new HivemindCommand.ReadPlacement("t"), new HivemindCommand.ReadArtifacts("t", Set.of("a")),

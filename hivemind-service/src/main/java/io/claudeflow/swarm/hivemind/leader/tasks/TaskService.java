@@ -178,7 +178,10 @@ public final class TaskService implements TaskRequests {
         return find(caller, uid).compose(task -> {
             long generation = task.about().generation();
             if (!task.terminal() || retry.generation() != null && retry.generation() != generation) {
-                return Future.succeededFuture(task);
+                return TaskScripts.changed(task.spec(), retry.corrections()).isEmpty()
+                        ? Future.succeededFuture(task)
+                        : failed(ErrorCode.INVALID,
+                                "corrections: the task has not ended, or somebody has retried it meanwhile; read it, and try again");
             }
             if (!retry.corrections().isEmpty()) {
                 // Only those who could submit the corrected task may correct it.

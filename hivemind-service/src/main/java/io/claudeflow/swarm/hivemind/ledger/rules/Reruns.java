@@ -116,12 +116,19 @@ final class Reruns {
                 .forEach(steps::add);
         var spec = rerun.applyTo(task.spec().with(workflow)).withBudget(rerun.budget());
         if (rerun.reopensVote()) {
-            boolean keepsPatches = spec.votesOnPatches() && spec.checked()
-                    && !rerun.corrections().containsKey(TaskScripts.TASK);
+            // With a new budget, a conversation that was told to finish goes on. One that has answered freely gives its answer again without a call.
+            boolean keepsPatches = spec.votesOnPatches() && spec.checked() && spec.script().equals(task.spec().script())
+                    && spec.parameters().equals(task.spec().parameters()) && rerun.budget() == null;
+            // The same answers would lead to the same vote.
+            boolean needsNewAnswers = !spec.votesOnPatches() && spec.equals(task.spec())
+                    && task.steps()
+                            .stream()
+                            .filter(step -> step.path().startsWith(StepKey.CANDIDATE))
+                            .allMatch(Reruns::completed);
             task.steps()
                     .stream()
                     .skip(1)
-                    .map(step -> !step.path().startsWith(StepKey.CANDIDATE)
+                    .map(step -> !step.path().startsWith(StepKey.CANDIDATE) || needsNewAnswers
                             ? step.reset(false).ended(NOT_RUN)
                             : keepsPatches && stays.test(step) ? step : reset.apply(step).ended(NOT_RUN))
                     .forEach(steps::add);

@@ -104,6 +104,7 @@ paths:
                     assignedAgents: []
                     submittedAt: '2026-01-01T00:00:00Z'
                     resumeCount: 0
+                    generation: 1
                     traceId: 0af7651916cd43dd8448eb211c80319c
         '200':
           description: It was there already, from a request with the same requestId.
@@ -167,6 +168,7 @@ paths:
                         submittedAt: '2026-01-01T00:00:00Z'
                         startedAt: '2026-01-01T00:00:01Z'
                         resumeCount: 0
+                        generation: 1
                     next: '17'
         '400': {$ref: '#/components/responses/Unreadable'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
@@ -206,6 +208,7 @@ paths:
                     finishedAt: '2026-01-01T00:01:31Z'
                     duration: 1m30s
                     resumeCount: 1
+                    generation: 1
                     checkpoint: {number: 3, takenAt: '2026-01-01T00:01:00Z'}
                     lostWork: 12s
                     traceId: 0af7651916cd43dd8448eb211c80319c
@@ -227,6 +230,7 @@ paths:
                     finishedAt: '2026-01-01T00:00:09Z'
                     duration: 8s
                     resumeCount: 0
+                    generation: 1
                     subtasks:
                       - {name: fetch, phase: Completed, done: 1/1, agents: [demo-coder-0]}
                       - {name: count, phase: Failed, done: 2/2, agents: [demo-coder-0], message: exit code 7}

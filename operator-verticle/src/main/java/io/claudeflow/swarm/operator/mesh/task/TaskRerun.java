@@ -66,10 +66,11 @@ final class TaskRerun {
         var rerun = Objects.requireNonNull(task.getSpec().rerun());
         var meta = task.getMetadata();
         try {
-            hivemind.ask(CommandTrigger.TASK_RERUN,
-                    new HivemindCommand.RerunTask(task.ledgerUid(), meta.getGeneration(),
-                            Boolean.TRUE.equals(rerun.all()), rerun.parameters(),
-                            TaskSpecMapper.budget(task.getSpec()), corrections),
+            var command = new HivemindCommand.RerunTask(task.ledgerUid(), meta.getGeneration(),
+                    Boolean.TRUE.equals(rerun.all()), rerun.parameters(),
+                    TaskSpecMapper.budget(task.getSpec()), corrections);
+            hivemind.ask(corrections.isEmpty() ? CommandTrigger.TASK_RERUN : CommandTrigger.TASK_CORRECTED,
+                    corrections.isEmpty() ? command : new HivemindCommand.CorrectTask(command),
                     TraceContext.ofUid(task.ledgerUid()));
             return null;
         } catch (SwarmException e) {

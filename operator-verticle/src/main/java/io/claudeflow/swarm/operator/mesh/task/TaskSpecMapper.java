@@ -49,10 +49,8 @@ final class TaskSpecMapper {
 
     private static TaskSpec withRerun(SwarmTask task, TaskSpec spec) {
         var rerun = task.getSpec().rerun();
-        return rerun == null
-                ? spec
-                : TaskScripts.corrected(spec, task.getStatus() == null ? Map.of() : task.getStatus().corrections())
-                        .withParameters(rerun.parameters());
+        return TaskScripts.corrected(spec, task.getStatus() == null ? Map.of() : task.getStatus().corrections())
+                .withParameters(rerun == null ? Map.of() : rerun.parameters());
     }
 
     static boolean cancelled(SwarmTaskSpec spec) {
