@@ -19,7 +19,7 @@ import { badge, notice, sentence, verdict } from './widgets.js';
 const SCREENS = [
   ['', { title: 'Overview', view: cluster => overview(state, cluster, !disconnected && !state.errors.size) }],
   ['tasks', { title: 'Tasks', view: (_, place) => place.name ? taskScreen(state, place) : taskList(state, place) }],
-  ['submit', { title: 'New task', unlisted: true, view: () => newTask(state) }],
+  ['submit', { title: 'New task', unlisted: true, view: (_, place) => newTask(state, place) }],
   ['agents', { title: 'Agents', view: (_, place) => agentsScreen(state, place) }],
   ['decisions', { title: 'Decisions', view: (_, place) => place.name ? decisionScreen(place.name) : decisionList() }],
   ['memory', { title: 'Memory', view: memoryScreen }],

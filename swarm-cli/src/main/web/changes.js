@@ -1,5 +1,5 @@
 // What a task has changed in its inputs.
-/** @import { Task } from './types.js' */
+/** @import { Loaded, Patch, Task } from './types.js' */
 import { html, nothing } from './lib/lit-html.js';
 import { live } from './api.js';
 import { card, grouped, whenLoaded } from './widgets.js';
@@ -10,12 +10,18 @@ const TONES = [[/^diff --git /, 'file'], [/^(@@ |--- (a|"a|\/dev)|\+\+\+ (b|"b|\
 /** @param {string} patch */
 const readable = patch => patch.replace(/^GIT binary patch\n(?:(?!diff --git ).*\n?)*/gm, '(binary content)\n').replace(/^index .*\n/gm, '').trimEnd();
 
+/** @param {string} path @param {string} step empty for the whole task @param {string} version @returns {Loaded<Patch>} */
+export const patchOf = (path, step, version) => live(`${path}/diff?${new URLSearchParams({ step })}`, version);
+
+/** @param {Loaded<Patch>} loaded */
+export const patchView = loaded => whenLoaded(loaded, patch => !patch.fileCount ? html`<p class="empty">No file has changed.</p>` : html`
+  <pre class="patch" tabindex="0" aria-label="Patch">${readable(patch.text).split('\n').map(line =>
+    html`<span class=${TONES.find(([start]) => start.test(line))?.[1] ?? ''}>${line}\n</span>`)}</pre>
+  ${new Blob([patch.text]).size < patch.bytes ? html`<p class="pages">This is the beginning of ${grouped(patch.bytes)} bytes.</p>` : nothing}`);
+
 /** @param {string} path @param {string} name @param {Task} task */
-export function changes(path, name, { status: { phase, data, finishedAt = '' } }) {
-  if (phase !== 'Completed' || !data?.some(total => total.kind === 'changes')) return nothing;
-  return card('Changes', whenLoaded(live(`${path}/diff`, finishedAt), (/** @type {{text: string, bytes: number}} */ patch) => html`
-    <pre class="patch" tabindex="0" aria-label="Patch">${readable(patch.text).split('\n').map(line =>
-      html`<span class=${TONES.find(([start]) => start.test(line))?.[1] ?? ''}>${line}\n</span>`)}</pre>
-    <p class="pages">${new Blob([patch.text]).size < patch.bytes ? `This is the beginning of ${grouped(patch.bytes)} bytes.` : nothing}
-      To get them: <code>swarm task diff ${name} | git apply</code></p>`));
+export function changes(path, name, { status: { phase, data, finishedAt = '' }, candidates }) {
+  if (phase !== 'Completed' || candidates.length || !data?.some(total => total.kind === 'changes')) return nothing;
+  return card('Changes', html`${patchView(patchOf(path, '', finishedAt))}
+    <p class="pages">To get them: <code>swarm task diff ${name} | git apply</code></p>`);
 }

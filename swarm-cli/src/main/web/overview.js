@@ -1,7 +1,8 @@
 // Is my swarm all right?
-/** @import { Cluster, SwarmEvent, TaskRow } from './types.js' */
+/** @import { Cluster, Loaded, SwarmEvent, TaskRow } from './types.js' */
 /** @import { SwarmState } from './state.js' */
-import { html } from './lib/lit-html.js';
+import { html, nothing } from './lib/lit-html.js';
+import { live } from './api.js';
 import { chart } from './chart.js';
 import { linkTo, taskLink } from './place.js';
 import { ago, card, counted, grouped, sentence, table, tile, toneOf, verdict } from './widgets.js';
@@ -18,6 +19,7 @@ export function overview(state, cluster, current) {
   const failed = ended.filter(task => task.phase === 'Failed').sort((a, b) => Date.parse(b.ended ?? '') - Date.parse(a.ended ?? ''));
   return html`
     ${current ? health(cluster) : verdict('plain', `The state of ${cluster.name} is not known.`)}
+    ${approvals(state)}
     <div class="tiles">
       ${tile('Hive-mind', mesh.leader ? counted(mesh.voters?.length ?? 1, 'replica') : 'No leader', mesh.leader ? `leader: ${mesh.leader.slice(cluster.name.length + 1)}` : 'no task can start', '#/hivemind')}
       ${tile('Agents', `${grouped(agents.connected ?? 0)} of ${grouped(agents.wanted ?? 0)}`, `connected, ${cluster.topology}`, '#/agents')}
@@ -34,6 +36,16 @@ export function overview(state, cluster, current) {
       </div>
       ${card('Latest events', state.events.length ? html`<ol class="feed">${state.events.map(event)}</ol>` : html`<p class="empty">${state.readsPast ? 'Loading…' : 'Nothing has happened in the last hour.'}</p>`)}
     </div>`;
+}
+
+/** No event says that the task of a client waits for a person, so the page asks while one is under way. @param {SwarmState} state */
+function approvals(state) {
+  /** @type {Loaded<TaskRow[]>} */
+  const ofClients = [...state.clientTasks.values()].some(task => !task.ended) ? live('approvals', String(Math.floor(Date.now() / 2000))) : {};
+  const waiting = [...state.resources.values(), ...ofClients.value ?? []].filter(task => task.inputRequired);
+  if (!waiting.length) return nothing;
+  return verdict('warn', `${counted(waiting.length, 'task')} ${waiting.length === 1 ? 'waits' : 'wait'} for your approval.`,
+    waiting.slice(0, 10).map(task => html`<p><a href=${taskLink(task.uid, task.name)}>${task.name}</a></p>`));
 }
 
 /** @param {Cluster} cluster */

@@ -36,7 +36,9 @@ export class SwarmState {
   }
 
   get tasks() {
-    return [...this.resources.values(), ...this.clientTasks.values()];
+    // The command swarm llm check cancels its task when the check has passed.
+    const ofClients = [...this.clientTasks.values()].filter(task => task.name !== 'llm-check' || task.phase !== 'Cancelled');
+    return [...this.resources.values(), ...ofClients];
   }
 
   /** @param {Change} change */

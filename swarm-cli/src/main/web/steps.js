@@ -2,6 +2,8 @@
 /** @import { Items, Loaded, Place, Spec, Task } from './types.js' */
 import { html, nothing } from './lib/lit-html.js';
 import { live } from './api.js';
+import { patchOf, patchView } from './changes.js';
+import { conversationOf } from './conversation.js';
 import { flow } from './flow.js';
 import { withQuery } from './place.js';
 import { badge, block, card, facts, table, whenLoaded } from './widgets.js';
@@ -27,6 +29,9 @@ export function steps(path, { query }, task, spec, version) {
         ${card(html`${label} ${run ? badge(run.phase) : nothing}`, html`
           ${run ? facts({ Agent: run.agent, Attempts: run.attempts, Took: run.duration, Message: run.message }) : nothing}
           ${script ? block(script, 'Script of the step') : html`<p class="empty">Only a SwarmTask shows its scripts.</p>`}`)}
+        ${run?.step && task.status.usage ? card(`Conversation of ${label}`, conversationOf(path, run.step, version)) : nothing}
+        ${run?.step && run.phase === 'Completed' && task.status.data?.some(total => total.kind === 'changes')
+          ? card(`Changes of ${label}`, patchView(patchOf(path, run.step.replace('sub/', ''), String(run.attempts)))) : nothing}
         ${output(path, label, version)}
         ${run?.result ? card(`Result of ${label}`, block(run.result, 'Result of the step')) : nothing}</div>` : nothing}
     </div>`;
@@ -59,5 +64,8 @@ const list = ({ items, next }, pages) => html`
     ${next ? html`<a href=${withQuery({ pages: [...pages, next].join(), item: '' })}>Next</a>` : nothing}</p>` : nothing}`;
 
 /** @param {string} path @param {string} item empty for all steps @param {string} version */
-export const output = (path, item, version) => card('Last lines of output',
-  whenLoaded(live(`${path}/output?${new URLSearchParams({ item })}`, version), (/** @type {string[]} */ lines) => block(lines.join('\n'), 'Output')));
+export const output = (path, item, version) => card('Last lines of output', lastLines(path, item, version));
+
+/** @param {string} path @param {string} item @param {string} version */
+export const lastLines = (path, item, version) =>
+  whenLoaded(live(`${path}/output?${new URLSearchParams({ item })}`, version), (/** @type {string[]} */ lines) => block(lines.join('\n'), 'Output'));

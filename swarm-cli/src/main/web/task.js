@@ -3,13 +3,15 @@
 /** @import { SwarmState } from './state.js' */
 import { html, nothing } from './lib/lit-html.js';
 import { download, live } from './api.js';
+import { candidates, correction } from './candidates.js';
 import { changes } from './changes.js';
+import { approval, conversations, followUp } from './conversation.js';
 import { linkTo } from './place.js';
 import { scheduleActions, scheduleRuns } from './schedule.js';
 import { output, steps } from './steps.js';
 import { timeline } from './timeline.js';
 import { costText } from './usage.js';
-import { act, badge, block, card, counted, facts, grouped, moment, onSubmit, report, sentence, span, table, toneOf, verdict, whenLoaded } from './widgets.js';
+import { act, badge, block, card, counted, facts, grouped, moment, report, sentence, span, table, toneOf, verdict, whenLoaded } from './widgets.js';
 
 const MOST_LANES = 30;
 const LATE_LOGS = 3000;
@@ -32,18 +34,21 @@ export function taskScreen(state, place) {
         ${spec.schedule ? scheduleActions(path, spec) : actions(path, task)}${artifacts(path, place.name, task)}${task.resource ? deletion(path, spec) : nothing}</div>
       ${spec.schedule ? scheduleRuns(state, place, task, spec.schedule) : html`
         ${approvals.length ? approvals.map(call => approval(path, call)) : summary(path, task, version)}
+        ${candidates(path, place, task, version)}
         ${warnings(task)}
+        ${correction(path, task, spec)}
         ${figures(task, row?.schedule)}`}
       ${changes(path, place.name, task)}
       ${subtasks?.length ? steps(path, place, task, spec, version) : nothing}
-      ${task.conversations.map(conversation)}
-      ${attempts.length ? card('Attempts', attemptLanes(attempts)) : nothing}
-      ${!task.conversations.length && task.status.attempts && !place.query.has('step') ? output(path, '', version) : nothing}
+      ${conversations(task)}
+      ${attempts.length ? html`<details class="card" ?open=${!task.candidates.length}><summary>Attempts</summary>${attemptLanes(attempts)}</details>` : nothing}
+      ${!task.conversations.length && !task.candidates.length && task.status.attempts && !place.query.has('step') ? output(path, '', version) : nothing}
       <div class="columns even">
         ${result ? card('Result', block(result, 'Result')) : nothing}
-        ${spec.task && !task.conversations.length ? card('Script', block(spec.task, 'Script')) : nothing}
+        ${spec.task && (!task.conversations.length || task.candidates.length) ? card(spec.executor === 'llm' ? 'Prompt' : 'Script', block(spec.task, 'Script')) : nothing}
         ${parameters(spec)}
       </div>
+      ${followUp(path, task, spec)}
       ${manifest ? html`<details class="card"><summary>Manifest</summary>${block(manifest.yaml, 'Manifest')}</details>` : nothing}`;
   });
 }
@@ -68,12 +73,14 @@ function deletion(path, { schedule }) {
 }
 
 /** @param {string} path @param {Task} task */
-function actions(path, { status: { finishedAt, phase, subtasks } }) {
+function actions(path, { status: { finishedAt, phase, subtasks, vote } }) {
   const cancel = () => confirm('Cancel this task? Its running steps are stopped.') && act(`${path}/cancel`, {}, 'The task is being cancelled.');
   const retry = (/** @type {boolean} */ all) => () => act(`${path}/retry`, { all }, 'The task runs again.');
   if (!finishedAt) return html`<button @click=${cancel}>Cancel</button>`;
+  // A decision is final.
+  if (phase === 'Completed' && vote) return nothing;
   if (phase === 'Completed') return html`<button @click=${retry(true)}>Run again</button>`;
-  return html`${subtasks?.length ? html`<button @click=${retry(true)}>Run all again</button>` : nothing}<button class="primary" @click=${retry(false)}>Retry</button>`;
+  return html`${subtasks?.length || vote ? html`<button @click=${retry(true)}>Run all again</button>` : nothing}<button class="primary" @click=${retry(false)}>Retry</button>`;
 }
 
 /** @param {string} path @param {Task} task @param {string} version */
@@ -106,22 +113,6 @@ function figures({ status: { exitCode, attempts, duration, usage, traceId, submi
     Trace: traceId && html`<code>${traceId}</code>`,
   });
 }
-
-/** The id is a field of the form, so that a person decides on exactly the call that was shown. @param {string} path @param {{id: string, tool: string, arguments: string}} call */
-const approval = (path, call) => verdict('warn', `The model wants to call ${call.tool}.`, html`
-  ${block(call.arguments, 'Arguments')}
-  <form class="toolbar" @submit=${onSubmit(({ id, reason, choice }) =>
-    act(`${path}/approvals`, { id, reason, approved: choice === 'approve' }, choice === 'approve' ? 'The call is approved.' : 'The call is rejected.'))}>
-    <input type="hidden" name="id" value=${call.id}>
-    <input name="reason" class="wide" aria-label="Reason" placeholder="If you reject it, tell the model why">
-    <button name="choice" value="reject">Reject</button><button name="choice" value="approve" class="primary">Approve</button>
-  </form>`);
-
-/** @param {Task['conversations'][number]} conversation */
-const conversation = ({ title, lines }) => card(`Conversation of ${title}`, html`
-  <ol class="conversation">${lines.map(({ speaker, text }) => html`
-    <li class=${speaker.startsWith('model') ? 'model' : ''}><b>${speaker}</b>
-      ${['task', 'model', 'swarm'].includes(speaker) ? html`<p>${text}</p>` : block(text, speaker)}</li>`)}</ol>`);
 
 /** A few attempts get a lane each, and many a lane for each agent. @param {Attempt[]} attempts */
 function attemptLanes(attempts) {

@@ -1,7 +1,7 @@
 // The list of tasks, and the form for a new one.
 /** @import { Place, TaskRow } from './types.js' */
 /** @import { SwarmState } from './state.js' */
-import { html } from './lib/lit-html.js';
+import { html, nothing } from './lib/lit-html.js';
 import { filterBy, linkTo, taskLink, withQuery } from './place.js';
 import { act, ago, badge, card, grouped, onSubmit, paged, span, table } from './widgets.js';
 
@@ -19,6 +19,7 @@ export function taskList(state, place) {
       <nav class="tabs" aria-label="Phase">${tabs.filter(({ name, count }) => count || name === phase || !name).map(({ name, count }) => html`
         <a href=${withQuery({ phase: name, page: '' })} aria-current=${String(name === phase)}>${name || 'All'} <small>${grouped(count)}</small></a>`)}</nav>
       <input type="search" aria-label="Search tasks" placeholder="Search names and messages" .value=${words} @input=${filterBy('q')}>
+      <a class="button" href="#/submit?prompt=1">New prompt</a>
       <a class="button primary" href="#/submit">New task</a>
     </div>
     <section class="card">
@@ -32,18 +33,25 @@ const row = task => [
   task.duration || (task.ended ? span(Date.parse(task.ended) - Date.parse(task.submitted)) : ''), task.message === 'completed' ? '' : task.message,
 ];
 
-/** @param {SwarmState} state */
-export const newTask = state => card('Run a script on an agent', html`
-  <form class="stack" @submit=${onSubmit(submit)}>
-    <label>Script for bash <textarea name="script" rows="9" required spellcheck="false" placeholder="echo hello"></textarea></label>
-    <div class="toolbar">
-      <label>Name <input name="name" placeholder="generated"></label>
-      <label>Agent type <select name="agentType"><option value="">any</option>
-        ${[...new Set([...state.agents.values()].map(agent => agent.type))].sort().map(type => html`<option>${type}</option>`)}</select></label>
-      <label>Retries <input name="retries" type="number" min="0" placeholder="default"></label>
-      <button class="primary">Submit</button>
-    </div>
-  </form>`);
+/** @param {SwarmState} state @param {Place} place */
+export function newTask(state, place) {
+  const prompt = place.query.has('prompt');
+  return card(prompt ? 'Give a prompt to the model' : 'Run a script on an agent', html`
+    <form class="stack" @submit=${onSubmit(submit)}>
+      <input type="hidden" name="executor" value=${prompt ? 'llm' : 'shell'}>
+      <label>${prompt ? 'Prompt' : 'Script for bash'}
+        <textarea name="script" rows="9" required spellcheck="false" placeholder=${prompt ? '' : 'echo hello'}></textarea></label>
+      <div class="toolbar">
+        <label>Name <input name="name" placeholder="generated"></label>
+        <label>Agent type <select name="agentType"><option value="">any</option>
+          ${[...new Set([...state.agents.values()].map(agent => agent.type))].sort().map(type => html`<option>${type}</option>`)}</select></label>
+        <label>Retries <input name="retries" type="number" min="0" placeholder="default"></label>
+        ${prompt ? html`<label>Tool <select name="tool"><option value="">none</option>
+          <option value="shell">a shell whose commands you approve</option></select></label>` : nothing}
+        <button class="primary">Submit</button>
+      </div>
+    </form>`);
+}
 
 /** @param {Record<string, string>} fields */
 async function submit(fields) {

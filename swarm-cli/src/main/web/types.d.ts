@@ -16,6 +16,7 @@ export interface Agent { uid: string; name: string; type: string; phase: string;
 
 export interface TaskRow {
   uid: string; name: string; from: string; phase: string; submitted: string; ended?: string; duration: string; message: string; schedule?: string;
+  inputRequired?: boolean;
 }
 
 export interface SwarmEvent {
@@ -37,19 +38,30 @@ export type Change =
 
 export interface Task {
   uid: string;
-  resource?: { metadata: { generation: number; creationTimestamp: string }; status?: { decisionId?: string; warnings?: string[] } };
+  resource?: { metadata: { generation: number; creationTimestamp: string }; status?: { decisionId?: string; decision?: { winner?: string }; warnings?: string[] } };
   status: {
     name?: string; phase?: string; message?: string; exitCode?: number; result?: string; attempts?: number; duration?: string;
     submittedAt?: string; startedAt?: string; assignedAgents?: string[]; schedule?: { nextRunAt?: string; lastRunAt?: string };
+    generation?: number; vote?: { winner?: string; reason?: string; baseline?: string };
     traceId?: string; finishedAt?: string; warnings?: string[];
     usage?: Usage; data?: { kind: string; pieces: number; bytes: number }[];
     approvals?: { id: string; tool: string; arguments: string }[];
     subtasks?: { name: string; phase: string; done?: string; message?: string }[];
   };
-  conversations: { title: string; lines: { speaker: string; text: string }[] }[];
+  conversations: { title: string; lines: Line[] }[];
+  candidates: Candidate[];
 }
 
+export interface Line { speaker: string; text: string }
+
+export interface Candidate {
+  name: string; agent: string; phase: string; check: string; message: string; patchBytes: number; turns: number; tokens: number; lastCommand: string;
+}
+
+export interface Patch { text: string; bytes: number; files: string[]; fileCount: number }
+
 export interface Spec {
+  executor?: string; setup?: string; consensus?: { check?: { task: string } };
   task?: string; suspend?: boolean; cancel?: boolean; parameters?: Record<string, string>; rerun?: { parameters?: Record<string, string> };
   schedule?: { cron: string; timeZone?: string; concurrencyPolicy?: string };
   subtasks?: { name: string; task: string; dependsOn?: string[]; itemsFrom?: string }[];
@@ -61,7 +73,7 @@ export interface Placement { message?: string; waiting: { subtask?: string; mess
 
 export interface Items {
   next?: string;
-  items: { subtask: string; item?: string; phase: string; attempts: number; agent?: string; duration?: string; result?: string; message?: string }[];
+  items: { step?: string; subtask: string; item?: string; phase: string; attempts: number; agent?: string; duration?: string; result?: string; message?: string }[];
 }
 
 export interface Graph { title: string; shape: 'FLOW' | 'RING' | 'MESH'; nodes: GraphNode[] }

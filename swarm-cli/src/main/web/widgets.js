@@ -5,10 +5,10 @@ import { messageOf, post, signals } from './api.js';
 import { withQuery } from './place.js';
 
 const TONES = {
-  good: ['Ready', 'Completed', 'Connected', 'Approved', 'Selected', 'confirmed', 'Bound', 'Leader'],
+  good: ['Ready', 'Completed', 'Connected', 'Approved', 'Selected', 'confirmed', 'Bound', 'Leader', 'passed'],
   busy: ['Running', 'Open', 'Provisional', 'Starting', 'Follower'],
   warn: ['Pending', 'Suspended', 'Interrupted', 'Draining', 'disputed', 'Tied', 'NoMajority', 'NoQuorum', 'Disconnected'],
-  bad: ['Failed', 'Degraded', 'Lost', 'Rejected', 'Vetoed', 'Not ready'],
+  bad: ['Failed', 'Degraded', 'Lost', 'Rejected', 'Vetoed', 'Not ready', 'failed'],
 };
 
 /** The class that colours a phase. @param {string} phase */

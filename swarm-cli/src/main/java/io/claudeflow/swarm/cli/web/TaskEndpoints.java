@@ -8,13 +8,20 @@ import io.claudeflow.swarm.agent.llm.Transcript;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.yaml.Documents;
+import io.claudeflow.swarm.cli.chat.Candidate;
 import io.claudeflow.swarm.cli.chat.LedgerTask;
+import io.claudeflow.swarm.cli.files.FollowUp;
 import io.claudeflow.swarm.cli.files.TaskChanges;
+import io.claudeflow.swarm.cli.files.Uploader;
+import io.claudeflow.swarm.cli.history.TaskRow;
+import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.logs.TaskLog;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.task.ArtifactDownload;
 import io.claudeflow.swarm.cli.task.NamedTask;
 import io.claudeflow.swarm.cli.task.TaskDraft;
+import io.claudeflow.swarm.cli.task.TaskFinder;
+import io.claudeflow.swarm.cli.task.TaskRetry;
 import io.claudeflow.swarm.cli.task.Tasks;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -23,6 +30,7 @@ import io.claudeflow.swarm.kit.http.HttpReply;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -31,7 +39,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the console reads and does with one task. {@code name} is the name of a SwarmTask, or the UID of a task that came over HTTP. */
+/** What the console reads and does with one task. {@code name} is its name or its UID. */
 final class TaskEndpoints {
     private static final int LAST_LINES = 200;
     private static final int PATCH_BYTES = 200 << 10;
@@ -43,9 +51,13 @@ final class TaskEndpoints {
     /**
      * @param status with the fields of the hive-mind's API
      * @param resource the metadata and status of the SwarmTask; null for other tasks
+     * @param conversations without those of items and candidates, which the page reads when they are unfolded
      */
     private record Details(String uid, JsonNode status, @Nullable JsonNode resource,
-            List<Conversation> conversations) {}
+            List<Conversation> conversations, List<Candidate> candidates) {}
+
+    /** @param files the first of the {@code fileCount} changed files */
+    private record Patch(String text, long bytes, List<String> files, int fileCount) {}
 
     private record Conversation(String title, List<Transcript.Line> lines) {}
 
@@ -62,8 +74,14 @@ final class TaskEndpoints {
                         call -> swarm.get("hivemind", named(call).path() + "/placement")),
                 Map.entry("GET /api/tasks/{name}/items", this::items),
                 Map.entry("GET /api/tasks/{name}/output", call -> output(named(call), call.get("item"))),
-                Map.entry("GET /api/tasks/{name}/diff", call -> swarm.on(() -> diff(named(call)), "memory")),
+                Map.entry("GET /api/tasks/{name}/diff",
+                        call -> swarm.on(() -> diff(named(call), call.get("step")), "memory")),
                 Map.entry("GET /api/tasks/{name}/artifacts", call -> swarm.on(() -> artifacts(named(call)), "memory")),
+                Map.entry("GET /api/tasks/{name}/conversation",
+                        call -> swarm.on(() -> conversationOf(named(call), call.get("step")), "hivemind", "memory")),
+                Map.entry("GET /api/approvals", _ -> awaitingApproval()),
+                Map.entry("POST /api/tasks/{name}/continue",
+                        call -> swarm.on(() -> followUp(named(call), call.field("message")), "hivemind", "memory")),
                 Map.entry("POST /api/tasks/{name}/retry", this::retry),
                 Map.entry("POST /api/tasks/{name}/cancel", call -> cancel(named(call))),
                 Map.entry("POST /api/tasks/{name}/copy", call -> copy(resource(call))),
@@ -73,19 +91,61 @@ final class TaskEndpoints {
                         call -> swarm.post(named(call).path() + "/approvals", call.body())));
     }
 
-    private NamedTask named(Call call) {
-        var name = call.get("name");
-        return new NamedTask(name, tasks.find(name).orElse(null), swarm.cluster()).plausible();
+    private NamedTask named(Call call) throws InterruptedException {
+        return new TaskFinder(swarm.api(), swarm.namespace(), (_, path) -> swarm.get("hivemind", path))
+                .find(call.get("name"), swarm.name());
     }
 
     private Object submit(Call call) {
         var script = call.field("script");
         if (script == null) {
-            throw new SwarmException(ErrorCode.INVALID, "The script is empty.");
+            throw new SwarmException(ErrorCode.INVALID, "The script or prompt is empty.");
         }
-        var draft = new TaskDraft(call.field("name"), "task-", script, swarm.name(), call.field("agentType"), List.of(),
-                Map.of(), null, null, call.body().path("retries").asInt(-1), null);
-        return Map.of("name", tasks.submit(draft, JsonNodeFactory.instance.objectNode()).name());
+        boolean prompt = "llm".equals(call.field("executor"));
+        if (prompt && !ModelSetting.exists(swarm.cluster())) {
+            throw new SwarmException(ErrorCode.INVALID, ModelSetting.missing(swarm.cluster()));
+        }
+        var tools = Stream.ofNullable(call.field("tool")).toList();
+        var draft = new TaskDraft(call.field("name"), prompt ? "prompt-" : "task-", script, swarm.name(),
+                call.field("agentType"), List.of(),
+                Map.of(), null, null, call.body().path("retries").asInt(-1), prompt ? tools : null);
+        var fields = JsonNodeFactory.instance.objectNode();
+        tools.forEach(tool -> fields.withArrayProperty("approve").add(tool));
+        return Map.of("name", tasks.submit(draft, fields).name());
+    }
+
+    private Object followUp(NamedTask named, @Nullable String message) throws InterruptedException {
+        if (message == null) {
+            throw new SwarmException(ErrorCode.INVALID, "The message is empty.");
+        }
+        var unseen = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        var uploader = new Uploader(new MemoryClient(swarm.client("memory")), named.swarm(),
+                new Terminal(unseen, unseen, false, false, 0, 0));
+        try {
+            return Map.of("name",
+                    new FollowUp(uploader)
+                            .submit(tasks, named, new LedgerTask(swarm.api(), named, swarm::client), message)
+                            .name());
+        } catch (IOException e) {
+            throw new SwarmException(ErrorCode.NOT_FOUND, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** The tasks of clients. The page knows that of a SwarmTask from its status. */
+    private List<TaskRow> awaitingApproval() throws InterruptedException {
+        return swarm.get("hivemind", "/v1/tasks?submitter=all&since=1s&limit=500")
+                .path("tasks")
+                .valueStream()
+                .map(task -> TaskRow.ofLedger(task, ""))
+                .filter(task -> task.inputRequired() && !task.uid().contains("/"))
+                .toList();
+    }
+
+    private List<Transcript.Line> conversationOf(NamedTask named, String step) throws InterruptedException {
+        return new LedgerTask(swarm.api(), named, swarm::client).readAll()
+                .conversation(named.uid(), step)
+                .map(one -> conversation(one).lines())
+                .orElse(List.of());
     }
 
     private Details details(NamedTask named) throws InterruptedException {
@@ -94,13 +154,19 @@ final class TaskEndpoints {
             var state = swarm.on(() -> new LedgerTask(swarm.api(), named, swarm::client).read(), "hivemind", "memory");
             return new Details(named.uid(),
                     state.task().isObject() ? state.task() : JsonNodeFactory.instance.objectNode(),
-                    resource, state.conversations().stream().map(TaskEndpoints::conversation).toList());
+                    resource,
+                    state.conversations()
+                            .stream()
+                            .filter(one -> !state.task().has("uid") || one.id().endsWith("#"))
+                            .map(TaskEndpoints::conversation)
+                            .toList(),
+                    Candidate.all(state));
         } catch (SwarmException e) {
             if (resource == null) {
                 throw e;
             }
             // Kubernetes still has the last status while the hive-mind or the memory is away.
-            return new Details(named.uid(), resource.withObjectProperty("status"), resource, List.of());
+            return new Details(named.uid(), resource.withObjectProperty("status"), resource, List.of(), List.of());
         }
     }
 
@@ -120,7 +186,7 @@ final class TaskEndpoints {
         manifest.retain("apiVersion", "kind", "metadata", "spec")
                 .withObjectProperty("metadata")
                 .retain("name", "namespace", "labels");
-        return Map.of("spec", manifest.path("spec"), "yaml", Documents.yaml(manifest));
+        return Map.of("spec", Tasks.correctedSpec(task), "yaml", Documents.yaml(manifest));
     }
 
     private static Conversation conversation(LedgerTask.Conversation conversation) {
@@ -148,9 +214,12 @@ final class TaskEndpoints {
         return lines.stream().skip(Math.max(0, lines.size() - LAST_LINES)).toList();
     }
 
-    private PatchHead diff(NamedTask named) throws InterruptedException {
+    private Patch diff(NamedTask named, String step) throws InterruptedException {
         try (var changes = new TaskChanges(new MemoryClient(swarm.client("memory")))) {
-            return PatchHead.of(changes.read(named, null), PATCH_BYTES);
+            var read = step.isEmpty() ? changes.read(named, null) : changes.readIfAny(named, step);
+            var head = PatchHead.of(read, PATCH_BYTES);
+            return new Patch(head.text(), head.bytes(), read.paths().stream().limit(PAGE).toList(),
+                    read.paths().size());
         } catch (IOException e) {
             throw new SwarmException(ErrorCode.NOT_FOUND, String.valueOf(e.getMessage()), e);
         }
@@ -158,11 +227,13 @@ final class TaskEndpoints {
 
     private Object retry(Call call) throws InterruptedException {
         var named = named(call);
+        var corrections = new HashMap<String, String>();
+        call.body().path("corrections").forEachEntry((key, script) -> corrections.put(key, script.asText()));
         if (named.resource() == null) {
             return swarm.post(named.path() + "/retry", call.body());
         }
-        tasks.rerun(named.resource(), call.body().path("all").asBoolean(), Map.of(),
-                JsonNodeFactory.instance.objectNode());
+        new TaskRetry(call.body().path("all").asBoolean(), Map.of(), JsonNodeFactory.instance.objectNode(), corrections,
+                null).send(swarm.api(), named.resource());
         return Map.of();
     }
 

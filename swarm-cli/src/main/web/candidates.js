@@ -1,0 +1,72 @@
+// Who has won, and what each candidate has done.
+/** @import { Candidate, Place, Spec, Task } from './types.js' */
+import { html, nothing } from './lib/lit-html.js';
+import { patchOf, patchView } from './changes.js';
+import { conversationOf } from './conversation.js';
+import { withQuery } from './place.js';
+import { lastLines } from './steps.js';
+import { act, badge, block, card, grouped, onSubmit, verdict } from './widgets.js';
+
+const NAMED_FILES = 3;
+
+/** @param {string} path @param {Place} place @param {Task} task @param {string} version */
+export function candidates(path, place, task, version) {
+  const { winner = task.resource?.status?.decision?.winner, reason, baseline } = task.status.vote ?? {};
+  const changed = task.status.data?.some(total => total.kind === 'changes');
+  const rows = task.candidates.toSorted((a, b) => Number(b.name === winner) - Number(a.name === winner)).map(one => {
+    const open = place.query.get('candidate') === one.name;
+    return html`
+      <tr>
+        <td><a href=${withQuery({ candidate: open ? '' : one.name })} aria-expanded=${String(open)}>${one.name}</a>
+          ${one.name === winner ? html`<span class="badge good">Winner</span>` : nothing}</td>
+        <td>${badge(one.check || one.phase)}</td>
+        <td>${one.patchBytes ? changedFiles(path, task, one) : activity(one)}</td>
+        <td>${one.turns ? grouped(one.tokens) : nothing}</td>
+      </tr>
+      ${open ? html`<tr><td colspan="4" class="unfolded">${details(path, task, one, version)}</td></tr>` : nothing}`;
+  });
+  return html`
+    ${winner ? verdict('good', `${winner} has won${reason ? `, because ${reason}` : ''}.`,
+      changed ? html`<p>To get its patch: <code>swarm task diff ${place.name} | git apply</code></p>` : nothing) : nothing}
+    ${rows.length || baseline ? card('Candidates', html`
+      <table class="candidates">
+        <thead><tr>${['Candidate', 'Check', 'Changed files', 'Tokens'].map(column => html`<th scope="col">${column}</th>`)}</tr></thead>
+        <tbody>${rows}</tbody>
+      </table>
+      ${baseline ? html`<details class="baseline"><summary>The check before any change</summary>${block(baseline, 'Baseline')}</details>` : nothing}`) : nothing}`;
+}
+
+/** @param {Candidate} one */
+const activity = one => one.phase === 'Running' && one.turns
+  ? html`<span class="muted">Turn ${one.turns}: <code>${one.lastCommand.slice(0, 80)}</code></span>`
+  : html`<span class="muted">none</span>`;
+
+/** A patch changes only in a retry. @param {string} path @param {Task} task @param {Candidate} one */
+const patch = (path, task, one) => patchOf(path, one.name, `${task.uid} ${task.status.generation} ${one.patchBytes}`);
+
+/** @param {string} path @param {Task} task @param {Candidate} one */
+function changedFiles(path, task, one) {
+  const { value } = patch(path, task, one);
+  if (!value) return `${grouped(one.patchBytes)} bytes`;
+  return value.files.slice(0, NAMED_FILES).join(', ') + (value.fileCount > NAMED_FILES ? ` and ${value.fileCount - NAMED_FILES} more` : '');
+}
+
+/** @param {string} path @param {Task} task @param {Candidate} one @param {string} version */
+const details = (path, task, one, version) => html`
+  ${one.message ? html`<p class="error">${one.message}</p>` : nothing}
+  ${one.patchBytes ? html`<h3>Patch</h3>${patchView(patch(path, task, one))}` : nothing}
+  ${one.check ? html`<h3>Output of its check</h3>${lastLines(path, one.name.replace('candidate', 'check'), version)}` : nothing}
+  <h3>${one.turns ? 'Conversation' : 'Output'} <small>${one.agent}</small></h3>
+  ${one.turns ? conversationOf(path, one.name, version) : lastLines(path, one.name, version)}`;
+
+/** @param {string} path @param {Task} task @param {Spec} spec */
+export function correction(path, { status: { phase, vote } }, spec) {
+  const check = spec.consensus?.check?.task;
+  if (phase !== 'Failed' || !vote || vote.winner || !check) return nothing;
+  return html`<details class="card"><summary>Retry with another check or set-up</summary>
+    <form class="stack" @submit=${onSubmit(corrections => act(`${path}/retry`, { corrections }, 'The task runs again.'))}>
+      <label>Check <textarea name="check" required spellcheck="false" .value=${check}></textarea></label>
+      <label>Set-up <textarea name="setup" spellcheck="false" .value=${spec.setup ?? ''}></textarea></label>
+      <div><button class="primary">Check again</button></div>
+    </form></details>`;
+}
