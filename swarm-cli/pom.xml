@@ -13,6 +13,7 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-api</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-kit</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-api</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>task-json</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>local-cluster</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>operator-verticle</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>hivemind-service</artifactId></dependency>

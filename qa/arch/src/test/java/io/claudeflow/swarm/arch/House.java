@@ -46,7 +46,7 @@ final class House {
             // The one module that depends on every service: it hands the table of images to the kubelet.
             new Module("swarm-cli", "cli",
                     Set.of("api", "kit", "mesh", "hivemind", "memory", "neural", "autoscaler", "agent", "operator",
-                            "local"),
+                            "local", "taskjson"),
                     50),
             new Module("benchmarks", "benchmarks", Set.of("kit", "mesh", "hivemind", "memory", "neural", "autoscaler"),
                     8));

@@ -41,6 +41,11 @@ public final class LedgerTask implements AutoCloseable {
 
     /** @param task its status, with the fields of the HTTP API */
     public record State(JsonNode task, List<Conversation> conversations) {
+        /** That of one of the task's own steps. */
+        public Optional<Conversation> conversation(String uid, String step) {
+            return conversations.stream().filter(one -> one.id().equals(uid + "#" + step)).findFirst();
+        }
+
         public boolean ended() {
             return task.has("finishedAt");
         }

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.cli.mcp.SwarmTools;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,8 +43,15 @@ public final class McpCommand implements Callable<Integer> {
                 .stream()
                 .map(option -> option.longestName() + "=" + option.originalStringValues().getLast())
                 .toList();
-        new McpServers(new SwarmTools(new CapturedCommand(commands, context, options), context.directory()))
+        new McpServers(
+                new SwarmTools(new CapturedCommand(commands, context, options), this::await, context.directory()))
                 .serve(System.in, context.terminal().out());
         return ExitCode.OK;
+    }
+
+    private int await(CommandContext captured, String task, Duration timeout) throws InterruptedException {
+        try (var api = where.api(captured)) {
+            return new TaskOutput(api, captured.terminal()).await(where, task, timeout);
+        }
     }
 }

@@ -14,7 +14,7 @@ import io.claudeflow.swarm.cli.service.ServiceClient;
 import io.claudeflow.swarm.cli.service.Tokens;
 import io.claudeflow.swarm.cli.task.Clusters;
 import io.claudeflow.swarm.cli.task.NamedTask;
-import io.claudeflow.swarm.cli.task.Tasks;
+import io.claudeflow.swarm.cli.task.TaskFinder;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -76,16 +76,20 @@ final class ServiceOptions {
     }
 
     /** The task with that name or UID. Without --cluster, a SwarmTask's own cluster is used.  */
-    NamedTask named(KubeApi api, String name) {
-        var resource = new Tasks(api, where.of(api)).find(name);
-        var clusters = new Clusters(api, where.of(api));
-        var swarm = cluster == null && resource.isPresent() ? clusters.of(resource.get()) : clusters.choose(cluster);
-        return new NamedTask(name, resource.orElse(null), swarm);
+    NamedTask named(KubeApi api, String name) throws InterruptedException {
+        return new TaskFinder(api, where.of(api), (swarm, path) -> {
+            try (var hivemind = hivemind(api, swarm)) {
+                return hivemind.get(path);
+            }
+        }).find(name, cluster);
     }
 
     /** The task with that name or UID, with access to its conversations. */
-    LedgerTask task(KubeApi api, String name) {
-        var task = named(api, name);
+    LedgerTask task(KubeApi api, String name) throws InterruptedException {
+        return ledger(api, named(api, name));
+    }
+
+    static LedgerTask ledger(KubeApi api, NamedTask task) {
         return new LedgerTask(api, task, service -> open(api, task.swarm(), service, null));
     }
 

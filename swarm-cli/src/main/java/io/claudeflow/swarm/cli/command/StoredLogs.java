@@ -6,17 +6,16 @@ import io.claudeflow.swarm.cli.logs.TaskLog;
 import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.cli.task.NamedTask;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a task's logs from its hive-mind. It connects at the first page, so that a failure to connect is a failure of that page. */
 final class StoredLogs implements TaskLog.Source, AutoCloseable {
     private final KubeApi api;
-    private final Supplier<NamedTask> task;
+    private final NamedTask.Lookup task;
     private @Nullable HivemindClient hivemind;
     private String path = "";
 
-    StoredLogs(KubeApi api, Supplier<NamedTask> task) {
+    StoredLogs(KubeApi api, NamedTask.Lookup task) {
         this.api = api;
         this.task = task;
     }
@@ -24,7 +23,7 @@ final class StoredLogs implements TaskLog.Source, AutoCloseable {
     @Override
     public JsonNode page(Map<String, String> query) throws InterruptedException {
         if (hivemind == null) {
-            var named = task.get().plausible();
+            var named = task.get();
             path = named.path() + "/logs";
             hivemind = ServiceOptions.hivemind(api, named.swarm());
         }

@@ -24,7 +24,7 @@ public abstract sealed class TaskApprovalCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Parameters(index = "0", paramLabel = "TASK", description = "Its name, or the UID of a task that came over HTTP.")
+    @Parameters(index = "0", paramLabel = "TASK", description = "Its name or its UID.")
     private String name = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "The id of the tool call. May be omitted if only one call is waiting.")

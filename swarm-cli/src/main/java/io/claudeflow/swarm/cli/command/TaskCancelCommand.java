@@ -3,7 +3,6 @@ package io.claudeflow.swarm.cli.command;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.NamedTask;
 import io.claudeflow.swarm.cli.task.Tasks;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -19,7 +18,7 @@ public final class TaskCancelCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Parameters(arity = "1..*", paramLabel = "TASK", description = "Their names, or the UIDs of tasks that came over HTTP.")
+    @Parameters(arity = "1..*", paramLabel = "TASK", description = "Their names or their UIDs.")
     private List<String> names = List.of();
 
     public TaskCancelCommand(CommandContext context) {
@@ -31,7 +30,7 @@ public final class TaskCancelCommand implements Callable<Integer> {
         try (var api = where.api(context)) {
             var tasks = new Tasks(api, where.namespace(api));
             for (var name : names) {
-                if (NamedTask.isUid(name) && tasks.find(name).isEmpty()) {
+                if (tasks.find(name).isEmpty()) {
                     var task = where.named(api, name);
                     try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
                         var state = hivemind.post(task.path() + "/cancel", JsonNodeFactory.instance.objectNode());

@@ -25,7 +25,7 @@ public final class TaskChatCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Parameters(paramLabel = "TASK", description = "Its name, or the UID of a task that came over HTTP.")
+    @Parameters(paramLabel = "TASK", description = "Its name or its UID.")
     private String name = "";
 
     @Option(names = {"-f", "--follow"}, description = "Keep printing until the task has ended.")

@@ -4,16 +4,11 @@ import io.claudeflow.swarm.cli.files.FollowUp;
 import io.claudeflow.swarm.cli.files.Uploader;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.service.MemoryClient;
-import io.claudeflow.swarm.cli.task.TaskDraft;
 import io.claudeflow.swarm.cli.task.Tasks;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,23 +43,14 @@ public final class TaskContinueCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var api = where.api(context)) {
-            var task = where.named(api, name).plausible();
+            var task = where.named(api, name);
             var tasks = new Tasks(api, where.namespace(api));
             try (var memory = new MemoryClient(ServiceOptions.open(api, task.swarm(), "memory", null));
-                    var ledger = where.task(api, name)) {
-                var spec = new FollowUp(new Uploader(memory, task.swarm(), context.terminal())).spec(task, ledger);
-                var stem = Objects.requireNonNull(task.resource()).text("spec.continues").isEmpty()
-                        ? name
-                        : name.replaceFirst("-[0-9]+$", "");
-                var free = IntStream.iterate(2, number -> number + 1)
-                        .mapToObj(number -> stem + "-" + number)
-                        .filter(other -> tasks.find(other).isEmpty())
-                        .findFirst()
-                        .orElseThrow();
-                var draft = new TaskDraft(free, "", text, task.swarm().name(), null, List.of(), Map.of(), null, null,
-                        -1, null);
-                return TaskOutput.submitted(api, task.swarm(), tasks.submit(draft, spec), wait, null,
-                        context.terminal());
+                    var ledger = ServiceOptions.ledger(api, task)) {
+                return new TaskOutput(api, context.terminal()).submitted(task.swarm(),
+                        new FollowUp(new Uploader(memory, task.swarm(), context.terminal())).submit(tasks, task, ledger,
+                                text),
+                        wait, null);
             } catch (IOException e) {
                 throw new SwarmException(ErrorCode.NOT_FOUND,
                         "the files of " + name + " cannot be read: " + e.getMessage(), e);

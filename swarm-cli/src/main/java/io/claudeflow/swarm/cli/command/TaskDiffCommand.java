@@ -31,10 +31,10 @@ public final class TaskDiffCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Parameters(paramLabel = "TASK", description = "Its name, or the UID of a task that came over HTTP.")
+    @Parameters(paramLabel = "TASK", description = "Its name or its UID.")
     private String name = "";
 
-    @Option(names = "--step", paramLabel = "NAME", description = "Only the changes of this subtask, or of a candidate such as candidate/0 if none was chosen.")
+    @Option(names = "--step", paramLabel = "NAME", description = "Only the changes of this subtask, or of a candidate such as candidate/0.")
     private @Nullable String step;
 
     public TaskDiffCommand(CommandContext context) {
@@ -44,7 +44,7 @@ public final class TaskDiffCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var api = where.api(context)) {
-            var task = where.named(api, name).plausible();
+            var task = where.named(api, name);
             var resource = task.resource();
             if (resource != null && resource.texts("spec.inputs").isEmpty()
                     && !resource.text("spec.executor").equals("llm")) {

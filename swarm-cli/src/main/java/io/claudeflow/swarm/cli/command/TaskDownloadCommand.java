@@ -27,7 +27,7 @@ public final class TaskDownloadCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Parameters(paramLabel = "TASK", description = "Its name, or the UID of a task that came over HTTP.")
+    @Parameters(paramLabel = "TASK", description = "Its name or its UID.")
     private String name = "";
 
     @Option(names = "--to", paramLabel = "DIR", description = "The destination folder, which is created if needed. Default: a folder with the task's name.")
@@ -40,7 +40,7 @@ public final class TaskDownloadCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var api = where.api(context)) {
-            var task = where.named(api, name).plausible();
+            var task = where.named(api, name);
             if (task.resource() != null && task.resource().texts("spec.artifacts").isEmpty()) {
                 throw new SwarmException(ErrorCode.NOT_FOUND,
                         "swarmtask/" + name + " has no spec.artifacts, so its files were not kept");

@@ -1,12 +1,11 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.graph.MermaidGraph;
 import io.claudeflow.swarm.cli.graph.SvgGraph;
 import io.claudeflow.swarm.cli.graph.TaskGraph;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.TaskPaths;
+import io.claudeflow.swarm.cli.task.Tasks;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +21,7 @@ public final class TaskGraphCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
-    @Parameters(paramLabel = "TASK", description = "The name of the task.")
+    @Parameters(paramLabel = "TASK", description = "The name or the UID of a SwarmTask.")
     private String task = "";
     @Option(names = {"-o",
         "--output"}, paramLabel = "FORMAT", defaultValue = "mermaid", description = "mermaid (diagram source that many tools render) or svg (an image). Default: mermaid.")
@@ -40,7 +39,7 @@ public final class TaskGraphCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (var api = where.server.open(context)) {
-            var graph = TaskGraph.of(new KubeObject(api.get(TaskPaths.one(where.of(api), task))));
+            var graph = TaskGraph.of(new Tasks(api, where.of(api)).get(task));
             context.terminal().line((switch (output) {
                 case mermaid -> MermaidGraph.draw(graph);
                 case svg -> SvgGraph.draw(graph);

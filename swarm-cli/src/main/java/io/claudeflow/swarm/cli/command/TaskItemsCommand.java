@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm task items}. */
-@Command(name = "items", description = "List every item and subtask of a task with its phase, agent, duration, and result or error.")
+@Command(name = "items", description = "List every item, subtask, candidate and check of a task with its phase, agent, duration, and result or error.")
 public final class TaskItemsCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -30,7 +30,7 @@ public final class TaskItemsCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Parameters(paramLabel = "TASK", description = "Its name, or the UID of a task that came over HTTP.")
+    @Parameters(paramLabel = "TASK", description = "Its name or its UID.")
     private String name = "";
 
     @Option(names = "--subtask", paramLabel = "NAME", description = "List only the items of this subtask.")
@@ -56,7 +56,7 @@ public final class TaskItemsCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var items = JsonNodeFactory.instance.arrayNode();
         try (var api = where.api(context)) {
-            var task = where.named(api, name).plausible();
+            var task = where.named(api, name);
             try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
                 hivemind.each(task.path() + "/items", query(), "items", items::add);
             } catch (SwarmException e) {

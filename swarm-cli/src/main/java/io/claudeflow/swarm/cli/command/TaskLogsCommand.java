@@ -19,7 +19,7 @@ public final class TaskLogsCommand implements Callable<Integer> {
     private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
-    @Parameters(paramLabel = "TASK", description = "Its name, or the UID of a task that is not a SwarmTask.")
+    @Parameters(paramLabel = "TASK", description = "Its name or its UID.")
     private String task = "";
     @Option(names = {"-f", "--follow"}, description = "Keep printing until the task has ended.")
     private boolean follow;

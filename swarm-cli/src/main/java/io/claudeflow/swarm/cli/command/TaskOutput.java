@@ -3,12 +3,15 @@ package io.claudeflow.swarm.cli.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.chat.ChatPrinter;
+import io.claudeflow.swarm.cli.files.TaskChanges;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.task.NamedTask;
 import io.claudeflow.swarm.cli.task.RecordedData;
 import io.claudeflow.swarm.cli.task.TaskEnd;
 import io.claudeflow.swarm.cli.task.TaskWait;
+import io.claudeflow.swarm.cli.task.Tasks;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -16,59 +19,135 @@ import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
 import io.claudeflow.swarm.mesh.agent.ResultFlaws;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the outcome of a SwarmTask that a command has waited for. */
+/**
+ * Waits for one task, and prints its result on standard output, and all else on standard error. The commands and the MCP tools share it. Its
+ * methods return the exit code, and throw {@link TaskWait#NOT_ENDED} when the timeout is over.
+ */
 final class TaskOutput {
-    private TaskOutput() {}
+    private static final int LISTED_FILES = 10;
 
-    /**
-     * Prints the result on standard output, and the rest on standard error. Returns the exit code.
-     *
-     * @param swarm is called only if the result has to be read from the shared memory
-     */
-    static int print(KubeApi api, Supplier<KubeObject> swarm, KubeObject ended, Terminal terminal)
-            throws InterruptedException {
-        var end = TaskEnd.of(ended).orElseThrow();
-        var result = result(api, swarm, ended, terminal);
-        if (!result.isEmpty()) {
-            terminal.line(result.stripTrailing());
-        }
-        warnings(ended.json().path("status"), terminal);
-        terminal.say(end.sentence());
-        if (end.exitCode() == 0 && RecordedData.of(ended.json().path("status"), DataPiece.Kind.CHANGES).pieces() > 0) {
-            terminal.say("To get its changes: swarm task diff " + ended.name() + " | git apply");
-        }
-        return end.exitCode();
+    private final KubeApi api;
+    private final Terminal terminal;
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+    TaskOutput(KubeApi api, Terminal terminal) {
+        this.api = api;
+        this.terminal = terminal;
     }
 
-    /** Names a new task, or waits for it and prints its outcome. Returns the exit code. */
-    static int submitted(KubeApi api, KubeObject swarm, KubeObject task, boolean wait, @Nullable Duration timeout,
-            Terminal terminal) throws InterruptedException {
+    /** Only names a new task, unless it is to wait. */
+    int submitted(KubeObject swarm, KubeObject task, boolean wait, @Nullable Duration timeout)
+            throws InterruptedException {
         if (!wait) {
             terminal.line("swarmtask.swarm.claudeflow.io/" + task.name() + " created");
             return ExitCode.OK;
         }
         terminal.say("swarmtask/" + task.name() + ": submitted");
-        return print(api, () -> swarm,
-                new TaskWait(api, terminal).observedBy(new BaselinePrinter(api, swarm, terminal))
-                        .await(task.namespace(), task.name(), timeout),
-                terminal);
+        return await(new NamedTask(task.name(), task, swarm), timeout);
     }
 
-    static void warnings(JsonNode status, Terminal terminal) {
+    /** A SwarmTask needs its swarm only for details, because it may have been created before that, or have outlived it. */
+    int await(ServiceOptions where, String name, @Nullable Duration timeout) throws InterruptedException {
+        var resource = new Tasks(api, where.namespace(api)).find(name).orElse(null);
+        return resource == null
+                ? await(where.named(api, name), timeout)
+                : await(resource, () -> where.named(api, name), timeout);
+    }
+
+    int await(NamedTask task, @Nullable Duration timeout) throws InterruptedException {
+        return await(task.resource(), () -> task, timeout);
+    }
+
+    private int await(@Nullable KubeObject resource, NamedTask.Lookup task, @Nullable Duration timeout)
+            throws InterruptedException {
+        var progress = new CandidateProgress(api, task, terminal, this::warn);
+        KubeObject ended;
+        try (progress) {
+            var wait = new TaskWait(api, terminal).observedBy(progress::observe);
+            if (resource == null) {
+                var named = task.get();
+                ended = wait.await(named, () -> ServiceOptions.hivemind(api, named.swarm()), timeout);
+            } else {
+                ended = wait.await(resource.namespace(), resource.name(), timeout);
+            }
+        }
+        var verdict = TaskEnd.hasCandidates(ended) ? verdict(task, ended, progress) : List.<String>of();
+        var end = TaskEnd.of(ended).orElseThrow();
+        var result = result(task, ended);
+        if (!result.isEmpty()) {
+            terminal.line(result.stripTrailing());
+        }
+        var status = ended.json().path("status");
+        warn(status);
+        terminal.say(end.sentence());
+        verdict.forEach(line -> terminal.say(line.replaceAll("[\\p{Cc}\\p{Cf}]", "?")));
+        if (end.exitCode() == 0 && RecordedData.of(status, DataPiece.Kind.CHANGES).pieces() > 0) {
+            terminal.say("To get its changes: swarm task diff " + ended.name() + " | git apply");
+        }
+        return end.exitCode();
+    }
+
+    /** Shows the last state of the candidates. Returns who has won and why, the changed files, the cost, and after a failure what to do next. */
+    private List<String> verdict(NamedTask.Lookup task, KubeObject ended, CandidateProgress progress)
+            throws InterruptedException {
+        var lines = new ArrayList<String>();
+        try (var ledger = ServiceOptions.ledger(api, task.get())) {
+            var state = ledger.read();
+            progress.show(state, true);
+            var vote = state.task().path("vote");
+            var winner = vote.path("winner").asText(ended.text("status.decision.winner"));
+            if (!winner.isEmpty()) {
+                lines.add(winner + " has won" + (vote.has("reason") ? ", because " + vote.path("reason").asText() : "")
+                        + ".");
+            }
+            if (!winner.isEmpty() && RecordedData.of(state.task(), DataPiece.Kind.CHANGES).pieces() > 0) {
+                lines.add(changedFiles(task.get(), winner));
+            }
+            var usage = state.task().path("usage");
+            if (usage.isObject()) {
+                lines.add(ChatPrinter.usageLine(usage));
+            }
+            if (winner.isEmpty() && ended.text("status.phase").equals("Failed")) {
+                lines.add("To see why: swarm task logs " + ended.name());
+                lines.add("To go on: swarm task retry " + ended.name()
+                        + ", with --check, --setup or --tokens to correct one of them, or with --all for new candidates");
+            }
+        } catch (SwarmException | IOException e) {
+            lines.add("swarm: the details of the candidates cannot be read: " + e.getMessage());
+        }
+        return lines;
+    }
+
+    private String changedFiles(NamedTask task, String winner) throws IOException, InterruptedException {
+        try (var memory = new MemoryClient(ServiceOptions.open(api, task.swarm(), "memory", null));
+                var changes = new TaskChanges(memory)) {
+            var paths = changes.read(task, winner).paths();
+            return "It has changed " + paths.stream().limit(LISTED_FILES).collect(Collectors.joining(", "))
+                    + (paths.size() > LISTED_FILES ? " and " + (paths.size() - LISTED_FILES) + " more" : "");
+        }
+    }
+
+    private void warn(JsonNode status) {
         status.path("warnings")
-                .forEach(warning -> terminal.say("swarm: warning: " + warning.asText().replaceAll("\\p{Cc}", " ")));
+                .valueStream()
+                .map(JsonNode::asText)
+                .filter(warned::add)
+                .forEach(warning -> terminal.say("swarm: warning: " + warning.replaceAll("\\p{Cc}", " ")));
     }
 
     /** The status has only the beginning and the end of a long result, so that is read from the shared memory. */
-    private static String result(KubeApi api, Supplier<KubeObject> swarm, KubeObject task, Terminal terminal)
+    private String result(NamedTask.Lookup named, KubeObject task)
             throws InterruptedException {
         var shown = task.text("status.result");
         if (!task.text("status.resultTruncated").equals("true")) {
@@ -77,7 +156,7 @@ final class TaskOutput {
         var reason = "a part of it was not kept";
         var kept = HeadAndTail.name(shown);
         if (kept.isPresent()) {
-            try (var memory = new MemoryClient(ServiceOptions.open(api, swarm.get(), "memory", null))) {
+            try (var memory = new MemoryClient(ServiceOptions.open(api, named.get().swarm(), "memory", null))) {
                 return new String(memory.get(AgentVariables.RESULTS + "/" + kept.get()), StandardCharsets.UTF_8);
             } catch (SwarmException e) {
                 reason = "it " + ResultFlaws.lost(String.valueOf(e.getMessage()));

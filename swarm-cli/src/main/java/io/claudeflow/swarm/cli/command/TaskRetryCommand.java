@@ -1,16 +1,23 @@
 package io.claudeflow.swarm.cli.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.cli.task.NamedTask;
-import io.claudeflow.swarm.cli.task.TaskWait;
-import io.claudeflow.swarm.cli.task.Tasks;
+import io.claudeflow.swarm.cli.task.ScriptFile;
+import io.claudeflow.swarm.cli.task.TaskRetry;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.TextDecoder;
+import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
+import io.claudeflow.swarm.taskjson.SpecScripts;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,6 +30,8 @@ import picocli.CommandLine.Parameters;
     "Run the steps of a task again that have failed, did not run, or have lost their data. The others keep their results.",
     "With --wait it prints and exits as 'swarm task submit --wait' does."})
 public final class TaskRetryCommand implements Callable<Integer> {
+    private static final int MAX_FILE_BYTES = 4 << 20;
+
     private final CommandContext context;
 
     @Mixin
@@ -31,7 +40,7 @@ public final class TaskRetryCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Parameters(paramLabel = "TASK", description = "Its name, or the UID of a task that came over HTTP.")
+    @Parameters(paramLabel = "TASK", description = "Its name or its UID.")
     private String name = "";
 
     @Option(names = "--all", description = "Also rerun the steps that have completed.")
@@ -46,6 +55,13 @@ public final class TaskRetryCommand implements Callable<Integer> {
     @Option(names = "--turns", paramLabel = "N", description = "A new budget.turns.")
     private @Nullable Integer turns;
 
+    @Option(names = {"-f",
+        "--file"}, paramLabel = "FILE", description = "The task's manifest with corrected scripts or prompts, or the corrected text of its only script or prompt.")
+    private @Nullable String file;
+    @Option(names = "--check", paramLabel = "SCRIPT", description = "A corrected check. The stored patches are checked again.")
+    private @Nullable String check;
+    @Option(names = "--setup", paramLabel = "SCRIPT", description = "A corrected set-up.")
+    private @Nullable String setup;
     @Option(names = {"-w", "--wait"}, description = "Wait until the task has ended.")
     private boolean wait;
 
@@ -56,52 +72,75 @@ public final class TaskRetryCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var api = where.api(context)) {
-            var task = where.named(api, name).plausible();
+            var task = where.named(api, name);
+            var retry = retry(task);
             if (task.resource() == null) {
                 try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
-                    return overHttp(hivemind, task);
+                    retry.send(hivemind, task);
                 }
+                context.terminal()
+                        .say(name + " runs again"
+                                + (retry.manifest() == null
+                                        ? ""
+                                        : " with the scripts, prompts and budget of " + file
+                                                + "; its other fields stay as they were"));
+            } else {
+                retry.send(api, task.resource());
+                context.terminal()
+                        .say("swarmtask/" + task.name() + " runs again with its "
+                                + (file == null && retry.corrections().isEmpty()
+                                        ? "stored script and files; -f takes a corrected script, and --from of swarm task submit changed files"
+                                        : "corrections"));
             }
-            var namespace = task.resource().namespace();
-            new Tasks(api, namespace).rerun(task.resource(), all, parameters, budget());
-            context.terminal()
-                    .say("swarmtask/" + name
-                            + " runs again with its stored script and files; for changed ones, see --from of swarm task submit");
-            return wait
-                    ? TaskOutput.print(api, task::swarm,
-                            new TaskWait(api, context.terminal()).await(namespace, name, null), context.terminal())
-                    : ExitCode.OK;
+            return wait ? new TaskOutput(api, context.terminal()).await(task, null) : ExitCode.OK;
         }
     }
 
-    private int overHttp(HivemindClient hivemind, NamedTask task) throws InterruptedException {
-        if (!hivemind.get(task.path()).has("finishedAt")) {
-            throw new SwarmException(ErrorCode.INVALID, name + " has not ended");
+    private TaskRetry retry(NamedTask task) {
+        var corrections = new HashMap<String, String>();
+        Optional.ofNullable(check).ifPresent(script -> corrections.put(TaskScripts.CHECK, script));
+        Optional.ofNullable(setup).ifPresent(script -> corrections.put(TaskScripts.SETUP, script));
+        var budget = JsonNodeFactory.instance.objectNode().put("tokens", tokens).put("turns", turns).removeNulls();
+        ObjectNode manifest = null;
+        if (file != null) {
+            var text = TextDecoder.plain(TextDecoder.read(context.read(file, MAX_FILE_BYTES)));
+            if (ScriptFile.isManifest(text) || file.matches("(?i).*\\.ya?ml")) {
+                manifest = spec(file, text, task.name());
+                manifest.path("budget").forEachEntry(budget::putIfAbsent);
+            } else {
+                corrections.put(onlyScript(task), ScriptFile.script(file, text));
+            }
         }
-        var body = JsonNodeFactory.instance.objectNode().put("all", all);
-        parameters.forEach(body.putObject("parameters")::put);
-        if (!budget().isEmpty()) {
-            body.set("budget", budget());
-        }
-        var state = hivemind.post(task.path() + "/retry", body);
-        context.terminal().say(name + " runs again");
-        if (!wait) {
-            return ExitCode.OK;
-        }
-        while (!state.has("finishedAt")) {
-            state = hivemind.get(task.path() + "?wait=60s");
-        }
-        if (state.has("result")) {
-            context.terminal().line(state.path("result").asText());
-        }
-        TaskOutput.warnings(state, context.terminal());
-        context.terminal().say(name + ": " + state.path("message").asText());
-        return state.path("phase").asText().equals("Completed")
-                ? ExitCode.OK
-                : Math.max(ExitCode.FAILED, state.path("exitCode").asInt());
+        return new TaskRetry(all, parameters, budget, corrections, manifest);
     }
 
-    private ObjectNode budget() {
-        return JsonNodeFactory.instance.objectNode().put("tokens", tokens).put("turns", turns).removeNulls();
+    private static ObjectNode spec(String file, String text, String name) {
+        var tasks = ManifestReader.parse(file, text)
+                .stream()
+                .filter(manifest -> manifest.kind().equals("SwarmTask"))
+                .toList();
+        return tasks.stream()
+                .filter(manifest -> tasks.size() == 1 || manifest.name().equals(name))
+                .map(manifest -> manifest.json().path("spec"))
+                .filter(JsonNode::isObject)
+                .map(ObjectNode.class::cast)
+                .findFirst()
+                .orElseThrow(() -> new SwarmException(ErrorCode.INVALID,
+                        file + " has no SwarmTask " + name + " with a spec"));
+    }
+
+    private static String onlyScript(NamedTask task) {
+        var keys = task.resource() == null
+                ? List.of(TaskScripts.TASK)
+                : SpecScripts.of(task.resource().json().path("spec"))
+                        .keySet()
+                        .stream()
+                        .filter(key -> key.equals(TaskScripts.TASK) || key.startsWith(TaskScripts.SUBTASK))
+                        .toList();
+        if (keys.size() != 1) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    task.name() + " has several scripts, so -f needs its corrected manifest");
+        }
+        return keys.getFirst();
     }
 }

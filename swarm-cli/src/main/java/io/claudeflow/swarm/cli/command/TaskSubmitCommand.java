@@ -103,6 +103,8 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     @Option(names = "--sandbox", negatable = true, description = "Keep commands from your files on a local swarm. Default: only a model's shell and its checks, with --input.")
     private @Nullable Boolean sandbox;
 
+    @Option(names = "--execution", paramLabel = "agent|job", description = "Whether it runs on an agent or as a Job. Default: as the SwarmCluster says.")
+    private @Nullable String execution;
     @Option(names = "--name", paramLabel = "NAME", description = "Name of the task. Default: derived from the name of the file or command.")
     private @Nullable String name;
     @Option(names = "--cluster", paramLabel = "NAME", description = "The SwarmCluster that runs the task. May be omitted if the namespace has only one.")
@@ -166,7 +168,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
                                         + ", where the swarm was started; --input . gives it a copy of this folder"));
             }
             model.hintAtUnreadInput(context.terminal());
-            return TaskOutput.submitted(api, swarm,
+            return new TaskOutput(api, context.terminal()).submitted(swarm,
                     original == null
                             ? tasks.submit(draft, fields)
                             : tasks.copy(original, draft, fields.put("clusterRef", swarm.name()),
@@ -175,7 +177,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
                                                     new NamedTask(original.name(), original, swarm))
                                             : items),
                     wait,
-                    waitTimeout, context.terminal());
+                    waitTimeout);
         }
     }
 
@@ -183,6 +185,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
         var fields = JsonNodeFactory.instance.objectNode()
                 .put("sandbox", sandbox)
                 .put("onExit", onExit)
+                .put("execution", execution)
                 .put("setup", setup);
         if (noBaseline && (check == null || files == null) || !protect.isEmpty() && files == null && from == null) {
             throw new SwarmException(ErrorCode.INVALID,

@@ -1,9 +1,6 @@
 package io.claudeflow.swarm.cli.command;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.TaskEnd;
-import io.claudeflow.swarm.cli.task.TaskWait;
-import io.claudeflow.swarm.cli.task.Tasks;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +20,7 @@ public final class TaskWaitCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Parameters(paramLabel = "TASK", description = "The name of the SwarmTask.")
+    @Parameters(paramLabel = "TASK", description = "Its name or its UID.")
     private String name = "";
 
     @Option(names = "--wait-timeout", paramLabel = "TIME", description = "Maximum time to wait for the task. Default: no limit.", converter = DurationConverter.class)
@@ -36,11 +33,7 @@ public final class TaskWaitCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var api = where.api(context)) {
-            var task = new Tasks(api, where.namespace(api)).get(name);
-            var ended = TaskEnd.of(task).isPresent()
-                    ? task
-                    : new TaskWait(api, context.terminal()).await(task.namespace(), name, timeout);
-            return TaskOutput.print(api, () -> where.named(api, name).swarm(), ended, context.terminal());
+            return new TaskOutput(api, context.terminal()).await(where, name, timeout);
         }
     }
 }

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.agent.llm.Entry;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.chat.LedgerTask;
 import io.claudeflow.swarm.cli.task.NamedTask;
+import io.claudeflow.swarm.cli.task.TaskDraft;
 import io.claudeflow.swarm.cli.task.Tasks;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -16,13 +17,32 @@ import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Prepares the spec of a task that continues the conversation and the changes of a completed one. It does not need the earlier task later. */
+/** Creates a task that continues the conversation and the changes of a completed one. It does not need the earlier task later. */
 public record FollowUp(Uploader uploader) {
 
-    /** Throws Invalid if the task cannot be continued. */
-    public ObjectNode spec(NamedTask task, LedgerTask ledger) throws IOException, InterruptedException {
+    /** Creates the task TASK-2, the one after that TASK-3, and so on. Throws Invalid if the task cannot be continued. */
+    public KubeObject submit(Tasks tasks, NamedTask task, LedgerTask ledger, String message)
+            throws IOException, InterruptedException {
+        var spec = spec(task, ledger);
+        var stem = Objects.requireNonNull(task.resource()).text("spec.continues").isEmpty()
+                ? task.name()
+                : task.name().replaceFirst("-[0-9]+$", "");
+        var free = IntStream.iterate(2, number -> number + 1)
+                .mapToObj(number -> stem + "-" + number)
+                .filter(other -> tasks.find(other).isEmpty())
+                .findFirst()
+                .orElseThrow();
+        return tasks.submit(
+                new TaskDraft(free, "", message, task.swarm().name(), null, List.of(), Map.of(), null, null, -1, null),
+                spec);
+    }
+
+    private ObjectNode spec(NamedTask task, LedgerTask ledger) throws IOException, InterruptedException {
         var resource = task.resource();
         if (resource == null || !resource.text("spec.executor").equals("llm")
                 || !resource.texts("spec.subtasks").isEmpty()) {
@@ -39,7 +59,8 @@ public record FollowUp(Uploader uploader) {
         }
         try (var changes = new TaskChanges(uploader.memory())) {
             var files = changes.readWithArtifacts(task).archive();
-            var conversation = new ConversationPart(ConversationPart.FORMAT, null, entries(task, resource, ledger),
+            var conversation = new ConversationPart(ConversationPart.FORMAT, null,
+                    entries(task, resource, ledger, changes.winner(task)),
                     null);
             files.put(Changes.CONVERSATION, FileVersion.of(Json.write(conversation).getBytes(StandardCharsets.UTF_8)));
             return spec.put("continues", uploader.upload(files));
@@ -56,10 +77,10 @@ public record FollowUp(Uploader uploader) {
     }
 
     /** Of several candidates, that which was chosen, or which gave the result. */
-    private static List<Entry> entries(NamedTask task, KubeObject resource, LedgerTask ledger)
+    private static List<Entry> entries(NamedTask task, KubeObject resource, LedgerTask ledger, String winner)
             throws InterruptedException {
 
-        var id = task.uid() + "#" + task.winner();
+        var id = task.uid() + "#" + winner;
         var own = ledger.readAll().conversations().stream().filter(one -> one.id().startsWith(id)).toList();
         return Stream
                 .concat(own.stream().filter(one -> one.id().equals(id)),

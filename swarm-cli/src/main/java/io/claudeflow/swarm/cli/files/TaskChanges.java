@@ -35,13 +35,15 @@ public final class TaskChanges implements Closeable {
      * @param step only those of this subtask, item or candidate; null: all
      */
     public Changes read(NamedTask task, @Nullable String step) throws IOException, InterruptedException {
-        var all = ArtifactDownload.archives(memory, task, DataPiece.Kind.CHANGES);
+        var all = step != null && step.startsWith(StepKey.CANDIDATE)
+                ? memory.archives(task.uid(), true, true)
+                : ArtifactDownload.archives(memory, task, DataPiece.Kind.CHANGES);
         var chosen = all.stream()
                 .filter(archive -> step == null || (name(archive) + "/").startsWith(step + "/"))
                 .toList();
         var advice = "; choose with --step among " + all.stream().map(TaskChanges::name).limit(10).toList();
         if (step != null && chosen.isEmpty()) {
-            throw new SwarmException(ErrorCode.NOT_FOUND, step + " has changed nothing" + advice);
+            throw new SwarmException(ErrorCode.NOT_FOUND, step + " has changed nothing, or has not completed" + advice);
         }
         if (chosen.size() > 1 && name(chosen.getFirst()).startsWith(StepKey.CANDIDATE)) {
             throw new SwarmException(ErrorCode.INVALID, "no candidate was chosen" + advice);
@@ -57,6 +59,24 @@ public final class TaskChanges implements Closeable {
             }
         }
         return changes;
+    }
+
+    /** The same for a step that may have changed nothing. */
+    public Changes readIfAny(NamedTask task, String step) throws IOException, InterruptedException {
+        return step.startsWith(StepKey.CANDIDATE)
+                || memory.archives(task.uid(), true, false).stream().anyMatch(archive -> name(archive).equals(step))
+                        ? read(task, step)
+                        : new Changes();
+    }
+
+    /** Empty: no candidate has won. The status of release 0.2.0 lacks the field, but only the winner's changes were kept then. */
+    String winner(NamedTask task) throws InterruptedException {
+        return ArtifactDownload.archives(memory, task, DataPiece.Kind.CHANGES)
+                .stream()
+                .map(TaskChanges::name)
+                .filter(name -> name.startsWith(StepKey.CANDIDATE))
+                .findFirst()
+                .orElse(task.winner());
     }
 
     /** All that the task has added to its folder, because artifacts are not among the changes. */

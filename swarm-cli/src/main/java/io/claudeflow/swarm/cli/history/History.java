@@ -89,6 +89,7 @@ public final class History {
     public List<TaskRow> rows() {
         return byUid.values()
                 .stream()
+                .filter(row -> !row.isPassedModelCheck())
                 .sorted(Comparator.comparing(TaskRow::time).thenComparing(TaskRow::name))
                 .toList();
     }

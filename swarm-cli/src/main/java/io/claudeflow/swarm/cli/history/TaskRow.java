@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.llm.ModelCheck;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param schedule the name of the template whose run it is, or empty
  */
 public record TaskRow(String name, String uid, String from, String phase, Instant submitted, @Nullable Instant ended,
-        String duration, String message, String schedule) {
+        String duration, String message, String schedule, boolean inputRequired) {
     private static final String CLIENT = "client";
 
     /** @param prefix stands before its name */
@@ -26,7 +27,8 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
                 scheduled ? "Scheduled" : phase.isEmpty() ? "Pending" : phase,
                 task.instant("metadata.creationTimestamp").orElse(Instant.EPOCH),
                 task.instant("status.finishedAt").orElse(null), task.text("status.duration"),
-                task.text("status.message"), task.json().at("/metadata/ownerReferences/0/name").asText());
+                task.text("status.message"), task.json().at("/metadata/ownerReferences/0/name").asText(),
+                task.holds("InputRequired"));
     }
 
     public static TaskRow ofLedger(JsonNode task, String prefix) {
@@ -34,7 +36,8 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
                 task.path("submitter").asText().startsWith("agent") ? "agent" : CLIENT, task.path("phase").asText(),
                 Instant.parse(task.path("submittedAt").asText()),
                 task.has("finishedAt") ? Instant.parse(task.path("finishedAt").asText()) : null,
-                task.path("duration").asText(), task.path("message").asText(), "");
+                task.path("duration").asText(), task.path("message").asText(), "",
+                task.path("inputRequired").asBoolean());
     }
 
     /** From the event of its end, which has no duration. Only the UID of a SwarmTask has nothing after its UUID. */
@@ -43,7 +46,12 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
         var uid = event.at("/data/uid").asText();
         return new TaskRow(prefix + event.path("subject").asText(), uid, uid.contains(".") ? CLIENT : "kubectl",
                 Phrases.capitalized(event.path("type").asText().substring("swarm.task.".length())), time, time, "",
-                event.at("/data/message").asText(), "");
+                event.at("/data/message").asText(), "", false);
+    }
+
+    boolean isPassedModelCheck() {
+        return from.equals(CLIENT) && phase.equals("Cancelled")
+                && name.substring(name.indexOf('/') + 1).equals(ModelCheck.TASK_NAME);
     }
 
     /** When it ended, or else when it was submitted. */

@@ -8,10 +8,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The outcome of one call of a model with a tool. The tool needs approval, so the conversation stops before it would run. */
 public record ModelCheck(boolean passed, String message) {
+    /** The task of a check that has passed is cancelled, and lists leave it out. */
+    public static final String TASK_NAME = "llm-check";
+
     /** @param agentType null: any */
     public static ModelCheck run(HivemindClient hivemind, @Nullable String agentType) throws InterruptedException {
         var spec = JsonNodeFactory.instance.objectNode()
-                .put("name", "llm-check")
+                .put("name", TASK_NAME)
                 .put("executor", "llm")
                 .put("task", "Run the command `date` in the shell.")
                 .put("agentType", agentType)

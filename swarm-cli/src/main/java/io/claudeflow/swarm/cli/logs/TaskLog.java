@@ -179,7 +179,7 @@ public final class TaskLog {
                 }
             }
             Thread.sleep(STATUS_INTERVAL);
-            task = new KubeObject(api.get(TaskPaths.one(first.namespace(), name)));
+            task = new KubeObject(api.get(TaskPaths.one(first.namespace(), first.name())));
         }
         return task;
     }

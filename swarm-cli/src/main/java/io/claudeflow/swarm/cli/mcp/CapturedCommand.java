@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
 
 /**
  * Runs a command of {@code swarm} in this process, and keeps one page of its output.
@@ -17,6 +18,7 @@ import java.util.List;
 public record CapturedCommand(Runner runner, CommandContext context, List<String> selection) {
     /** Claude Code accepts 25,000 tokens from a tool. */
     private static final int PAGE_BYTES = 48_000;
+    private static final int COLUMNS = 200;
     private static final int LAST_MESSAGES = 12;
 
     /** Returns the exit code. */
@@ -32,15 +34,19 @@ public record CapturedCommand(Runner runner, CommandContext context, List<String
     Output run(String command, List<String> arguments, long offset) {
         var words = new ArrayList<>(List.of(command.split(" ")));
         selection.stream()
-                .filter(option -> !option.startsWith("--cluster=") || command.matches("task submit|knowledge search"))
+                .filter(option -> !option.startsWith("--cluster=") || !command.matches("status|task list"))
                 .forEach(words::add);
         words.addAll(arguments);
+        return capture(command, offset, captured -> runner.run(captured, words.toArray(String[]::new)));
+    }
+
+    /** @param work returns the exit code */
+    Output capture(String command, long offset, ToIntFunction<CommandContext> work) {
         var page = new Page(offset);
         var errors = new ByteArrayOutputStream();
         var terminal = new Terminal(new PrintStream(page, true, StandardCharsets.UTF_8),
-                new PrintStream(errors, true, StandardCharsets.UTF_8), false, false, 0, 0);
-        int exitCode = runner.run(new CommandContext(terminal, context.variables(), context.directory()),
-                words.toArray(String[]::new));
+                new PrintStream(errors, true, StandardCharsets.UTF_8), false, false, 0, COLUMNS);
+        int exitCode = work.applyAsInt(new CommandContext(terminal, context.variables(), context.directory()));
         var messages = new ArrayList<>(errors.toString(StandardCharsets.UTF_8).lines().toList());
         var text = page.kept.toString(StandardCharsets.UTF_8);
         if (text.contains("\uFFFD")) {

@@ -2,12 +2,15 @@ package io.claudeflow.swarm.cli.mcp;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.TaskWait;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,9 +24,16 @@ import java.util.stream.Stream;
  *
  * @param folder from below which inputs may come
  */
-public record SwarmTools(CapturedCommand swarm, Path folder) {
+public record SwarmTools(CapturedCommand swarm, Waiter waiter, Path folder) {
     /** Clients give up after 60 s. */
     private static final int LONGEST_WAIT_SECONDS = 45;
+    /** No script has this exit code. */
+    private static final int GOES_ON = -1;
+
+    /** What {@code swarm task wait} does. It returns the exit code, or throws {@link TaskWait#NOT_ENDED}. */
+    public interface Waiter {
+        int await(CommandContext context, String task, Duration timeout) throws InterruptedException;
+    }
 
     /** As MCP's CallToolResult. */
     record Result(List<Map<String, String>> content, boolean isError) {
@@ -113,13 +123,19 @@ public record SwarmTools(CapturedCommand swarm, Path folder) {
     }
 
     private Result await(String task, Instant until, long offset, String note) {
-        var output = swarm.run("task wait",
-                List.of("--wait-timeout=" + Math.max(1, Instant.now().until(until).toSeconds()) + "s", "--", task),
-                offset);
-        // A script may end with the exit code that means a timeout.
-        boolean goesOn = output.messages()
-                .lines()
-                .anyMatch(line -> line.startsWith("swarm: swarmtask/" + task + TaskWait.NOT_ENDED));
+        var output = swarm.capture("task wait", offset, context -> {
+            try {
+                return waiter.await(context, task,
+                        Duration.ofSeconds(Math.max(1, Instant.now().until(until).toSeconds())));
+            } catch (SwarmException e) {
+                context.terminal().say("swarm: " + e.getMessage());
+                return e.code().equals(TaskWait.NOT_ENDED) ? GOES_ON : ExitCode.FAILED;
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return GOES_ON;
+            }
+        });
+        boolean goesOn = output.exitCode() == GOES_ON;
         return Result.of(!goesOn && output.exitCode() != ExitCode.OK,
                 goesOn ? "The task goes on. Call result with the task " + task + "." : output.text(), note,
                 output.messages());

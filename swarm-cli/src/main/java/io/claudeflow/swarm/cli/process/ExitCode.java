@@ -32,6 +32,6 @@ public final class ExitCode {
         if (code.equals(ErrorCode.NOT_FOUND)) {
             return NOT_FOUND;
         }
-        return code.equals(ErrorCode.INDETERMINATE) ? TIMED_OUT : FAILED;
+        return code.blame() == ErrorCode.Blame.INDETERMINATE ? TIMED_OUT : FAILED;
     }
 }

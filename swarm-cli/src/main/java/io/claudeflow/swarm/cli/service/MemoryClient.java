@@ -104,9 +104,10 @@ public final class MemoryClient implements AutoCloseable {
         service.close();
     }
 
-    /** The archives with the artifacts of a task, or with its changes. */
-    public List<StoredArchive> archives(String taskUid, boolean changes) throws InterruptedException {
-        return json(artifact(StoredArchive.PATH + "/" + PercentEncoding.of(taskUid) + (changes ? "?changes=true" : "")))
+    /** The archives with the artifacts of a task, or with its changes and, if asked for, those of the candidates that have lost. */
+    public List<StoredArchive> archives(String taskUid, boolean changes, boolean outvoted) throws InterruptedException {
+        return json(artifact(StoredArchive.PATH + "/" + PercentEncoding.of(taskUid)
+                + (changes ? "?changes=true" + (outvoted ? "&outvoted=true" : "") : "")))
                 .path("archives")
                 .valueStream()
                 .map(one -> new StoredArchive(one.path("step").asText(), one.path("attempt").asInt(),

@@ -32,7 +32,13 @@ public final class ConditionSeverity {
 
     /** The object's conditions that report problems, in its order. */
     public static List<Condition> notFine(KubeObject object) {
-        return object.conditions().stream().filter(ConditionSeverity::notFine).toList();
+        // A task that has ended stays as it is when a retry of it is refused.
+        boolean ended = !object.text("status.finishedAt").isEmpty();
+        return object.conditions()
+                .stream()
+                .filter(ConditionSeverity::notFine)
+                .filter(condition -> !ended || !condition.reason().equals("ChangeRefused"))
+                .toList();
     }
 
     /** Whether the condition only names a section of the spec that this release does not implement, and everything else works. */

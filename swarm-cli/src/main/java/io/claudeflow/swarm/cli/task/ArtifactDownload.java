@@ -88,7 +88,7 @@ public final class ArtifactDownload {
     /** The task's artifacts or its changes. Throws NotFound if some are known to be missing. */
     public static List<StoredArchive> archives(MemoryClient memory, NamedTask task, DataPiece.Kind kind)
             throws InterruptedException {
-        var archives = memory.archives(task.uid(), kind == DataPiece.Kind.CHANGES)
+        var archives = memory.archives(task.uid(), kind == DataPiece.Kind.CHANGES, false)
                 .stream()
                 .filter(archive -> task.winner().isEmpty()
                         || archive.producer().equals(StoredArchive.step(task.winner())))

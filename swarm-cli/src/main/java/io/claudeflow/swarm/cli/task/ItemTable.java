@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,7 +14,8 @@ public final class ItemTable {
 
     /** @param wide false: cells are cut to fit, and agents have their short names */
     public static void print(Terminal terminal, List<JsonNode> items, boolean wide) {
-        boolean oneSubtask = items.stream().map(item -> item.path("subtask")).distinct().count() == 1;
+        boolean oneSubtask = items.stream().map(item -> item.path("subtask")).distinct().count() == 1
+                && !StepKey.isOfVote(items.getFirst().path("step").asText());
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("ITEM", "PHASE", "AGENT", "TOOK", "RESULT OR ERROR"));
         for (var item : items) {

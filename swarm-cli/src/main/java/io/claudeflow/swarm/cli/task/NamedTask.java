@@ -4,9 +4,6 @@ import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param swarm the SwarmCluster that has it
  */
 public record NamedTask(String name, @Nullable KubeObject resource, KubeObject swarm) {
+    /** Finds the task when it is needed. A SwarmTask that has ended may have outlived its swarm. */
+    public interface Lookup {
+        NamedTask get() throws InterruptedException;
+    }
+
     public String uid() {
         return resource == null ? name : resource.ledgerUid();
     }
@@ -31,23 +33,9 @@ public record NamedTask(String name, @Nullable KubeObject resource, KubeObject s
                 "there is no task with the name or UID " + name + "; see: swarm task list -o wide");
     }
 
-    /** Throws {@link #unknown} unless it is a SwarmTask, or has the form of a UID. */
-    public NamedTask plausible() {
-        if (resource == null && !isUid(name)) {
-            throw unknown();
-        }
-        return this;
-    }
-
     /** The step of the candidate whose patch was chosen; empty: there is none, or it is no SwarmTask. */
     public String winner() {
-        var message = resource == null ? "" : resource.text("status.message");
-        return Pattern.compile(StepKey.CANDIDATE + "[0-9]+(?= was chosen)")
-                .matcher(message)
-                .results()
-                .map(MatchResult::group)
-                .findFirst()
-                .orElse("");
+        return resource == null ? "" : resource.text("status.decision.winner");
     }
 
     /** Whether it has the form of the UID of a task that is not a SwarmTask. */

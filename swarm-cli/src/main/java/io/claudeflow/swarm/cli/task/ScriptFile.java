@@ -23,8 +23,16 @@ public final class ScriptFile {
 
     /** @param file {@code -} for standard input */
     public static String read(CommandContext context, String file) {
-        var script = content(context, file);
-        if (MANIFEST.matcher(script).lookingAt()) {
+        return script(file, content(context, file));
+    }
+
+    public static boolean isManifest(String text) {
+        return MANIFEST.matcher(text).lookingAt();
+    }
+
+    /** Adds a first line for the program that the file's name implies. */
+    public static String script(String file, String script) {
+        if (isManifest(script)) {
             throw new SwarmException(ErrorCode.INVALID,
                     file + " is a manifest and not a script; use: swarm apply -f " + Phrases.quoted(file));
         }

@@ -15,10 +15,10 @@ public record TaskEnd(int exitCode, String sentence) {
 
     /** The result; empty if the task has not ended. */
     public static Optional<TaskEnd> of(KubeObject task) {
-        var name = "swarmtask/" + task.name();
+        var name = label(task);
         var message = task.text("status.message");
         var failed = task.condition("Failed");
-        var reason = failed.map(KubeObject.Condition::reason).orElse("");
+        var reason = failed.map(KubeObject.Condition::reason).orElse(task.text("status.reason"));
         var why = message.isEmpty() ? failed.map(KubeObject.Condition::message).orElse("") : message;
         return switch (task.text("status.phase")) {
             case "Completed" -> Optional.of(new TaskEnd(ExitCode.OK, name + " is complete" + details(task)));
@@ -27,6 +27,16 @@ public record TaskEnd(int exitCode, String sentence) {
                     name + " failed" + (reason.isEmpty() ? "" : " (" + reason + ")") + colon(why) + details(task)));
             default -> Optional.empty();
         };
+    }
+
+    /** Names a task in messages. */
+    static String label(KubeObject task) {
+        return (task.json().path("status").has("uid") ? "task " : "swarmtask/") + task.name();
+    }
+
+    public static boolean hasCandidates(KubeObject task) {
+        var status = task.json().path("status");
+        return status.has("decisionId") || status.has("vote");
     }
 
     private static int failedCode(KubeObject task, String reason) {

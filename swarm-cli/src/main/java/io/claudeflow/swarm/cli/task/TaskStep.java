@@ -8,9 +8,19 @@ final class TaskStep {
 
     static String of(KubeObject task) {
         var phase = task.text("status.phase");
-        var line = new StringBuilder("swarmtask/").append(task.name())
+        var line = new StringBuilder(TaskEnd.label(task))
                 .append(": ")
                 .append(phase.isEmpty() ? "Pending" : phase);
+        var call = task.json().at("/status/approvals/0");
+        if (call.isObject()) {
+            return line + ": a call waits; see it with swarm task chat, and decide with: swarm task approve|reject "
+                    + task.name() + " " + call.path("id").asText();
+        }
+        if (TaskEnd.hasCandidates(task) && phase.equals("Running") && !task.holds("InputRequired")
+                && !task.texts("status.assignedAgents").isEmpty()) {
+            // Each candidate has a line of its own.
+            return line.toString();
+        }
         var agents = task.texts("status.assignedAgents");
         if (!agents.isEmpty()) {
             line.append(" on ").append(String.join(", ", agents));
@@ -20,7 +30,7 @@ final class TaskStep {
             line.append(", attempt ").append(attempt);
         }
         int progress = task.number("status.progress", -1);
-        if (progress >= 0) {
+        if (progress >= 0 && !TaskEnd.hasCandidates(task)) {
             line.append(", ").append(progress).append(" %");
         }
         var message = task.text("status.message");
@@ -38,7 +48,8 @@ final class TaskStep {
 
     /** The status counts the attempts of all steps together. For a task of several steps, people count how often they have started it. */
     static int attempt(KubeObject task) {
-        boolean several = !task.texts("spec.subtasks").isEmpty() || !task.text("status.decisionId").isEmpty();
+        boolean several = !task.texts("spec.subtasks").isEmpty() || !task.texts("status.subtasks").isEmpty()
+                || TaskEnd.hasCandidates(task);
         return several ? task.number("status.rerun", 0) + 1 : task.number("status.attempts", 0);
     }
 }

@@ -1,26 +1,32 @@
 package io.claudeflow.swarm.cli.task;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.kube.KubeWatch;
+import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Waits for a task and prints its progress on standard error. */
 public final class TaskWait {
-    /** Follows the name of the task in the message of a timeout. */
-    public static final String NOT_ENDED = " has not ended within the --wait-timeout of ";
+    /** The time to wait is over, and the task goes on. */
+    public static final ErrorCode NOT_ENDED = new ErrorCode("NotEnded", ErrorCode.Blame.INDETERMINATE);
+    private static final Duration OUTAGE_LIMIT = Duration.ofMinutes(3);
 
     private final KubeApi api;
     private final Terminal terminal;
@@ -45,18 +51,67 @@ public final class TaskWait {
      */
     public KubeObject await(String namespace, String name, @Nullable Duration limit) throws InterruptedException {
         var ended = new CompletableFuture<KubeObject>();
-        var interrupted = new Thread(() -> terminal.say(
-                "\nswarm: swarmtask/" + name + " goes on, and so do its calls of models. To stop it: swarm task cancel "
-                        + name + api.selection(namespace)));
-        Runtime.getRuntime().addShutdownHook(interrupted);
         try (var watch = new KubeWatch(api, TaskPaths.all(namespace), Map.of("fieldSelector", "metadata.name=" + name),
                 "application/json")) {
             Thread.ofVirtual().start(() -> read(watch, name, ended));
+            return await(ended, "swarmtask/", namespace, name, limit);
+        }
+    }
+
+    /** The same for a task that is no SwarmTask. It is returned as an object with its UID as the name, and the status of the HTTP API. */
+    public KubeObject await(NamedTask task, Supplier<HivemindClient> hivemind, @Nullable Duration limit)
+            throws InterruptedException {
+        var ended = new CompletableFuture<KubeObject>();
+        var poller = Thread.ofVirtual().start(() -> {
+            try {
+                poll(task, hivemind, ended);
+            } catch (RuntimeException | InterruptedException e) {
+                ended.completeExceptionally(e);
+            }
+        });
+        try {
+            return await(ended, "task ", task.swarm().namespace(), task.name(), limit);
+        } finally {
+            ended.cancel(false);
+            poller.interrupt();
+        }
+    }
+
+    /** It connects again after a change of the leader, a restart, or the end of its token. */
+    private void poll(NamedTask task, Supplier<HivemindClient> clients, CompletableFuture<KubeObject> ended)
+            throws InterruptedException {
+        var answered = Instant.now();
+        while (!ended.isDone()) {
+            try (var hivemind = clients.get()) {
+                while (!ended.isDone()) {
+                    var object = JsonNodeFactory.instance.objectNode();
+                    object.putObject("metadata").put("name", task.name());
+                    changed(new KubeObject(object.set("status", hivemind.get(task.path() + "?wait=1s"))), ended);
+                    answered = Instant.now();
+                }
+            } catch (SwarmException e) {
+                if (e.code().blame() == ErrorCode.Blame.USER && !e.code().equals(ErrorCode.UNAUTHENTICATED)
+                        || answered.plus(OUTAGE_LIMIT).isBefore(Instant.now())) {
+                    throw e;
+                }
+                Thread.sleep(Duration.ofSeconds(1));
+            }
+        }
+    }
+
+    private KubeObject await(CompletableFuture<KubeObject> ended, String kind, String namespace, String name,
+            @Nullable Duration limit) throws InterruptedException {
+        var interrupted = new Thread(() -> terminal.say(
+                "\nswarm: " + kind + name + " goes on, and so do its calls of models. To stop it: swarm task cancel "
+                        + name + api.selection(namespace)));
+        Runtime.getRuntime().addShutdownHook(interrupted);
+        try {
             return limit == null ? ended.get() : ended.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new SwarmException(ErrorCode.INDETERMINATE,
-                    "swarmtask/" + name + NOT_ENDED + Durations.format(java.util.Objects.requireNonNull(limit))
-                            + (said.isEmpty() ? "" : " (" + said + ")") + "; it goes on, see: swarm get swarmtask/"
+            throw new SwarmException(NOT_ENDED,
+                    kind + name + " has not ended within the --wait-timeout of "
+                            + Durations.format(Objects.requireNonNull(limit))
+                            + (said.isEmpty() ? "" : " (" + said + ")") + "; it goes on, see: swarm task wait "
                             + name,
                     e);
         } catch (ExecutionException e) {
@@ -84,18 +139,21 @@ public final class TaskWait {
                                 "swarmtask/" + name + " was deleted before it ended"));
                         return false;
                     }
-                    var task = new KubeObject(json);
-                    observer.accept(task);
-                    if (TaskEnd.of(task).isPresent()) {
-                        ended.complete(task);
-                        return false;
-                    }
-                    say(TaskStep.of(task));
-                    return true;
+                    changed(new KubeObject(json), ended);
+                    return !ended.isDone();
                 }
             });
         } catch (SwarmException e) {
             ended.completeExceptionally(e);
+        }
+    }
+
+    private void changed(KubeObject task, CompletableFuture<KubeObject> ended) {
+        observer.accept(task);
+        if (TaskEnd.of(task).isPresent()) {
+            ended.complete(task);
+        } else {
+            say(TaskStep.of(task));
         }
     }
 

@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.Applier;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.adapter.kube.KubeRefusal;
+import io.claudeflow.swarm.cli.adapter.kube.PagedList;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import java.time.Duration;
+import io.claudeflow.swarm.taskjson.SpecScripts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,10 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates, changes and deletes SwarmTasks of one namespace. */
 public final class Tasks {
-    private static final Duration LOOK = Duration.ofMillis(100);
-    /** How often the status is read until the mesh operator has answered a rerun. */
-    private static final int LOOKS = 300;
-    private static final String MERGE_PATCH = "application/merge-patch+json";
+
+    static final String MERGE_PATCH = "application/merge-patch+json";
 
     private final KubeApi api;
     private final String namespace;
@@ -96,24 +96,38 @@ public final class Tasks {
 
     /** The spec as the task has last run, without what concerns only that one task. */
     public static ObjectNode reusableSpec(KubeObject task) {
-        ObjectNode spec = task.json().path("spec").deepCopy();
+        var spec = correctedSpec(task);
         task.map("spec.rerun.parameters").forEach(spec.withObjectProperty("parameters")::put);
         return spec.remove(List.of("schedule", "rerun", "suspend", "cancel"));
     }
 
-    private KubeObject create(ObjectNode task) {
+    /** A copy of its spec with the scripts that retries have corrected. */
+    public static ObjectNode correctedSpec(KubeObject task) {
+        return SpecScripts.corrected(task.json().path("spec"), task.map("status.corrections"));
+    }
+
+    KubeObject create(ObjectNode task) {
         labels.forEach((name, value) -> task.withObject("/metadata/labels").put(name, value));
         var query = KubeApi.query(Map.of("fieldManager", Applier.FIELD_MANAGER, "fieldValidation", "Strict"));
-        return new KubeObject(api.send("POST", TaskPaths.all(namespace) + query, null, task));
+        try {
+            return new KubeObject(api.send("POST", TaskPaths.all(namespace) + query, null, task));
+        } catch (SwarmException e) {
+            var name = new KubeObject(task).name();
+            throw e.code().equals(KubeRefusal.CONFLICT) && !name.isEmpty()
+                    ? new SwarmException(e.code(),
+                            "swarmtask/" + name
+                                    + " already exists. Choose another name, run it again with 'swarm task retry "
+                                    + name + "', or remove it with 'swarm task delete " + name + "'.",
+                            e)
+                    : e;
+        }
     }
 
     /** Throws NotFound. */
     public KubeObject get(String name) {
         return find(name).orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND,
                 "there is no SwarmTask " + name
-                        + (NamedTask.isUid(name)
-                                ? "; a task that came over HTTP is not one, and is removed an hour after its end"
-                                : "; see: swarm task list")));
+                        + ". This applies only to SwarmTasks, and not to tasks from Python, HTTP or agents, which are removed an hour after their end; see: swarm task list"));
     }
 
     public void suspend(KubeObject task, boolean suspended) {
@@ -179,8 +193,24 @@ public final class Tasks {
         }
     }
 
-    /** The SwarmTask of that name; empty if there is none. */
+    /** The SwarmTask with that name or UID; empty if there is none. */
     public Optional<KubeObject> find(String name) {
+        return named(name).or(() -> !name.matches("[0-9a-f-]{36}")
+                ? Optional.empty()
+                : new PagedList(api, TaskPaths.all(namespace), Map.of()).outlines()
+                        .path("items")
+                        .valueStream()
+                        .map(KubeObject::new)
+                        .filter(task -> name.equals(task.uid()) || name.equals(task.ledgerUid()))
+                        .findFirst()
+                        .flatMap(task -> named(task.name())));
+    }
+
+    private Optional<KubeObject> named(String name) {
+        // The names of other tasks may have characters that a selector cannot hold.
+        if (!name.matches("[a-z0-9.-]+")) {
+            return Optional.empty();
+        }
         return api.get(TaskPaths.all(namespace) + KubeApi.query(Map.of("fieldSelector", "metadata.name=" + name)))
                 .path("items")
                 .valueStream()
@@ -190,45 +220,14 @@ public final class Tasks {
 
     /** Cancels a task; false if it has already ended. */
     public boolean cancel(String name) {
-        var task = new KubeObject(api.get(TaskPaths.one(namespace, name)));
+        var task = get(name);
         if (TaskEnd.of(task).isPresent()) {
             return false;
         }
         var patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("spec").put("cancel", true);
-        api.send("PATCH", TaskPaths.one(namespace, name), MERGE_PATCH, patch);
+        api.send("PATCH", TaskPaths.one(namespace, task.name()), MERGE_PATCH, patch);
         return true;
     }
 
-    /** Asks for a rerun, and waits until the status says that it has begun. Throws Invalid if it is refused. */
-    public void rerun(KubeObject task, boolean all, Map<String, String> parameters, ObjectNode budget)
-            throws InterruptedException {
-        var name = task.name();
-        if (TaskEnd.of(task).isEmpty()) {
-            throw new SwarmException(ErrorCode.INVALID, "swarmtask/" + name + " has not ended");
-        }
-        int number = task.number("status.rerun", 0) + 1;
-        var patch = JsonNodeFactory.instance.objectNode();
-        var rerun = patch.putObject("spec").putObject("rerun").put("number", number).put("all", all);
-        parameters.forEach(rerun.putObject("parameters")::put);
-        if (!budget.isEmpty()) {
-            patch.withObjectProperty("spec").set("budget", budget);
-        }
-        var now = new KubeObject(api.send("PATCH", TaskPaths.one(namespace, name), MERGE_PATCH, patch));
-        for (int looks = 0; now.number("status.rerun", 0) < number; looks++) {
-            if (looks == LOOKS) {
-                throw new SwarmException(ErrorCode.INDETERMINATE, "the swarm has not answered yet; swarmtask/" + name
-                        + " runs again when it does. See: swarm status");
-            }
-            Thread.sleep(LOOK);
-            now = new KubeObject(api.get(TaskPaths.one(namespace, name)));
-        }
-        var refusal = now.condition("Accepted").filter(accepted -> accepted.reason().equals("ChangeRefused"));
-        if (refusal.isPresent()) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    refusal.get()
-                            .message()
-                            .replaceFirst(".*?spec\\.rerun: ", "swarmtask/" + name + " does not run again: "));
-        }
-    }
 }

@@ -1,0 +1,107 @@
+package io.claudeflow.swarm.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.chat.Candidate;
+import io.claudeflow.swarm.cli.chat.LedgerTask;
+import io.claudeflow.swarm.cli.task.NamedTask;
+import io.claudeflow.swarm.cli.task.TaskEnd;
+import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/** Shows the baseline and the candidates of a task while a command waits for it. A terminal gets lines that change, and a log each change. */
+final class CandidateProgress implements AutoCloseable {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final int BASELINE_LINES = 10;
+
+    private final KubeApi api;
+    private final NamedTask.Lookup task;
+    private final Terminal terminal;
+    private final Consumer<JsonNode> warnings;
+    private final Map<String, String> printed = new HashMap<>();
+    private final Thread poller = Thread.ofVirtual().unstarted(this::poll);
+    private final AtomicBoolean started = new AtomicBoolean();
+    private volatile boolean closed;
+    private boolean baselinePrinted;
+
+    /** @param warnings prints those of a status */
+    CandidateProgress(KubeApi api, NamedTask.Lookup task, Terminal terminal, Consumer<JsonNode> warnings) {
+        this.api = api;
+        this.task = task;
+        this.terminal = terminal;
+        this.warnings = warnings;
+    }
+
+    /** Begins as soon as a state of the task shows that it has candidates. */
+    void observe(KubeObject state) {
+        if (TaskEnd.hasCandidates(state) && TaskEnd.of(state).isEmpty() && !started.getAndSet(true)) {
+            poller.start();
+        }
+    }
+
+    private void poll() {
+        try {
+            while (!closed) {
+                try (var ledger = ServiceOptions.ledger(api, task.get())) {
+                    while (!closed) {
+                        show(ledger.read(), false);
+                        Thread.sleep(POLL_INTERVAL);
+                    }
+                } catch (SwarmException e) {
+                    // The hive-mind may be changing its leader, and the wait does not depend on these lines.
+                    Thread.sleep(POLL_INTERVAL);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** @param last whether the task has ended, so that the lines stay */
+    synchronized void show(LedgerTask.State state, boolean last) {
+        if (closed && !last) {
+            return;
+        }
+        var baseline = state.task()
+                .at("/vote/baseline")
+                .asText()
+                .lines()
+                .filter(line -> !line.isBlank())
+                .map(line -> line.replaceAll("\\p{Cc}", " "))
+                .toList();
+        if (!baselinePrinted && !baseline.isEmpty()) {
+            baselinePrinted = true;
+            terminal.say(baseline.getFirst());
+            baseline.stream()
+                    .skip(Math.max(1, baseline.size() - BASELINE_LINES))
+                    .forEach(line -> terminal.say("  " + line));
+            if (!state.ended()) {
+                warnings.accept(state.task());
+            }
+        }
+        var candidates = Candidate.all(state);
+        if (terminal.interactive() && !last) {
+            terminal.show(candidates.stream().limit(Math.max(1, terminal.rows() - 1)).map(Candidate::line).toList());
+            return;
+        }
+        for (var candidate : candidates) {
+            var line = candidate.line();
+            if (!line.equals(printed.put(candidate.name(), line))) {
+                terminal.say(line);
+            }
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        poller.interrupt();
+        terminal.clear();
+    }
+}

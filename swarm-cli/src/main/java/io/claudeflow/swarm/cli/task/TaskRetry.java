@@ -1,0 +1,128 @@
+package io.claudeflow.swarm.cli.task;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.service.HivemindClient;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
+import io.claudeflow.swarm.taskjson.SpecScripts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A retry of a task that has ended.
+ *
+ * @param budget the limits that change
+ * @param corrections see {@link TaskScripts}
+ * @param manifest the corrected spec; null: the task's own
+ */
+public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode budget, Map<String, String> corrections,
+        @Nullable ObjectNode manifest) {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final int MAX_POLLS = 300;
+    /** The command may have added these fields to a manifest. */
+    private static final List<String> ADDED = List.of("inputs", "borrow", "clusterRef");
+
+    /** Retries a task that is no SwarmTask. */
+    public void send(HivemindClient hivemind, NamedTask task) throws InterruptedException {
+        var status = hivemind.get(task.path());
+        if (!status.has("finishedAt")) {
+            throw new SwarmException(ErrorCode.INVALID, task.name() + " has not ended");
+        }
+        var body = JsonNodeFactory.instance.objectNode().put("all", all);
+        parameters.forEach(body.putObject("parameters")::put);
+        if (manifest != null) {
+            // The task loses those that the manifest no longer has.
+            body.putObject("corrections")
+                    .put(TaskScripts.SETUP, "")
+                    .put(TaskScripts.ON_EXIT, "")
+                    .put(TaskScripts.CHECK, status.has("vote") ? "" : null)
+                    .removeNulls();
+        }
+        (manifest == null ? corrections : SpecScripts.of(SpecScripts.corrected(manifest, corrections)))
+                .forEach((key, script) -> body.withObjectProperty("corrections").put(key, script));
+        if (!budget.isEmpty()) {
+            body.set("budget", budget);
+        }
+        var _ = hivemind.post(task.path() + "/retry", body);
+    }
+
+    /** Retries a SwarmTask, and waits until its status says that it has begun. Throws Invalid if it is refused. */
+    public void send(KubeApi api, KubeObject task) throws InterruptedException {
+        if (TaskEnd.of(task).isEmpty()) {
+            throw new SwarmException(ErrorCode.INVALID, "swarmtask/" + task.name() + " has not ended");
+        }
+        var tasks = new Tasks(api, task.namespace());
+        var copy = manifest == null && corrections.isEmpty() ? null : tasks.create(correctedCopy(task));
+        boolean pending = false;
+        try {
+            rerun(api, task, copy == null ? null : copy.name());
+        } catch (SwarmException e) {
+            pending = e.code().equals(ErrorCode.INDETERMINATE);
+            throw e;
+        } finally {
+            if (copy != null && !pending) {
+                tasks.delete(copy);
+                forgetCopy(api, task);
+            }
+        }
+    }
+
+    /** The swarm takes corrections only from such a copy, which proves the right to create the task. */
+    private ObjectNode correctedCopy(KubeObject task) {
+        var stored = Tasks.correctedSpec(task);
+        var spec = SpecScripts.corrected(manifest == null ? stored : manifest, corrections)
+                .remove(List.of("rerun", "cancel"))
+                .put("suspend", true);
+        ADDED.stream().filter(stored::has).forEach(field -> spec.putIfAbsent(field, stored.get(field)));
+        var copy = JsonNodeFactory.instance.objectNode()
+                .put("apiVersion", "swarm.claudeflow.io/v1alpha1")
+                .put("kind", "SwarmTask");
+        copy.putObject("metadata").put("generateName", TaskDraft.prefixOf(task.name()) + "corrected-");
+        return copy.set("spec", spec);
+    }
+
+    /** A later retry with kubectl would look for it. */
+    private static void forgetCopy(KubeApi api, KubeObject task) {
+        var path = TaskPaths.one(task.namespace(), task.name());
+        if (api.get(path).at("/spec/rerun").has("from")) {
+            var patch = JsonNodeFactory.instance.objectNode();
+            patch.withObject("/spec/rerun").putNull("from");
+            api.send("PATCH", path, Tasks.MERGE_PATCH, patch);
+        }
+    }
+
+    private void rerun(KubeApi api, KubeObject task, @Nullable String copy) throws InterruptedException {
+        var path = TaskPaths.one(task.namespace(), task.name());
+        int number = task.number("status.rerun", 0) + 1;
+        var patch = JsonNodeFactory.instance.objectNode();
+        var rerun = patch.putObject("spec").putObject("rerun").put("number", number).put("all", all).put("from", copy);
+        parameters.forEach(rerun.putObject("parameters")::put);
+        if (!budget.isEmpty()) {
+            patch.withObjectProperty("spec").set("budget", budget);
+        }
+        var now = new KubeObject(api.send("PATCH", path, Tasks.MERGE_PATCH, patch));
+        for (int polls = 0; now.number("status.rerun", 0) < number; polls++) {
+            if (polls == MAX_POLLS) {
+                throw new SwarmException(ErrorCode.INDETERMINATE,
+                        "the swarm has not answered yet; swarmtask/" + task.name() + " runs again when it does"
+                                + (copy == null ? "" : ", and then you can delete swarmtask/" + copy)
+                                + ". See: swarm status");
+            }
+            Thread.sleep(POLL_INTERVAL);
+            now = new KubeObject(api.get(path));
+        }
+        var refusal = now.condition("Accepted").filter(accepted -> accepted.reason().equals("ChangeRefused"));
+        if (refusal.isPresent()) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    refusal.get()
+                            .message()
+                            .replaceFirst(".*?spec\\.rerun: ", "swarmtask/" + task.name() + " does not run again: "));
+        }
+    }
+}
