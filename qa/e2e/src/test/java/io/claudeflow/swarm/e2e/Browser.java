@@ -29,6 +29,7 @@ final class Browser implements AutoCloseable {
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Process driver;
     private final String session;
+    private int width = 1280;
 
     Browser() throws IOException {
         driver = new ProcessBuilder("chromedriver", "--port=0").redirectError(ProcessBuilder.Redirect.DISCARD).start();
@@ -120,9 +121,14 @@ final class Browser implements AutoCloseable {
         return Base64.getDecoder().decode(picture);
     }
 
+    void width(int pixels) {
+        width = pixels;
+        height(800);
+    }
+
     private void height(int pixels) {
         devTools("Emulation.setDeviceMetricsOverride",
-                Map.of("width", 1280, "height", pixels, "deviceScaleFactor", 1, "mobile", false));
+                Map.of("width", width, "height", pixels, "deviceScaleFactor", 1, "mobile", false));
     }
 
     private JsonNode devTools(String command, Map<String, ?> parameters) {

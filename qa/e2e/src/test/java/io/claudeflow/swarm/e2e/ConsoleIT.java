@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -194,11 +195,13 @@ class ConsoleIT {
         };
         swarm.create(LlmSwarm.task("tidy-up", "executor: llm, tools: [shell], approve: [shell]",
                 "Tidy up the folder of drafts."));
-        go("tasks/tidy-up");
-        browser.shows("wants to call shell. \\S+rm -r drafts");
+        go("");
+        browser.shows("1 task waits for your approval");
+        browser.click("tidy-up");
+        browser.shows("wants to call shell. rm -r drafts");
         browser.type("[name=reason]", "Keep the drafts.");
         browser.click("Reject");
-        browser.shows("wants to call shell. \\S+mkdir archive", "Keep the drafts");
+        browser.shows("wants to call shell. mkdir archive", "Keep the drafts");
         picture("approval");
         browser.click("Approve");
         browser.shows("tidy-up Completed", "3 calls, 300 input and 30 output tokens",
@@ -320,6 +323,50 @@ class ConsoleIT {
         go("usage");
         browser.shows("scripted", "spelling");
         picture("usage");
+    }
+
+    @Test
+    @Order(10)
+    void whoHasWon(@TempDir Path folder) throws IOException {
+        var next = new AtomicInteger();
+        provider.model = turn -> turn.outputs().isEmpty()
+                ? UserFilesScenarios.shell(List.of("echo 0 > price", "cat price\necho 42 > price", "touch price.bak")
+                        .get(next.getAndIncrement()))
+                : "SAY The price is corrected.";
+        swarm.command(
+                "task submit --name fix-price --prompt 'Correct the price.' --tool shell --candidates 3 --check 'grep 42 prize' --input "
+                        + Files.writeString(folder.resolve("price"), "41\n"));
+        go("tasks/fix-price");
+        browser.shows("fix-price Failed", "Retry with another check");
+        browser.value(
+                "(check => [check.closest('details').open, check.value] = [true, 'grep 42 price'])(document.querySelector('[name=check]'))");
+        browser.click("Check again");
+        browser.shows("has won, because it is the only candidate that passed the check", "Winner passed price 220",
+                "failed price.bak");
+        browser.click(browser.value("document.querySelector('.candidates a').text").asText());
+        browser.shows("-41 \\+42", "cat price echo 42 > price");
+        for (int width : List.of(390, 1400)) {
+            browser.width(width);
+            assertTrue(browser.value(
+                    "scrollTo(0, 0) ?? (document.querySelector('.candidates .good').getBoundingClientRect().bottom < 600 && document.documentElement.scrollWidth <= innerWidth)")
+                    .asBoolean());
+            picture("candidates-" + width);
+        }
+        browser.width(1280);
+    }
+
+    @Test
+    @Order(10)
+    void aPromptIsSubmittedAndContinuedAndItsAnswerStaysText() {
+        provider.model = turn -> "SAY " + MARKUP + turn.request().path("messages").size();
+        go("tasks");
+        browser.click("New prompt");
+        browser.type("[name=script]", "Hello.");
+        browser.click("Submit");
+        browser.type("[name=message]", "Once more.");
+        browser.click("Continue");
+        browser.shows("-2 Completed", "Hello.* Once more. model " + Pattern.quote(MARKUP));
+        assertEquals(0, browser.value("document.querySelectorAll('main img').length").asInt());
     }
 
     @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The scenarios on a local swarm, and its sandbox. */
 @OnSharedSwarm
 @Tag("fault")
-class UserFilesIT extends UserFilesScenarios {
+class UserFilesIT extends RetryScenarios {
     private final LocalSwarm swarm;
 
     UserFilesIT(LocalSwarm swarm) throws IOException {
@@ -127,7 +127,7 @@ class UserFilesIT extends UserFilesScenarios {
                         echo marker-dependency > "$site/readable"; PATH=$PATH:$PWD:$HOME:$HOME/.cargo/bin
                         fix secrets --tool tasks; rm -r .venv; swarm task submit --wait --from secrets --retries 0
                         """,
-                "found: marker-dependency. found: .", ".venv, which is gone");
+                "found: marker-dependency. found: marker-dependency.", ".venv, which is gone");
     }
 
     @Test
