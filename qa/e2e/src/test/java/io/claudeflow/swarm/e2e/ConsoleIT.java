@@ -347,10 +347,11 @@ class ConsoleIT {
         browser.shows("-41 \\+42", "cat price echo 42 > price");
         for (int width : List.of(390, 1400)) {
             browser.width(width);
-            assertTrue(browser.value(
-                    "scrollTo(0, 0) ?? (document.querySelector('.candidates .good').getBoundingClientRect().bottom < 600 && document.documentElement.scrollWidth <= innerWidth)")
-                    .asBoolean());
             picture("candidates-" + width);
+            assertTrue(browser.value(
+                    "(scrollTo(0, 0), document.querySelector('.candidates .good').getBoundingClientRect().bottom < 600 && document.documentElement.scrollWidth <= innerWidth)")
+                    .asBoolean());
+
         }
         browser.width(1280);
     }

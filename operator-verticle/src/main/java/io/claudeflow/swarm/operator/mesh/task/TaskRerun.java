@@ -9,10 +9,10 @@ import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.taskjson.SpecScripts;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Passes {@code spec.rerun} of a SwarmTask that has ended to the ledger. */
@@ -39,16 +39,13 @@ final class TaskRerun {
      * The corrections with which the task is to run again. They come from another SwarmTask, so that Kubernetes has checked the right to create
      * such a task, and its admission policies have seen the scripts. Blocks; throws Invalid.
      */
-    static Map<String, String> corrections(SwarmTask task, KubernetesClient client) {
+    static Map<String, String> corrections(SwarmTask task, Function<String, @Nullable SwarmTask> byName) {
         var from = Objects.requireNonNull(task.getSpec().rerun()).from();
         var earlier = task.getStatus().corrections();
         if (from == null) {
             return earlier;
         }
-        var copy = client.resources(SwarmTask.class)
-                .inNamespace(task.getMetadata().getNamespace())
-                .withName(from)
-                .get();
+        var copy = byName.apply(from);
         if (copy == null) {
             throw new SwarmException(ErrorCode.INVALID,
                     "there is no SwarmTask " + from + "; create it, or remove spec.rerun.from");
