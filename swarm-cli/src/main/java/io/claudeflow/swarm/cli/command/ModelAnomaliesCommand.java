@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.command;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.claudeflow.swarm.cli.model.SeriesChart;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -34,6 +35,9 @@ public final class ModelAnomaliesCommand implements Callable<Integer> {
             var patterns = neural.patterns(sensitivity == null
                     ? input.request(series)
                     : input.request(series).put("sensitivity", sensitivity));
+            if (patterns.path("anomalies") instanceof ArrayNode anomalies) {
+                anomalies.removeIf(one -> series.filledIn().test(one.path("index").asInt()));
+            }
             input.printer(context, series).patterns(patterns);
             input.draw(context, () -> SeriesChart.patterns(series, patterns));
             return ExitCode.OK;

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +23,15 @@ public final class SeriesFile {
     /** The step of each row. */
     private final int[] steps;
 
-    /** @param values one for each step of the axis */
-    public record Series(String name, TimeAxis axis, double[] values) {}
+    /**
+    * @param values one for each step of the axis
+    * @param filledIn whether the file has no value for that step
+    */
+    public record Series(String name, TimeAxis axis, double[] values, IntPredicate filledIn) {
+        public Series(String name, TimeAxis axis, double[] values) {
+            this(name, axis, values, _ -> false);
+        }
+    }
 
     /** Throws Invalid. */
     public SeriesFile(CsvTable table) {
@@ -167,6 +175,7 @@ public final class SeriesFile {
                     + (filled.length - known.length));
         }
         return new Series(table.name(column),
-                new TimeAxis(axis.unit(), axis.first() + known[0] * axis.stride(), axis.stride()), filled);
+                new TimeAxis(axis.unit(), axis.first() + known[0] * axis.stride(), axis.stride()), filled,
+                step -> counts[known[0] + step] == 0);
     }
 }
