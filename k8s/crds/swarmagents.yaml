@@ -297,6 +297,11 @@ spec:
                     required:
                     - name
                     type: object
+                  takesPdf:
+                    description: 'Whether the model gets a PDF as a file, or only
+                      its text. Default: true for OpenAI, Azure''s Responses, Anthropic''s
+                      Messages and OpenRouter.'
+                    type: boolean
                 type: object
               maxConcurrentTasks:
                 description: Tasks that it does at the same time, 1 to 1000. Default

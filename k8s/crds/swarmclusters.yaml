@@ -298,6 +298,11 @@ spec:
                         required:
                         - name
                         type: object
+                      takesPdf:
+                        description: 'Whether the model gets a PDF as a file, or only
+                          its text. Default: true for OpenAI, Azure''s Responses,
+                          Anthropic''s Messages and OpenRouter.'
+                        type: boolean
                     type: object
                   maxConcurrentTasks:
                     description: 'Steps that each agent runs at once, 1 to 1000. Default:
@@ -676,6 +681,11 @@ spec:
                               required:
                               - name
                               type: object
+                            takesPdf:
+                              description: 'Whether the model gets a PDF as a file,
+                                or only its text. Default: true for OpenAI, Azure''s
+                                Responses, Anthropic''s Messages and OpenRouter.'
+                              type: boolean
                           type: object
                         maxConcurrentTasks:
                           description: 'Steps that each agent runs at once, 1 to 1000.

@@ -448,6 +448,31 @@ spec:
                 maxLength: 32
                 pattern: ^([0-9]+(ms|s|m|h|d))+$
                 type: string
+              each:
+                description: What the items of its subtasks stand for.
+                properties:
+                  data:
+                    description: An upload with the data of items. An item gets the
+                      entry items/ITEM as its text, or the entry files/ITEM/PATH as
+                      its file.
+                    pattern: ^sha256:[0-9a-f]{64}$
+                    type: string
+                  isolate:
+                    description: Whether an item gets only its own file and the shared
+                      inputs, which is much faster. Default false, and with reuse
+                      true.
+                    type: boolean
+                  pattern:
+                    description: The inputs that are items, as in the option --each.
+                      All other inputs are shared between the items.
+                    maxLength: 512
+                    minLength: 1
+                    type: string
+                  stdin:
+                    description: Whether a script also gets its item on standard input.
+                      Default false, and with data true.
+                    type: boolean
+                type: object
               environment:
                 description: Environment variables. valueFrom may name a key of a
                   Secret, whose value is masked, or of a ConfigMap.
@@ -825,6 +850,14 @@ spec:
                     - retry
                     type: string
                 type: object
+              reuse:
+                description: A name under which the results of completed items are
+                  kept for 30 days. A later task with this name runs only the items
+                  that are new, have failed or differ.
+                maxLength: 63
+                minLength: 1
+                pattern: ^[A-Za-z0-9][A-Za-z0-9._-]*$
+                type: string
               sandbox:
                 description: 'Whether scripts and a model''s shell are kept from your
                   files on a local swarm. Default: only a model''s shell and its checks,
@@ -1094,6 +1127,10 @@ spec:
                 && self.execution == ''job'') || has(self.executorImage) || (has(self.secrets)
                 && self.secrets.size() > 0) || (has(self.persistentVolumes) && self.persistentVolumes.size()
                 > 0))'
+            - message: reuse keeps only the results of items, so it goes with neither
+                artifacts nor candidates
+              rule: '!has(self.reuse) || !((has(self.artifacts) && self.artifacts.size()
+                > 0) || (has(self.strategy) && self.strategy == ''consensus''))'
             - message: schedule cannot be added or removed; apply the task under another
                 name
               rule: has(self.schedule) == has(oldSelf.schedule)
@@ -1245,6 +1282,17 @@ spec:
               resumeCount:
                 description: Attempts that started from a checkpoint.
                 type: integer
+              reuse:
+                description: 'Of a task with spec.reuse that has ended: how many items
+                  were reused, and how many ran.'
+                properties:
+                  ran:
+                    description: Items that have run.
+                    type: integer
+                  reused:
+                    description: Items that have taken a stored result.
+                    type: integer
+                type: object
               schedule:
                 description: 'Of a template: its last and its next run.'
                 properties:
@@ -1388,20 +1436,22 @@ spec:
             : !has(oldSelf.spec.consensus)) && (has(self.spec.continues) ? has(oldSelf.spec.continues)
             && self.spec.continues == oldSelf.spec.continues : !has(oldSelf.spec.continues))
             && (has(self.spec.deadline) ? has(oldSelf.spec.deadline) && self.spec.deadline
-            == oldSelf.spec.deadline : !has(oldSelf.spec.deadline)) && (has(self.spec.environment)
-            ? has(oldSelf.spec.environment) && self.spec.environment == oldSelf.spec.environment
-            : !has(oldSelf.spec.environment)) && (has(self.spec.execution) ? has(oldSelf.spec.execution)
-            && self.spec.execution == oldSelf.spec.execution : !has(oldSelf.spec.execution))
-            && (has(self.spec.executor) ? has(oldSelf.spec.executor) && self.spec.executor
-            == oldSelf.spec.executor : !has(oldSelf.spec.executor)) && (has(self.spec.executorImage)
-            ? has(oldSelf.spec.executorImage) && self.spec.executorImage == oldSelf.spec.executorImage
-            : !has(oldSelf.spec.executorImage)) && (has(self.spec.executorRuntime)
-            ? has(oldSelf.spec.executorRuntime) && self.spec.executorRuntime == oldSelf.spec.executorRuntime
-            : !has(oldSelf.spec.executorRuntime)) && (has(self.spec.failFast) ? has(oldSelf.spec.failFast)
-            && self.spec.failFast == oldSelf.spec.failFast : !has(oldSelf.spec.failFast))
-            && (has(self.spec.heartbeatTimeout) ? has(oldSelf.spec.heartbeatTimeout)
-            && self.spec.heartbeatTimeout == oldSelf.spec.heartbeatTimeout : !has(oldSelf.spec.heartbeatTimeout))
-            && (has(self.spec.inputs) ? has(oldSelf.spec.inputs) && self.spec.inputs
+            == oldSelf.spec.deadline : !has(oldSelf.spec.deadline)) && (has(self.spec.each)
+            ? has(oldSelf.spec.each) && self.spec.each == oldSelf.spec.each : !has(oldSelf.spec.each))
+            && (has(self.spec.environment) ? has(oldSelf.spec.environment) && self.spec.environment
+            == oldSelf.spec.environment : !has(oldSelf.spec.environment)) && (has(self.spec.execution)
+            ? has(oldSelf.spec.execution) && self.spec.execution == oldSelf.spec.execution
+            : !has(oldSelf.spec.execution)) && (has(self.spec.executor) ? has(oldSelf.spec.executor)
+            && self.spec.executor == oldSelf.spec.executor : !has(oldSelf.spec.executor))
+            && (has(self.spec.executorImage) ? has(oldSelf.spec.executorImage) &&
+            self.spec.executorImage == oldSelf.spec.executorImage : !has(oldSelf.spec.executorImage))
+            && (has(self.spec.executorRuntime) ? has(oldSelf.spec.executorRuntime)
+            && self.spec.executorRuntime == oldSelf.spec.executorRuntime : !has(oldSelf.spec.executorRuntime))
+            && (has(self.spec.failFast) ? has(oldSelf.spec.failFast) && self.spec.failFast
+            == oldSelf.spec.failFast : !has(oldSelf.spec.failFast)) && (has(self.spec.heartbeatTimeout)
+            ? has(oldSelf.spec.heartbeatTimeout) && self.spec.heartbeatTimeout ==
+            oldSelf.spec.heartbeatTimeout : !has(oldSelf.spec.heartbeatTimeout)) &&
+            (has(self.spec.inputs) ? has(oldSelf.spec.inputs) && self.spec.inputs
             == oldSelf.spec.inputs : !has(oldSelf.spec.inputs)) && (has(self.spec.nodeSelector)
             ? has(oldSelf.spec.nodeSelector) && self.spec.nodeSelector == oldSelf.spec.nodeSelector
             : !has(oldSelf.spec.nodeSelector)) && (has(self.spec.onExit) ? has(oldSelf.spec.onExit)
@@ -1425,25 +1475,26 @@ spec:
             && (has(self.spec.resume) ? has(oldSelf.spec.resume) && self.spec.resume
             == oldSelf.spec.resume : !has(oldSelf.spec.resume)) && (has(self.spec.retries)
             ? has(oldSelf.spec.retries) && self.spec.retries == oldSelf.spec.retries
-            : !has(oldSelf.spec.retries)) && (has(self.spec.sandbox) ? has(oldSelf.spec.sandbox)
-            && self.spec.sandbox == oldSelf.spec.sandbox : !has(oldSelf.spec.sandbox))
-            && (has(self.spec.schedule) ? has(oldSelf.spec.schedule) && self.spec.schedule
-            == oldSelf.spec.schedule : !has(oldSelf.spec.schedule)) && (has(self.spec.secrets)
-            ? has(oldSelf.spec.secrets) && self.spec.secrets == oldSelf.spec.secrets
-            : !has(oldSelf.spec.secrets)) && (has(self.spec.setup) ? has(oldSelf.spec.setup)
-            && self.spec.setup == oldSelf.spec.setup : !has(oldSelf.spec.setup)) &&
-            (has(self.spec.startTimeout) ? has(oldSelf.spec.startTimeout) && self.spec.startTimeout
-            == oldSelf.spec.startTimeout : !has(oldSelf.spec.startTimeout)) && (has(self.spec.strategy)
-            ? has(oldSelf.spec.strategy) && self.spec.strategy == oldSelf.spec.strategy
-            : !has(oldSelf.spec.strategy)) && (has(self.spec.subtasks) ? has(oldSelf.spec.subtasks)
-            && self.spec.subtasks == oldSelf.spec.subtasks : !has(oldSelf.spec.subtasks))
-            && (has(self.spec.task) ? has(oldSelf.spec.task) && self.spec.task ==
-            oldSelf.spec.task : !has(oldSelf.spec.task)) && (has(self.spec.timeout)
-            ? has(oldSelf.spec.timeout) && self.spec.timeout == oldSelf.spec.timeout
-            : !has(oldSelf.spec.timeout)) && (has(self.spec.tolerations) ? has(oldSelf.spec.tolerations)
-            && self.spec.tolerations == oldSelf.spec.tolerations : !has(oldSelf.spec.tolerations))
-            && (has(self.spec.tools) ? has(oldSelf.spec.tools) && self.spec.tools
-            == oldSelf.spec.tools : !has(oldSelf.spec.tools))'
+            : !has(oldSelf.spec.retries)) && (has(self.spec.reuse) ? has(oldSelf.spec.reuse)
+            && self.spec.reuse == oldSelf.spec.reuse : !has(oldSelf.spec.reuse)) &&
+            (has(self.spec.sandbox) ? has(oldSelf.spec.sandbox) && self.spec.sandbox
+            == oldSelf.spec.sandbox : !has(oldSelf.spec.sandbox)) && (has(self.spec.schedule)
+            ? has(oldSelf.spec.schedule) && self.spec.schedule == oldSelf.spec.schedule
+            : !has(oldSelf.spec.schedule)) && (has(self.spec.secrets) ? has(oldSelf.spec.secrets)
+            && self.spec.secrets == oldSelf.spec.secrets : !has(oldSelf.spec.secrets))
+            && (has(self.spec.setup) ? has(oldSelf.spec.setup) && self.spec.setup
+            == oldSelf.spec.setup : !has(oldSelf.spec.setup)) && (has(self.spec.startTimeout)
+            ? has(oldSelf.spec.startTimeout) && self.spec.startTimeout == oldSelf.spec.startTimeout
+            : !has(oldSelf.spec.startTimeout)) && (has(self.spec.strategy) ? has(oldSelf.spec.strategy)
+            && self.spec.strategy == oldSelf.spec.strategy : !has(oldSelf.spec.strategy))
+            && (has(self.spec.subtasks) ? has(oldSelf.spec.subtasks) && self.spec.subtasks
+            == oldSelf.spec.subtasks : !has(oldSelf.spec.subtasks)) && (has(self.spec.task)
+            ? has(oldSelf.spec.task) && self.spec.task == oldSelf.spec.task : !has(oldSelf.spec.task))
+            && (has(self.spec.timeout) ? has(oldSelf.spec.timeout) && self.spec.timeout
+            == oldSelf.spec.timeout : !has(oldSelf.spec.timeout)) && (has(self.spec.tolerations)
+            ? has(oldSelf.spec.tolerations) && self.spec.tolerations == oldSelf.spec.tolerations
+            : !has(oldSelf.spec.tolerations)) && (has(self.spec.tools) ? has(oldSelf.spec.tools)
+            && self.spec.tools == oldSelf.spec.tools : !has(oldSelf.spec.tools))'
     served: true
     storage: true
     subresources:

@@ -3,9 +3,11 @@ package io.claudeflow.swarm.taskjson;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
 import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
+import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
 import io.claudeflow.swarm.taskjson.TaskPlan.Reason;
@@ -13,7 +15,9 @@ import io.claudeflow.swarm.taskjson.TaskPlan.Refused;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +36,7 @@ final class TaskRefusals {
             new Rule(spec -> foreign(spec) && (spec.workspace().hasFiles() || spec.sandboxed("")),
                     "inputs, sandbox: need an image with the agent in it; " + INJECT),
             new Rule(spec -> foreign(spec) && !spec.agentFields().isEmpty(),
-                    "setup, borrow, protect: need an image with the agent in it; " + INJECT),
+                    "setup, borrow, protect, each, reuse: need an image with the agent in it; " + INJECT),
             new Rule(spec -> spec.strategy() == Strategy.CONSENSUS && !spec.workflow().none(),
                     "strategy: consensus does not go with subtasks"),
             new Rule(spec -> spec.strategy() == Strategy.CONSENSUS && !spec.artifacts().isEmpty(),
@@ -68,9 +72,10 @@ final class TaskRefusals {
                     "spec.execution is agent, but spec.executorImage, spec.secrets and spec.persistentVolumes need a Job; leave spec.execution out, or say job.");
         }
         boolean storesResult = task.path("result").has("memoryKey");
-        if (!context.hasMemory() && (storesResult || !spec.artifacts().isEmpty())) {
-            return invalid((storesResult ? "spec.result.memoryKey" : "spec.artifacts")
-                    + ": the SwarmCluster has no memory; give it spec.memory.");
+        if (!context.hasMemory() && (storesResult || task.has("reuse") || !spec.artifacts().isEmpty())) {
+            return invalid(
+                    (storesResult ? "spec.result.memoryKey" : task.has("reuse") ? "spec.reuse" : "spec.artifacts")
+                            + ": the SwarmCluster has no memory; give it spec.memory.");
         }
         return spec.usesLlm() && !context.hasModel()
                 ? invalid(
@@ -97,7 +102,12 @@ final class TaskRefusals {
 
     /** Null: no rule is broken. */
     static @Nullable Refused of(TaskSpec spec, TaskSource source) {
-        if (!source.choosesTools && !spec.llm().tools().isEmpty()) {
+        var items = ItemSettings.of(spec.agentFields());
+        if (!source.trusted && items.reuse() != null) {
+            return new Refused(Reason.FORBIDDEN,
+                    "reuse: an agent may not choose it, because other tasks rely on these results");
+        }
+        if (!source.trusted && !spec.llm().tools().isEmpty()) {
             return new Refused(Reason.FORBIDDEN,
                     "tools: an agent may not choose them; a task from swarm-agent submit inherits those of its parent");
         }
@@ -116,7 +126,7 @@ final class TaskRefusals {
         return Stream
                 .concat(spec.artifacts().stream().map(ArtifactFiles::problem),
                         Stream.of(spec.llm().problem(), ScriptInputValidator.problem(spec), spec.workspace().problem(),
-                                problem(spec.workflow())))
+                                problem(spec.workflow()), problem(spec, items)))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .map(TaskRefusals::invalid)
@@ -138,6 +148,21 @@ final class TaskRefusals {
             }
         }
         return null;
+    }
+
+    private static @Nullable String problem(TaskSpec spec, ItemSettings items) {
+        if (items.reuse() != null && (!spec.artifacts().isEmpty() || spec.strategy() == Strategy.CONSENSUS)) {
+            return "reuse: keeps only the results of items, so it goes with neither artifacts nor candidates";
+        }
+        if (items.each().data() != null && spec.workflow().subtasks().stream().filter(Subtask::listed).count() > 1) {
+            return "each.data: needs a task in which only one subtask has items";
+        }
+        try {
+            var _ = Optional.ofNullable(items.each().pattern()).map(ItemSettings::matcher);
+            return null;
+        } catch (PatternSyntaxException e) {
+            return "each.pattern: " + e.getDescription();
+        }
     }
 
     private static boolean foreign(TaskSpec spec) {

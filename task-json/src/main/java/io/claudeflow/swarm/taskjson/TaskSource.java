@@ -13,7 +13,7 @@ public enum TaskSource {
     /** A person's program, over HTTP, gRPC or the bus. */
     PERSON(Defaults.NONE, Limit.NO_KUBERNETES),
     /** A program with an agent's token. */
-    AGENT(Defaults.NONE, Limit.NO_KUBERNETES, Limit.NO_TOOLS),
+    AGENT(Defaults.NONE, Limit.NO_KUBERNETES, Limit.NO_TOOLS_OR_REUSE),
     /** {@code swarm-agent submit}. Like a model, it has a frame with only a few fields. */
     SCRIPT(Defaults.PARENT),
     /** A model that delegates. */
@@ -38,7 +38,7 @@ public enum TaskSource {
 
     final Defaults defaults;
     final boolean usesKubernetes;
-    final boolean choosesTools;
+    final boolean trusted;
 
     /** Where the fields come from that a task leaves out. */
     enum Defaults {
@@ -53,14 +53,14 @@ public enum TaskSource {
 
     private enum Limit {
         NO_KUBERNETES,
-        /** A shell has its agent's token, and could leave the approvals of its task behind. */
-        NO_TOOLS
+        /** A shell has its agent's token, and could leave the approvals of its task behind, or plant results for reuse. */
+        NO_TOOLS_OR_REUSE
     }
 
     TaskSource(Defaults defaults, Limit... limits) {
         this.defaults = defaults;
         usesKubernetes = !List.of(limits).contains(Limit.NO_KUBERNETES);
-        choosesTools = !List.of(limits).contains(Limit.NO_TOOLS);
+        trusted = !List.of(limits).contains(Limit.NO_TOOLS_OR_REUSE);
     }
 
     public static TaskSource client(boolean person) {

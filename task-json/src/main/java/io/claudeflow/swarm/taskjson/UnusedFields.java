@@ -1,9 +1,11 @@
 package io.claudeflow.swarm.taskjson;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
+import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,6 +84,12 @@ final class UnusedFields {
         }
         if (spec.place() == StepPlace.FOREIGN_JOB && spec.timeouts().heartbeat() != null) {
             warnings.add("heartbeatTimeout has no effect in an image without the agent; set executorRuntime: inject");
+        }
+        var items = ItemSettings.of(spec.agentFields());
+        if (!items.none() && spec.workflow().subtasks().stream().noneMatch(Subtask::listed)) {
+            warnings.add("each and reuse have no effect, because the task has no items");
+        } else if (Boolean.TRUE.equals(items.each().isolate()) && items.each().pattern() == null) {
+            warnings.add("each.isolate has no effect without each.pattern");
         }
         if (!spec.workspace().hasFiles() && !TaskReader.agentFields(spec).path("protect").isEmpty()) {
             warnings.add("protect has no effect without inputs");

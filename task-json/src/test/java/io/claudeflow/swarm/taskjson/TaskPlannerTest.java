@@ -81,7 +81,10 @@ class TaskPlannerTest {
             if (person instanceof TaskSpec spec) {
                 accepted++;
                 var agent = overHttp(task, false);
-                assertTrue(task.has("tools") ? agent.toString().startsWith("tools: an agent") : agent.equals(spec),
+                assertTrue(
+                        task.has("tools") || task.has("reuse")
+                                ? agent.toString().matches("(tools|reuse): an agent.*")
+                                : agent.equals(spec),
                         task::toString);
                 assertEquals(spec, TaskPlanner.plan(spec, TaskSource.PERSON).orThrow(), "a member of the bus");
             }

@@ -18,6 +18,7 @@ final class OutputRecords {
                 .addAllMatchedArtifacts(output.matchedArtifacts())
                 .addAllFiles(output.files())
                 .setPatch(output.patch())
+                .setReused(output.reused())
                 .setChangedTest(output.changedTest())
                 .setPatchSize(output.patchBytes());
         for (var piece : output.pieces()) {
@@ -40,6 +41,6 @@ final class OutputRecords {
         return new StepOutput(record.getAttempt(), record.getSeq(), pieces.toList(), record.getWarningsList(),
                 record.getResultFlaw(),
                 record.getLogTail(), record.getMatchedArtifactsList(), record.getFilesList(), record.getPatch(),
-                record.getPatchSize(), record.getChangedTest());
+                record.getPatchSize(), record.getChangedTest(), record.getReused());
     }
 }

@@ -23,6 +23,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.token.Trust;
 import io.claudeflow.swarm.taskjson.TaskPlan;
 import io.claudeflow.swarm.taskjson.TaskPlanner;
@@ -141,7 +142,8 @@ final class BusCommandHandler {
         return new HivemindReply.FoundTasks(view.tasks()
                 .stream()
                 .flatMap(task -> Stream.concat(Stream.of(task.uid().split("/", 2)[0]),
-                        task.spec().workspace().uploads()))
+                        Stream.concat(task.spec().workspace().uploads(),
+                                Stream.ofNullable(ItemSettings.of(task.spec().agentFields()).each().data()))))
                 .filter(taskUids::contains)
                 .collect(Collectors.toSet()));
     }

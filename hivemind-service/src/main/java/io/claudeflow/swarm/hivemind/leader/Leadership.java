@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.leader;
 import io.claudeflow.swarm.hivemind.leader.agents.AgentMessageRouter;
 import io.claudeflow.swarm.hivemind.leader.agents.AgentSessionHandler;
 import io.claudeflow.swarm.hivemind.leader.agents.BallotHandler;
+import io.claudeflow.swarm.hivemind.leader.agents.ReusableResults;
 import io.claudeflow.swarm.hivemind.leader.agents.ScriptRequestHandler;
 import io.claudeflow.swarm.hivemind.leader.agents.StepReportHandler;
 import io.claudeflow.swarm.hivemind.leader.callers.CallerAuthenticator;
@@ -129,7 +130,8 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         agentSessions = new AgentSessionHandler(config, view, log, transport, needs.verifier(), sessions, stepsByAgent,
                 dispatch,
                 new StepReportHandler(log, sessions, progress, dispatch, frames, scripts,
-                        messages, new BallotHandler(decisions, sessions), candidates::digest),
+                        messages, new BallotHandler(decisions, sessions), candidates::digest,
+                        new ReusableResults(view, needs.memory())),
                 frames, voters);
         states = new StatePublisher(needs, view, term, sessions, stepsByAgent, dispatch, decisions, admission);
         var registers = new RegisterService(view, log, releases);

@@ -164,7 +164,8 @@ class GoldenTest {
             commands.add(new LedgerCommand.Assign(key, Samples.assignment("a")));
             commands.add(new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 1, "x", false, 7, "",
                     "",
-                    new StepOutput(1, 0, List.of(), List.of(), "", "", List.of(), List.of(), "diff", 4, "test.sh")));
+                    new StepOutput(1, 0, List.of(), List.of(), "", "", List.of(), List.of(), "diff", 4, "test.sh",
+                            true)));
         }
         var entry = new LedgerEntry(8, 1, 1, 1, 1, commands);
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-8.bin", EntryCodec.write(entry)))));

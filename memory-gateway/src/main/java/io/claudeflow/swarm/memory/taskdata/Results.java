@@ -12,9 +12,11 @@ import io.claudeflow.swarm.memory.entry.MemoryCodes;
 import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -32,6 +34,7 @@ public final class Results implements DataKind {
     /** Stands for the task of an agent of an older release, which does not name it. Such a value stays until it expires. */
     public static final String UNKNOWN_TASK = "-";
 
+    private static final Duration REUSE_RETENTION = Duration.ofDays(30);
     private static final Change OWNERSHIP = new Change(_ -> new Value("application/octet-stream", new byte[0]), null,
             TaskData.RETENTION, null, TaskEntries.NO_AGENT, 0, null, null);
 
@@ -55,6 +58,14 @@ public final class Results implements DataKind {
                 () -> entries.update(owner, _ -> OWNERSHIP.on(null, TaskEntries.ACCOUNT, now))
                         .compose(_ -> entries.update(id,
                                 before -> before == null ? wanted : rewritten(caller, id, before, wanted))));
+    }
+
+    /** Stores the result of an item. It belongs to no task, so only its expiry or a person deletes it. Fails with MemoryFull. */
+    public Future<Memory.Written> keepForReuse(String key, Value value) {
+        var entry = new Change(_ -> value, "item-result", REUSE_RETENTION, null, null, 0, null, null).on(null,
+                TaskEntries.ACCOUNT, entries.now());
+        return room.write(value.size(),
+                () -> entries.update(new EntryId(ItemSettings.REUSE_NAMESPACE, key), _ -> entry));
     }
 
     /** Whether the memory has the long result with this SHA-256. */

@@ -8,11 +8,18 @@ import org.jspecify.annotations.Nullable;
  * An agent's language model, and what its system prompt says about the agent.
  *
  * @param context the size of the model's context in tokens; null: unknown
+ * @param takesPdf null: no
  */
 public record AgentModel(Choice choice, @Nullable Integer context, @Nullable String instructions,
-        List<String> specialization, @Nullable String cognitivePattern) {
+        List<String> specialization, @Nullable String cognitivePattern, @Nullable Boolean takesPdf) {
     public AgentModel {
         specialization = List.copyOf(specialization);
+    }
+
+    /** For a model that takes no PDFs. */
+    public AgentModel(Choice choice, @Nullable Integer context, @Nullable String instructions,
+            List<String> specialization, @Nullable String cognitivePattern) {
+        this(choice, context, instructions, specialization, cognitivePattern, null);
     }
 
     /**

@@ -108,6 +108,14 @@ public final class ProviderQuirks {
         return !isAzure(host) && !host.startsWith("bedrock");
     }
 
+    /** Other servers may refuse a PDF, or leave it out without an error. */
+    public static boolean takesPdf(String host, ModelApi api) {
+        return api == ModelApi.MESSAGES
+                ? host.equals("api.anthropic.com")
+                : host.equals("api.openai.com") || host.equals("openrouter.ai")
+                        || api == ModelApi.RESPONSES && isAzure(host);
+    }
+
     /** A path that checks the key, if {@code /models} needs none. */
     public static Optional<String> keyCheckPath(String host) {
         return host.equals("openrouter.ai") ? Optional.of("/key") : Optional.empty();

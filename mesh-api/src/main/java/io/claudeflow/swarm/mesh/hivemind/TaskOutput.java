@@ -1,14 +1,16 @@
 package io.claudeflow.swarm.mesh.hivemind;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a task has produced besides its result.
  *
  * @param warnings a few sentences about what was cut, dropped, masked or ignored
  * @param data what it has sent to the shared memory; empty until it has ended
+ * @param reuse null until it has ended, and for a task without reuse
  */
-public record TaskOutput(List<String> warnings, List<Total> data) {
+public record TaskOutput(List<String> warnings, List<Total> data, @Nullable Reuse reuse) {
     public static final TaskOutput NONE = new TaskOutput(List.of(), List.of());
 
     public TaskOutput {
@@ -18,4 +20,12 @@ public record TaskOutput(List<String> warnings, List<Total> data) {
 
     /** @param kind a {@link DataPiece.Kind} in lower case */
     public record Total(String kind, int pieces, long bytes) {}
+
+    /** For a task without reuse. */
+    public TaskOutput(List<String> warnings, List<Total> data) {
+        this(warnings, data, null);
+    }
+
+    /** How many items have taken a stored result, and how many have run. */
+    public record Reuse(int reused, int ran) {}
 }

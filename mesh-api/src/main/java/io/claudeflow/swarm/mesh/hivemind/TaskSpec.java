@@ -236,7 +236,8 @@ public record TaskSpec(String executor, String script, Map<String, String> param
     /** Whether the commands of that step run in a sandbox on a local swarm. A check runs what a model has written. */
     public boolean sandboxed(String path) {
         return Objects.requireNonNullElse(workspace.sandbox(),
-                workspace.hasFiles() && (prompts(path) || path.startsWith(StepKey.CHECK) && usesLlm()));
+                (prompts(path) || path.startsWith(StepKey.CHECK) && usesLlm())
+                        && (workspace.hasFiles() || ItemSettings.of(agentFields).each().data() != null));
     }
 
     /** Whether several candidates work on copies of its inputs, and one of their patches is chosen. */

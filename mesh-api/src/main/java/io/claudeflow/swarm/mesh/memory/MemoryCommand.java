@@ -29,6 +29,9 @@ public sealed interface MemoryCommand {
      */
     record KeepResult(String key, String result, boolean truncated) implements MemoryCommand {}
 
+    /** Keeps the result of an item for later tasks. Its key is {@code NAME/DIGEST}. Answer: Kept. Fails when the memory is full. */
+    record KeepForReuse(KeepResult result, List<String> warnings) implements MemoryCommand {}
+
     /** Lists the tasks that have artifacts. Answer: ArtifactOwners. */
     record ListArtifactOwners() implements MemoryCommand {}
 

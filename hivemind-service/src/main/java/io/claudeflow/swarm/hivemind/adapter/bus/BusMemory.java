@@ -33,7 +33,9 @@ public final class BusMemory implements SharedMemory {
     @Override
     public Future<MemoryReply> send(MemoryCommand command) {
         return send(command,
-                System.nanoTime() + (command instanceof MemoryCommand.ReadResult ? RESULT_TIMEOUT.toNanos() : 0));
+                System.nanoTime() + (command instanceof MemoryCommand.ReadResult
+                        ? RESULT_TIMEOUT.toNanos()
+                        : command instanceof MemoryCommand.KeepForReuse ? TIMEOUT.toNanos() : 0));
     }
 
     private Future<MemoryReply> send(MemoryCommand command, long deadline) {
@@ -41,8 +43,12 @@ public final class BusMemory implements SharedMemory {
                 .requestAny(MemoryChannels.GATEWAY, new MemoryCommand.Request(clusterUid, command),
                         TraceContext.unsampled(), TIMEOUT)
                 .recover(cause -> System.nanoTime() - deadline >= 0
-                        || cause instanceof SwarmException known && known.code().equals(ErrorCode.NOT_FOUND)
-                                ? Future.failedFuture(cause)
-                                : vertx.timer(RETRY_INTERVAL.toMillis()).compose(_ -> send(command, deadline)));
+                        || cause instanceof SwarmException known && (known.code().equals(ErrorCode.NOT_FOUND)
+                                || command instanceof MemoryCommand.KeepForReuse
+                                        && !known.code().equals(ErrorCode.UNAVAILABLE)
+                                        && !known.code().equals(ErrorCode.INDETERMINATE))
+                                                ? Future.failedFuture(cause)
+                                                : vertx.timer(RETRY_INTERVAL.toMillis())
+                                                        .compose(_ -> send(command, deadline)));
     }
 }

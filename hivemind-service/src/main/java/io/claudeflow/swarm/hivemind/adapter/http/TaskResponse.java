@@ -30,7 +30,8 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
         @Nullable Strategy strategy, @Nullable List<Subtask> subtasks, UsageResponse.@Nullable Usage usage,
         @Nullable List<LlmState.Approval> approvals, String submitter, @Nullable List<String> warnings,
         @Nullable List<TaskOutput.Total> data, @Nullable String resultKey, @Nullable String resultWarning,
-        long generation, @Nullable VoteSummary vote, @Nullable Boolean inputRequired) {
+        long generation, @Nullable VoteSummary vote, @Nullable Boolean inputRequired,
+        TaskOutput.@Nullable Reuse reuse) {
 
     /** The strategy that {@code adaptive} has chosen. */
     record Strategy(String chosen, String reason) {
@@ -92,7 +93,8 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
                 output.warnings().isEmpty() ? null : output.warnings(), output.data().isEmpty() ? null : output.data(),
                 whole ? Results.key(state.result(), state.resultTruncated()) : null,
                 output.warnings().contains(TaskWarnings.RESULT_CUT) ? TaskWarnings.RESULT_CUT : null,
-                state.generation(), whole ? task.vote() : null, llm == null || llm.approvals().isEmpty() ? null : true);
+                state.generation(), whole ? task.vote() : null, llm == null || llm.approvals().isEmpty() ? null : true,
+                output.reuse());
     }
 
     /** Null: the header is not valid. Parsing it would return a new random id each time. */

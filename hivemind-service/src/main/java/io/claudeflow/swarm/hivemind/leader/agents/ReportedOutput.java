@@ -37,7 +37,8 @@ final class ReportedOutput {
                 step.getPath().startsWith(StepKey.CANDIDATE)
                         ? cut(output.getPatch(), OutputLimits.MAX_PATCH_CHARS)
                         : "",
-                Math.max(0, output.getPatchSize()), cut(output.getChangedTest(), OutputLimits.MAX_TEXT_CHARS));
+                Math.max(0, output.getPatchSize()), cut(output.getChangedTest(), OutputLimits.MAX_TEXT_CHARS),
+                output.getReused());
     }
 
     private static List<String> texts(List<String> texts) {

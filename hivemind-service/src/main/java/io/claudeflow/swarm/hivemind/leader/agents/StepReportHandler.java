@@ -44,6 +44,7 @@ public final class StepReportHandler {
     private final AgentMessageRouter messages;
     private final BallotHandler ballots;
     private final Digests digests;
+    private final ReusableResults reusable;
 
     /** Tells equal answers apart from different ones. */
     public interface Digests {
@@ -53,7 +54,8 @@ public final class StepReportHandler {
     public StepReportHandler(TermProposer log, ConnectedAgents sessions, ProgressThrottle throttle, Dispatcher dispatch,
             AgentFrames frames,
             ScriptRequestHandler scripts, AgentMessageRouter messages, BallotHandler ballots,
-            Digests digests) {
+            Digests digests, ReusableResults reusable) {
+        this.reusable = reusable;
         this.log = log;
         this.sessions = sessions;
         this.throttle = throttle;
@@ -81,7 +83,9 @@ public final class StepReportHandler {
                 }
             }
             case CHECKPOINT -> checkpoint(agent, frame.getCheckpoint(), now);
-            case RESULT -> result(agent, frame.getResult(), now);
+            case RESULT -> {
+                var _ = reusable.keep(agent, frame.getResult()).onSuccess(report -> result(agent, report, now));
+            }
             case REJECT -> reject(session, agent, frame.getReject(), now);
             case HAND_BACK -> handBack(session, agent, frame.getHandBack(), now);
             case SUBMIT_TASK -> {

@@ -86,11 +86,13 @@ public final class SubtaskVariables {
                             .build()));
         } else if (!task.spec().workflow().none()) {
             var graph = new SubtaskGraph(task);
+            var own = task.spec().workflow().of(path);
             for (var subtask : graph.inputs(path)) {
                 inputs.add(input(task, reader, subtask.idle() ? List.of() : graph.steps(subtask))
                         .setVariable(AgentVariables.result(subtask.name()))
                         .setFile(subtask.name())
                         .setListed(subtask.listed())
+                        .setListsItems(own != null && subtask.name().equals(own.itemsFrom()))
                         .setRequired(ResultReaders.reads(reader, subtask.name()))
                         .build());
             }

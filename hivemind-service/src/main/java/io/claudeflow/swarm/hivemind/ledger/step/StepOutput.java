@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param files the first few of the files that it has stored
  * @param patch the beginning of a candidate's patch, which has {@code patchBytes} in all
  * @param changedTest the first file in which a candidate has removed, skipped or changed an existing test; empty: none
+ * @param reused whether its result is that of an earlier run
  */
 public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<String> warnings, String resultFlaw,
         String logTail, List<Integer> matchedArtifacts, List<String> files, String patch, long patchBytes,
-        String changedTest) {
+        String changedTest, boolean reused) {
     private static final int MAX_EARLIER_LOGS = 15;
     /** About what a piece or a text takes in the heap besides its characters. */
     private static final int OBJECT_BYTES = 160;
@@ -35,7 +36,7 @@ public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<Str
     /** Of a step that is no candidate with a patch. */
     public StepOutput(int attempt, long seq, List<DataPiece> pieces, List<String> warnings, String resultFlaw,
             String logTail, List<Integer> matchedArtifacts, List<String> files) {
-        this(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, "", 0, "");
+        this(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, "", 0, "", false);
     }
 
     public Stream<DataPiece> pieces(DataPiece.Kind kind) {
@@ -48,7 +49,7 @@ public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<Str
         var kept = logs.stream().skip(Math.max(0, logs.size() - MAX_EARLIER_LOGS));
         return new StepOutput(attempt, now, Stream.concat(kept, pieces.stream()).toList(), warnings, resultFlaw,
                 logTail,
-                matchedArtifacts, files, patch, patchBytes, changedTest);
+                matchedArtifacts, files, patch, patchBytes, changedTest, reused);
     }
 
     /** About how many bytes it takes. */

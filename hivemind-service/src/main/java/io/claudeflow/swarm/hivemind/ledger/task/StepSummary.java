@@ -19,19 +19,21 @@ import org.jspecify.annotations.Nullable;
  */
 public record StepSummary(String subtask, @Nullable String item, String phase, @Nullable String agent, int attempts,
         @Nullable String duration, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
-        @Nullable String message, @Nullable String resultKey, String step) {
+        @Nullable String message, @Nullable String resultKey, String step, @Nullable List<String> warnings) {
     /** The candidates and the checks count as the items of two subtasks with these names. */
     public static StepSummary of(Task task, Step step) {
         var label = task.spec().workflow().label(step.path()).split("/", 2);
         var end = step.end();
         var last = step.last();
+        var warnings = new TaskOutputs(task).warnings(step);
         var assignment = step.assignment();
         return new StepSummary(label[0], label.length == 1 ? null : label[1],
                 phase(step).word(),
                 assignment == null ? null : assignment.agentName(), step.begun(),
                 last == null ? null : Durations.format(Duration.ofMillis(last.millis())), step.exitCode(),
                 end == null ? null : end.result(), end != null && end.truncated(), message(step),
-                Results.key(step.said(), end != null && end.truncated()), step.path());
+                Results.key(step.said(), end != null && end.truncated()), step.path(),
+                warnings.isEmpty() ? null : warnings);
     }
 
     public static SubtaskState.Phase phase(Step step) {

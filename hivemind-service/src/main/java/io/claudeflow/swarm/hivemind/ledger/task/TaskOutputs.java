@@ -6,6 +6,7 @@ import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.mesh.agent.ResultFlaws;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.TaskOutput;
@@ -144,7 +145,26 @@ public final class TaskOutputs {
 
     /** It looks at each step only once the task has ended. */
     TaskOutput summary() {
-        return new TaskOutput(TaskWarnings.of(task), task.terminal() ? totals() : List.of());
+        return new TaskOutput(TaskWarnings.of(task), task.terminal() ? totals() : List.of(),
+                task.terminal() && ItemSettings.of(task.spec().agentFields()).reuse() != null ? reuse() : null);
+    }
+
+    private TaskOutput.Reuse reuse() {
+        var items = task.steps()
+                .stream()
+                .filter(step -> step.begun() > 0 && step.path().startsWith(StepKey.SUB)
+                        && task.spec().workflow().item(step.path()) != null)
+                .toList();
+        int reused = (int) items.stream().map(this::of).filter(output -> output != null && output.reused()).count();
+        return new TaskOutput.Reuse(reused, items.size() - reused);
+    }
+
+    /** What was cut, dropped, masked or ignored in one step. */
+    List<String> warnings(Step step) {
+        return Stream
+                .concat(Stream.of(flaw(step)).filter(flaw -> !flaw.isEmpty()).map(flaw -> "the result " + flaw),
+                        Stream.ofNullable(of(step)).flatMap(output -> output.warnings().stream()))
+                .toList();
     }
 
     /** A kind whose total is unknown is left out. */

@@ -74,14 +74,7 @@ public final class TaskWarnings {
     private void steps(List<Step> steps) {
         var byText = new LinkedHashMap<String, List<Step>>();
         for (var step : steps) {
-            var output = outputs.of(step);
-            var flaw = outputs.flaw(step);
-            if (!flaw.isEmpty()) {
-                byText.computeIfAbsent("the result " + flaw, _ -> new ArrayList<>()).add(step);
-            }
-            if (output != null) {
-                output.warnings().forEach(text -> byText.computeIfAbsent(text, _ -> new ArrayList<>()).add(step));
-            }
+            outputs.warnings(step).forEach(text -> byText.computeIfAbsent(text, _ -> new ArrayList<>()).add(step));
         }
         byText.forEach((text, same) -> warnings.add(task.steps().size() == 1 ? text : names(same) + ": " + text));
     }

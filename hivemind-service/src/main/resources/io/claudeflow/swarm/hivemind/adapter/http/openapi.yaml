@@ -1259,6 +1259,26 @@ components:
           maxLength: 32
           pattern: "^([0-9]+(ms|s|m|h|d))+$"
           type: string
+        each:
+          description: What the items of its subtasks stand for.
+          properties:
+            data:
+              description: "An upload with the data of items. An item gets the entry items/ITEM as its text, or the entry files/ITEM/PATH as its file."
+              pattern: "^sha256:[0-9a-f]{64}$"
+              type: string
+            isolate:
+              description: "Whether an item gets only its own file and the shared inputs, which is much faster. Default false, and with reuse true."
+              type: boolean
+            pattern:
+              description: "The inputs that are items, as in the option --each. All other inputs are shared between the items."
+              maxLength: 512
+              minLength: 1
+              type: string
+            stdin:
+              description: "Whether a script also gets its item on standard input. Default false, and with data true."
+              type: boolean
+          type: object
+          additionalProperties: false
         environment:
           description: Environment variables.
           items:
@@ -1390,6 +1410,12 @@ components:
           type: object
           title: Retries
           additionalProperties: false
+        reuse:
+          description: "A name under which the results of completed items are kept for 30 days. A later task with this name runs only the items that are new, have failed or differ."
+          maxLength: 63
+          minLength: 1
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"
+          type: string
         sandbox:
           description: "Whether scripts and a model's shell are kept from your files on a local swarm. Default: only a model's shell and its checks, in a task with inputs."
           type: boolean
@@ -1559,6 +1585,7 @@ components:
               exitCode: {type: integer}
               result: {type: string}
               resultTruncated: {type: boolean}
+              warnings: {type: array, items: {type: string}}
               step: {type: string, description: "Its path, as a conversation has it."}
               resultKey: {type: string, description: "The key of the whole result in the shared memory, if it is truncated here."}
               message: {type: string, description: "Why it has not completed, or why its last attempt has failed."}
@@ -1693,6 +1720,11 @@ components:
         resultWarning: {type: string, description: "That one of the warnings which concerns only the combined result, and not the results of the items."}
         generation: {type: integer, description: It grows with each change and each retry.}
         inputRequired: {type: boolean, description: Whether a call waits for approval.}
+        reuse:
+          type: object
+          description: Of a task with reuse that has ended, how many items have taken a stored result, and how many have run.
+          additionalProperties: false
+          properties: {reused: {type: integer}, ran: {type: integer}}
         vote:
           type: object
           description: Of a task with candidates.

@@ -132,7 +132,7 @@ class HttpApiServerIT {
         public Future<Items> items(Caller caller, String uid, ItemQuery query) {
             return Future.succeededFuture(new Items(
                     List.of(new StepSummary("count", "a.txt", "Failed", "a", 2, "1s", 3, "r", false, "no",
-                            "results/a", "sub/count/0")),
+                            "results/a", "sub/count/0", List.of("cut"))),
                     "1"));
         }
 

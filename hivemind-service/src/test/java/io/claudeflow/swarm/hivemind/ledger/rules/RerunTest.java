@@ -105,7 +105,8 @@ class RerunTest {
         assertEquals("2 of 3 items of each failed (a, b); subtask each (a) failed: ended with exit code 3: bad",
                 task.state().message());
         assertEquals(new StepSummary("each", "b", "Failed", Samples.assignment("a").agentName(), 1, "5ms", 4, null,
-                false, "ended with exit code 4: bad", null, "sub/each/1"), StepSummary.of(task, task.steps().get(2)));
+                false, "ended with exit code 4: bad", null, "sub/each/1", null),
+                StepSummary.of(task, task.steps().get(2)));
         assertEquals("Cancelled", StepSummary.of(task, task.steps().get(3)).phase());
     }
 

@@ -81,6 +81,8 @@ public final class DeclaredEntriesServer {
             }
             case MemoryCommand.KeepResult result -> results.keep(result)
                     .map(kept -> new MemoryReply.Kept(kept.entry().value().size(), kept.size(), kept.version(), 0));
+            case MemoryCommand.KeepForReuse reuse -> results.keep(reuse)
+                    .map(kept -> new MemoryReply.Kept(kept.entry().value().size(), kept.size(), kept.version(), 0));
             case MemoryCommand.SweepEntries(var uids) -> entries.sweep(uids).map(MemoryReply.Swept::new);
             case MemoryCommand.ListArtifactOwners() -> data.artifacts().owners().map(MemoryReply.ArtifactOwners::new);
             case MemoryCommand.DeleteArtifacts(var uid) -> inBackground(data.artifacts().delete(uid));

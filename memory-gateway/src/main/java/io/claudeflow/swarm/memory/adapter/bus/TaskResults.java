@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.memory.adapter.bus;
 
+import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.adapter.http.ContentType;
@@ -11,6 +12,7 @@ import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.taskdata.Results;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
@@ -36,6 +38,15 @@ public final class TaskResults {
                 new Change(_ -> new Value(ContentType.of(null, bytes), bytes), "task-result", Duration.ZERO, null, null,
                         null, null, null),
                 Condition.NONE)).map(Memory.Written::stored);
+    }
+
+    Future<Stored> keep(MemoryCommand.KeepForReuse command) {
+        return whole(command.result())
+                .map(bytes -> Json
+                        .write(new ItemSettings.Kept(new String(bytes, StandardCharsets.UTF_8), command.warnings())))
+                .compose(json -> results.keepForReuse(command.result().key(),
+                        new Value("application/json", json.getBytes(StandardCharsets.UTF_8))))
+                .map(Memory.Written::stored);
     }
 
     private Future<byte[]> whole(MemoryCommand.KeepResult command) {

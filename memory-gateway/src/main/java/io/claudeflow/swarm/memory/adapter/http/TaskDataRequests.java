@@ -10,6 +10,7 @@ import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.taskdata.Logs;
 import io.claudeflow.swarm.memory.taskdata.Results;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
 import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.claudeflow.swarm.mesh.token.Caller;
@@ -37,11 +38,12 @@ public final class TaskDataRequests {
         this.logs = logs;
     }
 
-    /** Throws Forbidden for an ordinary write to the gateway's own records. People may still delete artifacts by hand. */
+    /** Throws Forbidden for an ordinary write to the gateway's own records. People may still delete artifacts and reusable results by hand. */
     static void refuseWrite(Caller caller, String namespace) {
         if (namespace.equals(Logs.NAMESPACE) || namespace.equals(Results.OWNERS)
                 || namespace.equals(BucketFolders.NAMESPACE)
-                || namespace.equals(Artifacts.NAMESPACE) && caller instanceof Caller.Agent) {
+                || (namespace.equals(Artifacts.NAMESPACE) || namespace.equals(ItemSettings.REUSE_NAMESPACE))
+                        && caller instanceof Caller.Agent) {
             throw new SwarmException(ErrorCode.FORBIDDEN,
                     "the namespace " + namespace + " is reserved for the data of tasks; choose another one");
         }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.mesh.memory;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.api.v1alpha1.task.EachSpec;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
@@ -58,6 +59,7 @@ public final class ArtifactSweep implements AutoCloseable {
         var owners = new HashSet<String>();
         for (var task : tasks) {
             owners.add(task.ledgerUid());
+            Optional.ofNullable(task.getSpec().each()).map(EachSpec::data).ifPresent(owners::add);
             Optional.ofNullable(task.getSpec().continues()).ifPresent(owners::add);
             task.getSpec().inputs().forEach(input -> Optional.ofNullable(input.upload()).ifPresent(owners::add));
         }

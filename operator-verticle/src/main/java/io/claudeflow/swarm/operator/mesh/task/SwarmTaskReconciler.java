@@ -196,7 +196,12 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         var corrections = task.getStatus().corrections();
         String refusal = null;
         try {
-            corrections = TaskRerun.corrections(task, context.getClient());
+            corrections = TaskRerun.corrections(task,
+                    name -> context.getClient()
+                            .resources(SwarmTask.class)
+                            .inNamespace(parts.swarm().namespace())
+                            .withName(name)
+                            .get());
         } catch (SwarmException e) {
             refusal = e.getMessage();
         }

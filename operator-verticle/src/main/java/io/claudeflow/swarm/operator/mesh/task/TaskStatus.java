@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator.mesh.task;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.DataStatus;
+import io.claudeflow.swarm.api.v1alpha1.task.ReuseStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.CheckpointStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.DecisionStatus;
@@ -174,6 +175,9 @@ final class TaskStatus {
                 .decision(decision(state.decision()))
                 .strategy(strategy(state.chosen()))
                 .usage(TaskUsage.of(state.llm()))
+                .reuse(Optional.ofNullable(state.output().reuse())
+                        .map(items -> new ReuseStatus(items.reused(), items.ran()))
+                        .orElse(null))
                 .warnings(state.output().warnings())
                 .data(state.output()
                         .data()

@@ -13,10 +13,12 @@ import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
 import io.claudeflow.swarm.mesh.gateway.LlmVariables;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
+import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -68,7 +70,7 @@ public final class LanguageModels {
                 or(own.instructions(), base.instructions()), or(own.options(), from.options()),
                 own.headers().isEmpty() ? from.headers() : own.headers(), or(own.ca(), from.ca()),
                 or(own.context(), from.context()), own.fallbacks().isEmpty() ? from.fallbacks() : own.fallbacks(),
-                merged(from.prices(), own.prices()));
+                merged(from.prices(), own.prices()), or(own.takesPdf(), from.takesPdf()));
     }
 
     private static <T> Map<String, T> merged(Map<String, T> base, Map<String, T> own) {
@@ -267,8 +269,16 @@ public final class LanguageModels {
                     fallbacks(llm).map(other -> new AgentModel.Fallback(id(other), other.model())).toList());
             return new AgentModel(choice, local ? (Integer) local().orElseThrow().context() : llm.context(),
                     llm.instructions(),
-                    agent.specialization(), pattern == null ? null : pattern.word());
+                    agent.specialization(), pattern == null ? null : pattern.word(),
+                    takesPdf(llm) ? Boolean.TRUE : null);
         }).map(model -> variable(LlmVariables.AGENT, model)).stream().toList();
+    }
+
+    /** A call may go to any of the fallbacks. */
+    private static boolean takesPdf(LlmSpec llm) {
+        return Objects.requireNonNullElseGet(llm.takesPdf(), () -> Stream.concat(Stream.of(llm), fallbacks(llm))
+                .allMatch(one -> one.endpoint() != null
+                        && ProviderQuirks.takesPdf(String.valueOf(URI.create(one.endpoint()).getHost()), api(llm))));
     }
 
     /** A variable with JSON. Kubernetes would expand {@code $(NAME)} in it. */

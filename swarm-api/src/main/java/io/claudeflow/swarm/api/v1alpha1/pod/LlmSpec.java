@@ -40,11 +40,21 @@ public record LlmSpec(
         @JsonPropertyDescription("Other providers with the same API, which are used in this order during an outage or when a quota is spent.") //
         @Size(max = 4) List<FallbackSpec> fallbacks,
         @JsonPropertyDescription("Prices by the name of the model, also for fallbacks and embeddings. Default: usage has no cost.") //
-        @Size(max = 64) Map<String, PriceSpec> prices) {
+        @Size(max = 64) Map<String, PriceSpec> prices,
+        @JsonPropertyDescription("Whether the model gets a PDF as a file, or only its text. Default: true for OpenAI, Azure's Responses, Anthropic's Messages and OpenRouter.") //
+        @Nullable Boolean takesPdf) {
     public LlmSpec {
         headers = Absent.map(headers);
         fallbacks = Absent.list(fallbacks);
         prices = Absent.map(prices);
+    }
+
+    /** Leaves {@code takesPdf} unset. */
+    public LlmSpec(@Nullable String endpoint, @Nullable String model, @Nullable SecretRef secretRef, @Nullable Api api,
+            @Nullable String instructions, @Nullable Map<String, Object> options, Map<String, String> headers,
+            @Nullable String ca, @Nullable Integer context, List<FallbackSpec> fallbacks,
+            Map<String, PriceSpec> prices) {
+        this(endpoint, model, secretRef, api, instructions, options, headers, ca, context, fallbacks, prices, null);
     }
 
     /**

@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
         + " || (has(self.persistentVolumes) && self.persistentVolumes.size() > 0))", //
         message = "strategy consensus does not go with a Job (execution: job, executorImage, secrets or"
                 + " persistentVolumes), whose effects would happen several times")
+@ValidationRule(value = "!has(self.reuse) || !((has(self.artifacts) && self.artifacts.size() > 0)"
+        + " || (has(self.strategy) && self.strategy == 'consensus'))", //
+        message = "reuse keeps only the results of items, so it goes with neither artifacts nor candidates")
 @ValidationRule(value = "has(self.schedule) == has(oldSelf.schedule)", //
         message = "schedule cannot be added or removed; apply the task under another name")
 @SchemaCustomizer(value = PropertyValues.class, //
@@ -166,7 +169,11 @@ public record SwarmTaskSpec(
         @JsonPropertyDescription("Patterns in the syntax of .gitignore, such as tests/. A step or a candidate that adds, changes or deletes such a file among the inputs fails.") //
         @Size(max = 32) List<@Size(min = 1, max = 512) String> protect,
         @JsonPropertyDescription("Subjects, such as machine learning. Of the free agents that match, one with most of them in its specialization gets the task.") //
-        @Size(max = 64) List<@Size(min = 1, max = 253) String> preferredSpecialization) {
+        @Size(max = 64) List<@Size(min = 1, max = 253) String> preferredSpecialization,
+        @JsonPropertyDescription("What the items of its subtasks stand for.") //
+        @Nullable EachSpec each,
+        @JsonPropertyDescription("A name under which the results of completed items are kept for 30 days. A later task with this name runs only the items that are new, have failed or differ.") //
+        @Size(min = 1, max = 63) @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]*$") @Nullable String reuse) {
     public SwarmTaskSpec {
         requiredCapabilities = Absent.list(requiredCapabilities);
         parameters = Absent.map(parameters);
@@ -211,7 +218,7 @@ public record SwarmTaskSpec(
                 environment, secrets, subtasks, failFast, consensus, resume, checkpoint, persistentVolumes,
                 executorImage, executorRuntime, nodeSelector, tolerations, resources, suspend, cancel,
                 ttlSecondsAfterFinished, result, tools, approve, answer, budget, artifacts, rerun, schedule, unmasked,
-                inputs, sandbox, continues, onExit, null, null, List.of(), List.of());
+                inputs, sandbox, continues, onExit, null, null, List.of(), List.of(), null, null);
     }
 
     /**

@@ -79,7 +79,9 @@ public record SwarmTaskStatus(
         @JsonPropertyDescription("What a task that has ended has produced besides its result.") //
         List<DataStatus> data,
         @JsonPropertyDescription("The scripts and prompts that a retry has put in the place of those in the spec.") //
-        Map<String, String> corrections) {
+        Map<String, String> corrections,
+        @JsonPropertyDescription("Of a task with spec.reuse that has ended: how many items were reused, and how many ran.") //
+        @Nullable ReuseStatus reuse) {
     public SwarmTaskStatus {
         assignedAgents = Absent.list(assignedAgents);
         subtasks = Absent.list(subtasks);
@@ -89,7 +91,7 @@ public record SwarmTaskStatus(
         corrections = Absent.map(corrections);
     }
 
-    /** @deprecated leaves {@code corrections} unset; use {@link #builder()} */
+    /** @deprecated leaves the fields after {@code data} unset; use {@link #builder()} */
     @Deprecated
     public SwarmTaskStatus(@Nullable Phase phase, @Nullable Long observedGeneration, @Nullable String clusterUid,
             @Nullable Integer attempts, List<String> assignedAgents, @Nullable String placedBy,
@@ -104,7 +106,7 @@ public record SwarmTaskStatus(
         this(phase, observedGeneration, clusterUid, attempts, assignedAgents, placedBy, progress, message, exitCode,
                 result, resultTruncated, startedAt, finishedAt, duration, resumeCount, checkpoint, lostWork, decisionId,
                 decision, strategy, traceId, jobName, subtasks, conditions, usage, rerun, schedule, ledgerUid, warnings,
-                data, Map.of());
+                data, Map.of(), null);
     }
 
     /** @deprecated leaves the fields after {@code schedule} unset; use {@link #builder()} */
@@ -280,6 +282,7 @@ public record SwarmTaskStatus(
         private List<String> warnings = List.of();
         private List<DataStatus> data = List.of();
         private Map<String, String> corrections = Map.of();
+        private @Nullable ReuseStatus reuse;
 
         private Builder() {}
 
@@ -315,6 +318,7 @@ public record SwarmTaskStatus(
             warnings = from.warnings;
             data = from.data;
             corrections = from.corrections;
+            reuse = from.reuse;
         }
 
         public Builder phase(@Nullable Phase value) {
@@ -472,12 +476,17 @@ public record SwarmTaskStatus(
             return this;
         }
 
+        public Builder reuse(@Nullable ReuseStatus value) {
+            reuse = value;
+            return this;
+        }
+
         public SwarmTaskStatus build() {
             return new SwarmTaskStatus(phase, observedGeneration, clusterUid, attempts, assignedAgents, placedBy,
                     progress,
                     message, exitCode, result, resultTruncated, startedAt, finishedAt, duration, resumeCount,
                     checkpoint, lostWork, decisionId, decision, strategy, traceId, jobName, subtasks, conditions,
-                    usage, rerun, schedule, ledgerUid, warnings, data, corrections);
+                    usage, rerun, schedule, ledgerUid, warnings, data, corrections, reuse);
         }
     }
 }

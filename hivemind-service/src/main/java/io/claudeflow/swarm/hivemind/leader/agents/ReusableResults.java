@@ -1,0 +1,47 @@
+package io.claudeflow.swarm.hivemind.leader.agents;
+
+import io.claudeflow.swarm.hivemind.leader.connections.AgentFrames;
+import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.step.Step;
+import io.claudeflow.swarm.hivemind.port.SharedMemory;
+import io.claudeflow.swarm.mesh.agent.v1.Outcome;
+import io.claudeflow.swarm.mesh.agent.v1.StepResult;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import io.claudeflow.swarm.mesh.memory.MemoryCommand;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Keeps the results of items for later tasks. The leader writes them, because a script has the rights of its agent in the shared memory. */
+public record ReusableResults(LedgerView view, SharedMemory memory) {
+    private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
+
+    /** Completes with the report once its result is kept, or with a copy that warns that it is not. It never fails. */
+    Future<StepResult> keep(String agentUid, StepResult report) {
+        var output = report.getOutput();
+        if (output.getReuseKey().isEmpty() || report.getOutcome() != Outcome.SUCCEEDED
+                || !output.getResultFlaw().isEmpty()) {
+            return Future.succeededFuture(report);
+        }
+        var key = AgentFrames.key(report.getStep());
+        var name = Optional.ofNullable(view.held(key))
+                .map(Step::holder)
+                .filter(holder -> holder.agentUid().equals(agentUid))
+                .map(_ -> view.task(key.taskUid()))
+                .map(task -> ItemSettings.of(task.spec().agentFields()).reuse());
+        if (name.isEmpty() || !DIGEST.matcher(output.getReuseKey()).matches()) {
+            return Future.succeededFuture(report);
+        }
+        return memory
+                .send(new MemoryCommand.KeepForReuse(
+                        new MemoryCommand.KeepResult(name.get() + "/" + output.getReuseKey(), report.getValue(),
+                                report.getTruncated()),
+                        List.copyOf(output.getWarningsList())))
+                .map(report)
+                .otherwise(cause -> report.toBuilder()
+                        .setOutput(output.toBuilder()
+                                .addWarnings("the result was not kept for reuse: " + cause.getMessage()))
+                        .build());
+    }
+}

@@ -1,0 +1,59 @@
+package io.claudeflow.swarm.mesh.hivemind;
+
+import io.claudeflow.swarm.kit.bus.Json;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The two fields among {@link TaskSpec#agentFields} that concern items.
+ *
+ * @param reuse the name under which results are kept; null: they are not
+ */
+public record ItemSettings(Each each, @Nullable String reuse) {
+    /** In the upload {@link Each#data}, which is a stored format: the text of an item is below this folder, under the item's name. */
+    public static final String TEXTS = "items/";
+    /** The file of an item is below this folder and the item's name. */
+    public static final String FILES = "files/";
+    /** If the items are the rows of a table, this entry is a JSON object with the heading of each field, in the order of the columns. */
+    public static final String COLUMNS = "columns.json";
+    /** The namespace of the shared memory with the results, which have the keys {@code NAME/DIGEST}. */
+    public static final String REUSE_NAMESPACE = "swarm.reuse";
+
+    private static final Each PLAIN = new Each(null, null, null, null);
+    private static final ItemSettings NONE = new ItemSettings(PLAIN, null);
+
+    public ItemSettings {
+        each = Objects.requireNonNullElse(each, PLAIN);
+    }
+
+    /** As {@code spec.each} of a SwarmTask. */
+    public record Each(@Nullable String pattern, @Nullable Boolean isolate, @Nullable String data,
+            @Nullable Boolean stdin) {}
+
+    /** A result that is kept for later tasks. Its JSON is a stored format. */
+    public record Kept(String result, List<String> warnings) {}
+
+    public static ItemSettings of(String agentFields) {
+        return agentFields.isEmpty() ? NONE : Json.read(agentFields, ItemSettings.class);
+    }
+
+    public boolean none() {
+        return equals(NONE);
+    }
+
+    /** The pattern of the inputs that belong to single items; null: every item gets all inputs. */
+    public @Nullable String isolated() {
+        return Objects.requireNonNullElse(each.isolate(), reuse != null) ? each.pattern() : null;
+    }
+
+    /** Matches relative paths. Throws PatternSyntaxException. */
+    public static Predicate<String> matcher(String pattern) {
+        var matcher = FileSystems.getDefault()
+                .getPathMatcher("glob:" + pattern.replaceFirst("^\\./", "").replace("**/", "{**/,}"));
+        return path -> matcher.matches(Path.of(path));
+    }
+}
