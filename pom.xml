@@ -63,6 +63,7 @@
     <logback.version>1.5.38</logback.version>
     <jgit.version>7.8.1.202611041320-r</jgit.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <pdfbox.version>3.0.8</pdfbox.version>
     <zstd.version>1.5.7-6</zstd.version>
     <onnxruntime.version>1.28.0</onnxruntime.version>
     <djl.version>0.38.0</djl.version>
@@ -180,6 +181,9 @@
       </dependency>
       <dependency><groupId>org.eclipse.jgit</groupId><artifactId>org.eclipse.jgit</artifactId><version>${jgit.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
+      <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox</artifactId><version>${pdfbox.version}</version></dependency>
+      <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox-io</artifactId><version>${pdfbox.version}</version></dependency>
+      <dependency><groupId>org.apache.pdfbox</groupId><artifactId>fontbox</artifactId><version>${pdfbox.version}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-model</artifactId><version>${prometheus.version}</version></dependency>

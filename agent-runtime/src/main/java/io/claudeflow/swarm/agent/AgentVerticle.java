@@ -24,6 +24,7 @@ import io.claudeflow.swarm.agent.session.TokenFile;
 import io.claudeflow.swarm.agent.workspace.ArchiveCache;
 import io.claudeflow.swarm.agent.workspace.GitSource;
 import io.claudeflow.swarm.agent.workspace.InputSources;
+import io.claudeflow.swarm.agent.workspace.ItemCache;
 import io.claudeflow.swarm.kit.app.ServiceVerticle;
 import io.claudeflow.swarm.kit.app.StartupSteps;
 import io.claudeflow.swarm.kit.config.Environment;
@@ -73,7 +74,8 @@ public final class AgentVerticle extends ServiceVerticle {
                 memory == null ? ArtifactStore.NONE : new MemoryArtifacts(context, memory),
                 new InputSources.Shared(new ArchiveCache(config.shell().workspace()),
                         new GitSource(config.shell().path(), environment.variables(),
-                                config.authorities().variables())),
+                                config.authorities().variables()),
+                        new ItemCache(config.shell().workspace(), model)),
                 memory == null ? null : new MemoryLogs(vertx, memory), config.tracer(),
                 ProxyVariables.credentials(environment.variables()));
         var session = new AgentSession(vertx, config.session(), gateway, tools);

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.executor;
 
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The fields of a task that the hive-mind passes on without reading them. Each is a component with the name that it has in SwarmTaskSpec, and
  * is null if the task does not set it.
  */
-public record AgentFields(@Nullable String setup, @Nullable String borrow, @Nullable List<String> protect) {
+public record AgentFields(@Nullable String setup, @Nullable String borrow, @Nullable List<String> protect,
+        ItemSettings.@Nullable Each each, @Nullable String reuse) {
     public static final AgentFields NONE = Json.read("{}", AgentFields.class);
 
     /** Throws IllegalArgumentException for a field of a later release, because the step would do something else without it. */

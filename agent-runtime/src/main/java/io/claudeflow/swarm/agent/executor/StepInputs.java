@@ -18,7 +18,7 @@ public interface StepInputs {
      */
     Optional<CheckpointData> prepare() throws IOException;
 
-    /** The results of earlier steps. Blocking; called once, on the executor's thread. */
+    /** The results of earlier steps. Blocking; called on the executor's thread. */
     default List<EarlierResult> results() {
         return List.of();
     }

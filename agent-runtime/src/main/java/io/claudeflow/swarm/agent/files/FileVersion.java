@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.files;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -12,6 +13,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
+import java.security.DigestOutputStream;
+import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.ObjectInserter;
@@ -72,7 +75,7 @@ public record FileVersion(Mode mode, long size, Content content) {
     }
 
     /** Fails unless the content has the stated size. */
-    void copyTo(OutputStream out) throws IOException {
+    public void copyTo(OutputStream out) throws IOException {
         try (var in = content.open()) {
             var buffer = new byte[Math.clamp(size, 1, 64 << 10)];
             long left = size;
@@ -84,6 +87,13 @@ public record FileVersion(Mode mode, long size, Content content) {
                         + " bytes; it may have changed while it was read");
             }
         }
+    }
+
+    /** The SHA-256 of its content. */
+    public String digest() throws IOException {
+        var digest = Sha256.digest();
+        copyTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     /** The name of its content in git. */

@@ -76,7 +76,7 @@ public final class FolderScan {
         private static final int TYPE = 0170000;
 
         /** Null: a process in the background has just deleted the file. */
-        private static @Nullable Stamp of(Path file) throws IOException {
+        static @Nullable Stamp of(Path file) throws IOException {
             try {
                 var all = Files.readAttributes(file, "unix:mode,size,ino,lastModifiedTime,ctime",
                         LinkOption.NOFOLLOW_LINKS);
@@ -161,6 +161,10 @@ public final class FolderScan {
 
     Map<String, Stamp> stamps() {
         return stamps;
+    }
+
+    Map<String, Stamp> folders() {
+        return folders;
     }
 
     public NavigableSet<String> leftOut() {

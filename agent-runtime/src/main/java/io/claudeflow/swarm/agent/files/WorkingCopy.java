@@ -40,17 +40,29 @@ public final class WorkingCopy {
      */
     public record State(Map<String, FolderScan.Stamp> stamps, NavigableSet<String> ignored, Set<String> emptyFolders) {}
 
-    /** Writes the files into the empty folder. They are dated back, so that even a write within the same tick of the clock changes their time. */
+    /** Writes the files into the empty folder. */
     public WorkingCopy(Folder folder, NavigableMap<String, FileVersion> base) throws IOException {
         this.folder = folder;
         this.base = base;
-        var earlier = FileTime.from(Instant.now().minusSeconds(2));
         for (var file : base.entrySet()) {
-            var written = folder.write(file.getKey(), file.getValue());
-            if (file.getValue().mode() != FileVersion.Mode.LINK) {
-                Files.setLastModifiedTime(written, earlier);
-            }
+            var _ = write(folder, file.getKey(), file.getValue());
         }
+    }
+
+    /** For a folder that has the files already. */
+    public WorkingCopy(Folder folder, NavigableMap<String, FileVersion> base, State now) {
+        this.folder = folder;
+        this.base = base;
+        initial.putAll(now.stamps());
+        given.addAll(base.navigableKeySet());
+    }
+
+    /** The file is dated back, so that even a write within the same tick of the clock changes its time. */
+    static Path write(Folder folder, String path, FileVersion version) throws IOException {
+        var written = folder.write(path, version);
+        return version.mode() == FileVersion.Mode.LINK
+                ? written
+                : Files.setLastModifiedTime(written, FileTime.from(Instant.now().minusSeconds(2)));
     }
 
     public Folder folder() {

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.agent.document.Document;
 import io.claudeflow.swarm.mesh.agent.v1.PauseEnd;
 import java.util.List;
 import java.util.Objects;
@@ -14,10 +15,17 @@ import org.jspecify.annotations.Nullable;
  * @param context the size of the model's context in tokens; null: unknown
  * @param pauseEnd how the last pause has ended; its id is empty if there was none
  * @param retried whether a person has just retried the task, possibly with a larger budget
+ * @param attachment goes with the first message; null: none
  */
 public record Assignment(Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNode answer, int turns,
-        @Nullable Integer context, PauseEnd pauseEnd, boolean retried) {
+        @Nullable Integer context, PauseEnd pauseEnd, boolean retried, Document.@Nullable Attachment attachment) {
     private static final int LONGEST_OUTPUT = 16_000;
+
+    /** Without an attachment. */
+    public Assignment(Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNode answer, int turns,
+            @Nullable Integer context, PauseEnd pauseEnd, boolean retried) {
+        this(prompt, tools, answer, turns, context, pauseEnd, retried, null);
+    }
 
     /** The most characters of a tool's output: as many as the context has tokens, which is about a quarter of it. */
     public static int maxOutput(@Nullable Integer context) {

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.llm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.agent.document.Document;
 
 /** OpenAI's Chat Completions. */
 final class ChatDialect implements Dialect {
@@ -37,6 +38,19 @@ final class ChatDialect implements Dialect {
     @Override
     public void result(ArrayNode messages, Entry.Call call, String output, boolean error) {
         messages.addObject().put("role", "tool").put("tool_call_id", call.id()).put("content", output);
+    }
+
+    @Override
+    public void attach(ObjectNode message, Document.Attachment attachment) {
+        var block = Dialect.addBlock(message, "text");
+        if (attachment.isPdf()) {
+            block.put("type", "file")
+                    .putObject("file")
+                    .put("filename", attachment.name())
+                    .put("file_data", attachment.dataUrl());
+        } else {
+            block.put("type", "image_url").putObject("image_url").put("url", attachment.dataUrl());
+        }
     }
 
     @Override

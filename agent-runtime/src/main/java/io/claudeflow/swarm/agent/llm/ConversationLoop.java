@@ -36,7 +36,7 @@ public final class ConversationLoop {
         this.conversation = conversation;
         this.work = work;
         this.schemas = schemas;
-        turns = new Turns(conversation, model, work.context());
+        turns = new Turns(conversation, model, work.context(), work.attachment());
         runner = new ToolRunner(conversation, work, schemas);
     }
 
@@ -179,7 +179,8 @@ public final class ConversationLoop {
         return conversation.recent(Entry.Notice.class).filter(notice -> notice.kind() == kind).count();
     }
 
-    private boolean hurried() {
+    /** Whether the model was told to finish early. */
+    public boolean hurried() {
         return conversation.recent(Entry.Notice.class)
                 .map(Entry.Notice::kind)
                 .filter(kind -> kind == Entry.Notice.Kind.FINISH || kind == Entry.Notice.Kind.CONTINUE)

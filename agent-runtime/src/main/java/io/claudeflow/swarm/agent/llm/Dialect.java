@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.llm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.agent.document.Document;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -33,6 +34,18 @@ interface Dialect {
     }
 
     void result(ArrayNode messages, Entry.Call call, String output, boolean error);
+
+    /** Adds a PDF or a picture to a message of the user. */
+    void attach(ObjectNode message, Document.Attachment attachment);
+
+    /** A new block at the end of a message. Content that is a text becomes a block of that type first. */
+    static ObjectNode addBlock(ObjectNode message, String textType) {
+        var content = message.path("content");
+        if (content.isTextual()) {
+            message.putArray("content").addObject().put("type", textType).set("text", content);
+        }
+        return message.withArrayProperty("content").addObject();
+    }
 
     /** Describes a tool in an element of {@code tools}. */
     void tool(ObjectNode element, Tool tool);

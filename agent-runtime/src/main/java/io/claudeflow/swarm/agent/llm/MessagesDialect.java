@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.llm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.agent.document.Document;
 import java.util.stream.Stream;
 
 /** Anthropic's Messages. */
@@ -35,6 +36,16 @@ final class MessagesDialect implements Dialect {
                 .put("tool_use_id", call.id())
                 .put("content", output)
                 .put("is_error", error);
+    }
+
+    @Override
+    public void attach(ObjectNode message, Document.Attachment attachment) {
+        Dialect.addBlock(message, "text")
+                .put("type", attachment.isPdf() ? "document" : "image")
+                .putObject("source")
+                .put("type", "base64")
+                .put("media_type", attachment.mediaType())
+                .put("data", attachment.placeholder());
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Decides whether a provider's response is a reply of the model. Only a finish reason that is known to be good ends an answer. */
-final class Replies {
+public final class Replies {
     private static final int MAX_MESSAGE_CHARS = 500;
     /** Servers without a parser for the model's reasoning leave it in the text. Some templates put the opening tag into the prompt. */
     private static final Pattern REASONING = Pattern
@@ -45,7 +45,7 @@ final class Replies {
     }
 
     /** The provider's error, and what to change. A web page with the status 200 is what a wrong path often gives. */
-    static String explain(Model.Answer answer) {
+    public static String explain(Model.Answer answer) {
         var refusal = answer.status() == 200
                 ? ProviderQuirks.Refusal.PATH
                 : ProviderQuirks.Refusal.of(answer.status(), answer.body());

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.llm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.agent.document.Document;
 
 /** OpenAI's Responses. The provider stores nothing, and returns the reasoning encrypted so that it can be sent back. */
 final class ResponsesDialect implements Dialect {
@@ -24,6 +25,16 @@ final class ResponsesDialect implements Dialect {
     @Override
     public void result(ArrayNode messages, Entry.Call call, String output, boolean error) {
         messages.addObject().put("type", "function_call_output").put("call_id", call.id()).put("output", output);
+    }
+
+    @Override
+    public void attach(ObjectNode message, Document.Attachment attachment) {
+        var block = Dialect.addBlock(message, "input_text");
+        if (attachment.isPdf()) {
+            block.put("type", "input_file").put("filename", attachment.name()).put("file_data", attachment.dataUrl());
+        } else {
+            block.put("type", "input_image").put("detail", "auto").put("image_url", attachment.dataUrl());
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.llm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.agent.document.Document;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
@@ -25,6 +26,7 @@ final class Turns {
 
     private final Conversation conversation;
     private final Model model;
+    private final Document.@Nullable Attachment attachment;
     private final @Nullable Integer context;
     /** The most characters of the first message. It shrinks when the provider says that they do not fit. */
     private long promptChars;
@@ -32,7 +34,8 @@ final class Turns {
     private String prefix = "";
     private boolean limitRefused;
 
-    Turns(Conversation conversation, Model model, @Nullable Integer context) {
+    Turns(Conversation conversation, Model model, @Nullable Integer context, Document.@Nullable Attachment attachment) {
+        this.attachment = attachment;
         this.conversation = conversation;
         this.model = model;
         this.context = context;
@@ -68,6 +71,15 @@ final class Turns {
         if (answer.status() == 400 && schema != null) {
             // Providers accept only some schemas as a format. The notice before has the schema too.
             answer = model.call(prompt.api(), request(dialect, prompt, tools, null));
+        }
+        // llama.cpp answers 500 if its model cannot see.
+        if (attachment != null && (List.of(400, 415, 422).contains(answer.status())
+                || answer.status() == 500 && answer.body().contains("not supported"))) {
+            throw new NoAnswerException("the provider has refused the request with " + attachment.name()
+                    + (attachment.isPdf()
+                            ? " (llm.takesPdf: false sends only its text): "
+                            : " (the model has to take pictures): ")
+                    + Replies.explain(answer));
         }
         conversation.add(Replies.read(dialect, answer, prefix));
     }
@@ -109,10 +121,13 @@ final class Turns {
 
         if (CacheMarks.needed(prompt)) {
             CacheMarks.markShared(first, prompt.system());
-            // Without tools there is rarely another turn, and writing to a cache costs more than plain input.
-            if (!tools.isEmpty()) {
-                CacheMarks.markEnd(messages);
-            }
+        }
+        if (attachment != null) {
+            dialect.attach(first, attachment);
+        }
+        // Without tools there is rarely another turn, and writing to a cache costs more than plain input.
+        if (CacheMarks.needed(prompt) && !tools.isEmpty()) {
+            CacheMarks.markEnd(messages);
         }
         raisedLimit(prompt).ifPresent(tokens -> request.put("max_tokens", tokens));
         if (schema != null) {

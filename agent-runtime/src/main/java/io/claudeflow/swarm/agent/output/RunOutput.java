@@ -66,6 +66,15 @@ public final class RunOutput {
         output.setChangedTest(mask.on(changedTest)).setPatch(mask.on(head)).setPatchSize(bytes);
     }
 
+    /** @param digest empty: the result is not kept after all */
+    public synchronized void keepForReuse(String digest) {
+        output.setReuseKey(digest);
+    }
+
+    public synchronized void reused() {
+        output.setReused(true);
+    }
+
     public synchronized void logTail(String lines) {
         output.setLogTail(lines);
     }

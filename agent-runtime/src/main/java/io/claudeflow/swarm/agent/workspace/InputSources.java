@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 public final class InputSources implements AutoCloseable {
     private final ArchiveCache.Lease cache;
     private final GitSource git;
+    private final ItemCache items;
     private final ArchiveClient memory;
     private final String taskUid;
     private final Supplier<Map<String, String>> referenced;
@@ -35,13 +36,14 @@ public final class InputSources implements AutoCloseable {
     private boolean fromRepository;
 
     /** What all runs of an agent share. */
-    public record Shared(ArchiveCache cache, GitSource git) {}
+    public record Shared(ArchiveCache cache, GitSource git, ItemCache items) {}
 
     /** @param referenced asks the mesh operator for the ConfigMaps and the credentials; throws a SwarmException */
     public InputSources(Shared shared, ArchiveClient memory, String taskUid, Supplier<Map<String, String>> referenced,
             RunOutput output) {
         cache = shared.cache().new Lease();
         git = shared.git();
+        items = shared.items();
         this.memory = memory;
         this.taskUid = taskUid;
         this.referenced = referenced;
@@ -57,7 +59,7 @@ public final class InputSources implements AutoCloseable {
             fromRepository |= inputs.get(index).gitUrl() != null || cache.emptyFolders().contains(ZipFiles.REPOSITORY);
             cache.emptyFolders()
                     .stream()
-                    .filter(folder -> !folder.contains(ZipFiles.REPOSITORY))
+                    .filter(folder -> !("/" + folder).contains("/" + ZipFiles.REPOSITORY))
                     .forEach(folder -> emptyFolders.add(prefix + folder.substring(0, folder.length() - 1)));
             if (inputs.size() == 1 && prefix.isEmpty()) {
                 return files;
@@ -70,6 +72,10 @@ public final class InputSources implements AutoCloseable {
             }
         }
         return all;
+    }
+
+    ItemCache items() {
+        return items;
     }
 
     /** Those of the inputs that were read. */

@@ -63,6 +63,7 @@ public final class RunFiles implements AutoCloseable {
     private final InputSources sources;
     private final RunArtifacts artifacts;
     private final RunOutput output;
+    private final ItemRun items;
     private final Changes earlier = new Changes();
     private final List<String> conflicts = new ArrayList<>();
     private List<String> droppedEdits = List.of();
@@ -77,12 +78,23 @@ public final class RunFiles implements AutoCloseable {
         workspace = Workspace.of(assign.getWorkspace());
         earlierSubtasks = assign.getArtifactSourcesList();
         conversation = assign.hasLlm();
+        items = new ItemRun(assign, sources, memory, output);
         artifactPaths = assign.getArtifactsList();
         artifacts = new RunArtifacts(memory, key, assign.getArtifactsList(), earlierSubtasks, output);
     }
 
     public Workspace workspace() {
         return workspace;
+    }
+
+    public ItemRun items() {
+        return items;
+    }
+
+    /** The result of an earlier run of the same item with the same work. If there is none, the result of this run will be kept. */
+    public Optional<String> keptResult(Map<String, String> variables, @Nullable String setup) throws IOException {
+        var _ = base();
+        return items.keptResult(variables, setup, earlier);
     }
 
     /** False once the step is stopped. */
@@ -106,7 +118,7 @@ public final class RunFiles implements AutoCloseable {
     /** The inputs with the changes of earlier steps. Nothing is unpacked for this. */
     public NavigableMap<String, FileVersion> base() throws IOException {
         if (base == null) {
-            inputs = sources.read(workspace.inputs());
+            inputs = items.select(sources.read(workspace.inputs()));
             var files = inputs;
             for (var archive : earlierChanges()) {
                 conflicts.addAll(earlier.add(Changes.of(sources.stored(archive))));
@@ -199,6 +211,12 @@ public final class RunFiles implements AutoCloseable {
         return copy;
     }
 
+    /** Takes a copy that has the inputs already. */
+    WorkingCopy adopt(WorkingCopy copy) throws IOException {
+        artifacts.fetch(copy.folder().root());
+        return copy;
+    }
+
     /** Writes the changes of earlier steps. */
     public void writePatch(Path file) throws IOException {
         if (!conflicts.isEmpty()) {
@@ -259,6 +277,12 @@ public final class RunFiles implements AutoCloseable {
     }
 
     private void storeChanges(Changes changes) throws IOException {
+        if (items.reuses()) {
+            if (!changes.isEmpty()) {
+                output.warn("its changes of files are not kept, because reuse keeps only results" + ADVICE);
+            }
+            return;
+        }
         MaskedEdits.first(changes, output.mask())
                 .ifPresent(path -> output.warn(path + " had a secret, and the patch puts " + SecretMask.STARS
                         + " in its place; correct that after you apply it"));

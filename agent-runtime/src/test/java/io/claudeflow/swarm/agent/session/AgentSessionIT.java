@@ -18,6 +18,7 @@ import io.claudeflow.swarm.agent.volume.Volumes;
 import io.claudeflow.swarm.agent.workspace.ArchiveCache;
 import io.claudeflow.swarm.agent.workspace.GitSource;
 import io.claudeflow.swarm.agent.workspace.InputSources;
+import io.claudeflow.swarm.agent.workspace.ItemCache;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
@@ -74,7 +75,8 @@ class AgentSessionIT {
                         () -> "http://127.0.0.1:1",
                         Volumes.none(), new LongResults(Future::succeededFuture, null), FindingStore.NONE,
                         ArtifactStore.NONE,
-                        new InputSources.Shared(new ArchiveCache(workspace), new GitSource("", Map.of(), Map.of())),
+                        new InputSources.Shared(new ArchiveCache(workspace), new GitSource("", Map.of(), Map.of()),
+                                new ItemCache(workspace, null)),
                         null,
                         Tracer.none(), Map.of()));
     }

@@ -20,6 +20,7 @@ public final class LlmExecutor implements StepExecutor {
     public static final String NO_MODEL = "this agent has no language model; connect one with swarm llm use PROVIDER/MODEL, give its SwarmCluster spec.agentTemplate.llm, or see the agent's condition LlmReady";
 
     private final @Nullable Parts parts;
+    private final ProviderGuard guard = new ProviderGuard();
 
     /** What all conversations of an agent share. The stores are null if the swarm has no shared memory. */
     public record Parts(Vertx vertx, AgentModel model, Gateway gateway, Schemas schemas, ShellExecutor shell,
@@ -36,7 +37,7 @@ public final class LlmExecutor implements StepExecutor {
         var step = request.llm();
         return parts == null || step == null
                 ? new Refused(Future.succeededFuture(StepOutcome.notStarted(NO_MODEL)))
-                : new LlmRun(parts, request, step, listener).start();
+                : new LlmRun(parts, guard, request, step, listener).start();
     }
 
     private record Refused(Future<StepOutcome> outcome) implements StepRun {

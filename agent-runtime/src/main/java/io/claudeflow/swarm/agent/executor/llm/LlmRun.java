@@ -1,6 +1,9 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
+import io.claudeflow.swarm.agent.document.Document;
+import io.claudeflow.swarm.agent.document.DocumentMemory;
 import io.claudeflow.swarm.agent.executor.LlmStep;
+import io.claudeflow.swarm.agent.executor.Reuse;
 import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
@@ -26,10 +29,10 @@ import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.kit.text.Sha256;
-import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.AttemptLog;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
+import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.vertx.core.Future;
@@ -58,6 +61,7 @@ final class LlmRun implements StepRun {
     private static final int HASH_DIGITS = 16;
 
     private final LlmExecutor.Parts parts;
+    private final ProviderGuard guard;
     private final StepRequest request;
     private final LlmStep step;
     private final StepListener listener;
@@ -70,14 +74,16 @@ final class LlmRun implements StepRun {
 
     private volatile @Nullable String checkpoint;
     private int turn;
+    private Document.@Nullable Attachment attachment;
     /** Whether this attempt has added an entry. */
     private boolean advanced;
     /** Whether the model was shown text that may be masked, which it may then repeat in its answer. */
     private boolean sawMasked;
 
     /** Call it on the agent's context. */
-    LlmRun(LlmExecutor.Parts parts, StepRequest request, LlmStep step, StepListener listener) {
+    LlmRun(LlmExecutor.Parts parts, ProviderGuard guard, StepRequest request, LlmStep step, StepListener listener) {
         this.parts = parts;
+        this.guard = guard;
         this.request = request;
         this.step = step;
         this.listener = listener;
@@ -110,6 +116,10 @@ final class LlmRun implements StepRun {
 
     private StepOutcome run() {
         try (files) {
+            var reused = Reuse.outcome(request);
+            if (reused.isPresent()) {
+                return reused.get();
+            }
             return switch (converse()) {
                 case ConversationLoop.Answered(var text) ->
                     new StepOutcome(StepOutcome.End.SUCCEEDED, 0, answer(text), false, duration(), "").with(
@@ -161,8 +171,10 @@ final class LlmRun implements StepRun {
                 .filter(json -> !json.isEmpty());
         var results = request.inputs().results();
 
-        var work = PromptFiles.withTools(step.work(), files, request.environment().get(AgentVariables.ITEM));
-        var prompt = new StepPrompt(parts, request, files, listener.output()).of(work, results);
+        var work = PromptFiles.withTools(step.work(), files);
+        var document = PromptFiles.document(work, files, parts.model(), listener.output()).orElse(null);
+        attachment = document instanceof Document.Attachment attached ? attached : null;
+        var prompt = new StepPrompt(parts, request, files, listener.output()).of(work, results, document);
         var store = new DurableStore(parts.vertx(), agent, step, parts.results(), listener.output()::say);
         if (!work.getRetried() || resumed.isEmpty()) {
             return converse(new Conversation(store, resumed.orElse(null)), work, prompt);
@@ -239,9 +251,12 @@ final class LlmRun implements StepRun {
         var folder = new ConversationFolder(this::openShell, request, files, conversation, listener.output());
         folders.add(folder);
         var assignment = new Assignment(prompt, tools(work, folder), JsonValues.parse(work.getAnswer()).orElse(null),
-                work.getTurns(), parts.model().context(), work.getPauseEnd(), work.getRetried());
+                work.getTurns(), parts.model().context(), work.getPauseEnd(), work.getRetried(), attachment);
         var loop = new ConversationLoop(conversation, assignment,
-                (api, body) -> exchange(GatewayProtocol.MODELS + api.path(), body.toString(), true), parts.schemas());
+                (api, body) -> files.items().isItem()
+                        ? guard.call(step.calls().gateway().step(), () -> call(api, body.toString()))
+                        : call(api, body.toString()),
+                parts.schemas());
         try {
             var end = loop.run(this::report);
             if (end instanceof ConversationLoop.Answered) {
@@ -251,7 +266,18 @@ final class LlmRun implements StepRun {
         } finally {
             checkpoint = conversation.json();
             loop.warnings().forEach(listener.output()::warn);
+            if (loop.hurried()) {
+                listener.output().keepForReuse("");
+            }
         }
+    }
+
+    private Model.Answer call(ModelApi api, String body) {
+        var path = GatewayProtocol.MODELS + api.path();
+        return attachment == null
+                ? exchange(path, body, true)
+                : DocumentMemory.send(attachment, body, () -> agent.stopped().isEmpty(),
+                        whole -> exchange(path, whole, true));
     }
 
     private Model.Answer exchange(String path, @Nullable String body, boolean repeatable) {

@@ -1,13 +1,17 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
+import io.claudeflow.swarm.agent.document.Document;
+import io.claudeflow.swarm.agent.document.Documents;
 import io.claudeflow.swarm.agent.executor.AgentFields;
 import io.claudeflow.swarm.agent.files.FileVersion;
 import io.claudeflow.swarm.agent.llm.NoAnswerException;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
+import io.claudeflow.swarm.agent.workspace.StepItem;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
+import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,9 +30,10 @@ final class PromptFiles {
 
     private PromptFiles() {}
 
-    /** The tools of a step. A task that has files and names no tool for them gets {@code files}, unless its item brings its file along. */
-    static LlmWork withTools(LlmWork work, RunFiles files, @Nullable String item) throws IOException {
-        boolean needed = files.hasArtifacts() || files.declared() && (item == null || !files.base().containsKey(item));
+    /** The tools of a step. A task that has files and names no tool for them gets {@code files}, unless its item is one of them. */
+    static LlmWork withTools(LlmWork work, RunFiles files) throws IOException {
+        boolean needed = files.hasArtifacts()
+                || files.declared() && (!files.base().containsKey(path(files)) || files.items().bringsFile());
         return needed && !reachesFiles(work) ? work.toBuilder().addTools(BuiltInTools.IMPLIED_FILES).build() : work;
     }
 
@@ -37,13 +42,25 @@ final class PromptFiles {
                 .anyMatch(work.getToolsList()::contains);
     }
 
-    /** The text of the file that the item names. Throws NoAnswerException if there is no other way for the model to read it. */
-    static Optional<String> text(LlmWork work, RunFiles files, String item) throws IOException {
-        var file = files.base().get(item);
+    private static String path(RunFiles files) throws IOException {
+        return Optional.ofNullable(files.items().item()).map(StepItem::text).orElse("");
+    }
+
+    /** The file that the item names. A model with a shell reads all but text by itself. Throws NoAnswerException if it has no way to read it. */
+    static Optional<Document> document(LlmWork work, RunFiles files, AgentModel model, RunOutput output)
+            throws IOException {
+        var path = path(files);
+        var file = files.base().get(path);
+        boolean shell = work.getToolsList().contains(BuiltInTools.SHELL);
         try {
-            return file == null ? Optional.empty() : Optional.of(file.text(item, MemoryVariables.MAX_VALUE_BYTES));
+            return file == null
+                    ? Optional.empty()
+                    : Optional.of(shell
+                            ? new Document.Text(file.text(path, MemoryVariables.MAX_VALUE_BYTES))
+                            : Documents.read(path, file, Boolean.TRUE.equals(model.takesPdf()), files::wanted,
+                                    output::warn));
         } catch (IOException e) {
-            if (work.getToolsList().contains(BuiltInTools.SHELL)) {
+            if (shell) {
                 return Optional.empty();
             }
             throw new NoAnswerException(String.valueOf(e.getMessage()));

@@ -1,10 +1,12 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
+import io.claudeflow.swarm.agent.document.Document;
 import io.claudeflow.swarm.agent.executor.EarlierResult;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.llm.Entry;
 import io.claudeflow.swarm.agent.llm.JsonValues;
+import io.claudeflow.swarm.agent.llm.NoAnswerException;
 import io.claudeflow.swarm.agent.llm.PromptData;
 import io.claudeflow.swarm.agent.llm.Prompts;
 import io.claudeflow.swarm.agent.output.RunOutput;
@@ -14,20 +16,22 @@ import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
 import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Collects what the first entry of a step's conversation says. Blocks. */
 record StepPrompt(LlmExecutor.Parts parts, StepRequest request, RunFiles files, RunOutput output) {
     /** The room that a prompt leaves for the entries after it. */
     private static final int REPLY_BYTES = 12 << 10;
 
-    Entry.Prompt of(LlmWork work, List<EarlierResult> results) throws IOException {
-        var plain = Prompts.of(parts.model(), type(), request.script(), data(work, results),
+    Entry.Prompt of(LlmWork work, List<EarlierResult> results, @Nullable Document document) throws IOException {
+        var plain = Prompts.of(parts.model(), type(), request.script(), data(results, document),
                 JsonValues.parse(work.getAnswer()).orElse(null), work.getToolsCount() > 0);
         var system = Stream
                 .concat(Stream.of(plain.system()),
@@ -56,15 +60,22 @@ record StepPrompt(LlmExecutor.Parts parts, StepRequest request, RunFiles files, 
         return own.equals(WarmLabels.TYPE) ? request.environment().getOrDefault(AgentVariables.TYPE, own) : own;
     }
 
-    private Map<String, String> data(LlmWork work, List<EarlierResult> results) throws IOException {
+    private Map<String, String> data(List<EarlierResult> results, @Nullable Document document) throws IOException {
         var data = new LinkedHashMap<>(new TreeMap<>(request.parameters()));
         results.forEach(result -> data.put("result of " + result.file(), result.value()));
         // The item comes last, so that providers can cache what all items share.
-        var item = request.environment().get(AgentVariables.ITEM);
+        var item = files.items().item();
         if (item != null) {
-            data.put(PromptData.ITEM, item);
-            PromptFiles.text(work, files, item)
-                    .ifPresent(text -> data.put("content of the item", request.mask().on(text)));
+            if (item.data().size() > MemoryVariables.MAX_VALUE_BYTES) {
+                throw new NoAnswerException("the item has more than 1 MiB, which is too long for a prompt; split it");
+            }
+            data.put(PromptData.ITEM, new String(item.data().bytes(), StandardCharsets.UTF_8));
+        }
+        if (document != null) {
+            data.put("content of the item", switch (document) {
+                case Document.Text(var text) -> request.mask().on(text);
+                case Document.Attachment attached -> "It is attached, as " + attached.mediaType() + ".";
+            });
         }
 
         return data;

@@ -1,8 +1,10 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
 import io.claudeflow.swarm.agent.environment.MachineLock;
+import io.claudeflow.swarm.agent.executor.Reuse;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
+import io.claudeflow.swarm.agent.files.Folder;
 import io.claudeflow.swarm.agent.files.WorkingCopy;
 import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.agent.workspace.ProtectedFileException;
@@ -12,6 +14,7 @@ import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +82,18 @@ final class ShellRun {
 
         WorkingCopy work;
         try {
-            work = files == null ? null : files.checkOut(folder.work().toRealPath());
+            var reused = Reuse.outcome(request);
+            if (reused.isPresent()) {
+                return reused.get();
+            }
+            work = files == null ? null : checkOut(files, folder.work().toRealPath());
+            var item = files == null ? null : files.items().item();
+            if (item != null && item.onStandardInput()) {
+                program.addAll(0, List.of(bash, "-p", "-c", "exec \"$@\" <\"$0\"",
+                        new Folder(folder.root()).write("item", item.data()).toString()));
+            }
+        } catch (SwarmException e) {
+            return notStarted(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             return notStarted("its files could not be fetched: " + e.getMessage());
         }
@@ -100,6 +114,12 @@ final class ShellRun {
         } catch (SwarmException e) {
             return notStarted(String.valueOf(e.getMessage()));
         }
+    }
+
+    private WorkingCopy checkOut(RunFiles inputs, Path work) throws IOException {
+        return request.fields().setup() == null && request.fields().borrow() == null
+                ? inputs.items().checkOut(inputs, work)
+                : inputs.checkOut(work);
     }
 
     private StepOutcome execute(List<String> program, StepEnvironment environment, @Nullable WorkingCopy work,
@@ -138,6 +158,7 @@ final class ShellRun {
     private StepOutcome stored(StepOutcome succeeded, RunFiles store, WorkingCopy work) {
         try {
             store.store(work, request.fields().protect());
+            store.items().release(store, work);
             return succeeded;
         } catch (ProtectedFileException e) {
             return succeeded.as(StepOutcome.End.NO_ANSWER, request.mask().on(String.valueOf(e.getMessage())));

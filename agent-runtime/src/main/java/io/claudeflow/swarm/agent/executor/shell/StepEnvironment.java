@@ -164,6 +164,14 @@ final class StepEnvironment {
         var variables = ScriptEnvironment.of(shared.config(), shared.runtime().verbs(), request.with(defaults), folder,
                 resumes);
         PodHostResolver.replace(variables);
+        var item = files == null ? null : files.items().item();
+        if (item != null) {
+            variables.compute(AgentVariables.ITEM, (_, _) -> item.text());
+            if (item.text() == null && request.llm() == null && request.script().contains(AgentVariables.ITEM)) {
+                output.warn(
+                        "$ITEM is not set, because the item has more than 100 kB or a character with the code 0; read it from standard input");
+            }
+        }
         var kubernetes = shared.config().kubernetes();
         if (kubernetes != null && !request.inputs().sandboxed()) {
             kubernetes.giveTo(folder, variables);

@@ -18,6 +18,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -32,14 +33,19 @@ import org.jspecify.annotations.Nullable;
  * @param hidesUsage whether the gateway has asked for the usage of a stream, which the client does not expect
  * @param maxOutput the request's limit for the tokens of its answers; 0: none
  * @param sha256 of the body, for the audit log
+ * @param textBytes the length of the body, in which each file or picture counts as {@value #ATTACHMENT_BYTES}
  */
 record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, String model, boolean generates,
-        boolean hidesUsage, long maxOutput, String sha256) {
+        boolean hidesUsage, long maxOutput, String sha256, long textBytes) {
     private static final String EMBEDDINGS = "/embeddings";
     private static final String MODELS = "/models/";
     private static final Pattern MODEL_NAME = Pattern.compile("(?!.*(\\.\\.|%2[eE5]))[\\w.:@%/-]+");
     /** Messages requires this field. Executor llm leaves it out, so that the options can set it. */
     private static final int MAX_TOKENS = 8_192;
+    /** Text of this length has about as many tokens as a picture or a page. */
+    private static final int ATTACHMENT_BYTES = 6_400;
+    private static final Pattern ATTACHMENT = Pattern
+            .compile("(?:url|data)\":\"(?:data:[\\w/+.-]++;base64,)?[A-Za-z0-9+/=]++\"");
     private static final int MAX_CHOICES = 128;
     private static final Pattern SUBPATH = Pattern.compile("(/[\\w-]+)*");
     /** Keeps every number as it was written, and has no limit for a text beyond that of the body. */
@@ -55,7 +61,16 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
     private ModelRequest(ModelApi api, HttpMethod method, String path, byte[] body, String model, boolean generates,
             boolean hidesUsage, long maxOutput) {
         this(api, method, path, Buffer.buffer(body), model, generates, hidesUsage, maxOutput,
-                HexFormat.of().formatHex(Sha256.digest().digest(body)));
+                HexFormat.of().formatHex(Sha256.digest().digest(body)), textBytes(body));
+    }
+
+    private static long textBytes(byte[] body) {
+        return body.length <= ATTACHMENT_BYTES
+                ? body.length
+                : body.length - ATTACHMENT.matcher(new String(body, StandardCharsets.ISO_8859_1))
+                        .results()
+                        .mapToLong(found -> Math.max(0, found.end() - found.start() - ATTACHMENT_BYTES))
+                        .sum();
     }
 
     /** A GET that costs nothing. */

@@ -119,7 +119,7 @@ final class UsageMeter {
     }
 
     TokenUsage usage() {
-        return new TokenUsage(1, input > 0 ? input : request.body().length() / BYTES_PER_TOKEN, cached,
+        return new TokenUsage(1, input > 0 ? input : request.textBytes() / BYTES_PER_TOKEN, cached,
                 finalCount ? output : Math.max(output, estimatedOutput));
     }
 
@@ -134,6 +134,6 @@ final class UsageMeter {
 
     /** The tokens that the call may use, as far as its request tells. */
     long estimate() {
-        return request.generates() ? 1 + request.body().length() / BYTES_PER_TOKEN + request.maxOutput() : 0;
+        return request.generates() ? 1 + request.textBytes() / BYTES_PER_TOKEN + request.maxOutput() : 0;
     }
 }

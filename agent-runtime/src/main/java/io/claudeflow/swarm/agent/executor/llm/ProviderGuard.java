@@ -1,0 +1,55 @@
+package io.claudeflow.swarm.agent.executor.llm;
+
+import io.claudeflow.swarm.agent.llm.Model;
+import io.claudeflow.swarm.agent.llm.NoAnswerException;
+import io.claudeflow.swarm.agent.llm.Replies;
+import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the items of a task from sending one request each with a wrong key or an unknown model. One for each agent; any thread. */
+final class ProviderGuard {
+    /** The agent's first calls wait this long for the answer to the very first one. A refusal comes quickly. */
+    private static final Duration FIRST_ANSWER_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration REFUSAL_LIFETIME = Duration.ofSeconds(5);
+
+    private final AtomicBoolean called = new AtomicBoolean();
+    private final CompletableFuture<Boolean> answered = new CompletableFuture<>();
+    private volatile @Nullable Refused last;
+
+    /** A retry of the task has other numbers of attempts, so it is not held back. */
+    private record Refused(StepKey step, long nanos, String message) {
+        boolean appliesTo(StepKey other) {
+            return step.taskUid().equals(other.taskUid()) && step.attempt() == other.attempt()
+                    && System.nanoTime() - nanos < REFUSAL_LIFETIME.toNanos();
+        }
+    }
+
+    /** Blocks. Throws NoAnswerException, so that the step is not tried again. */
+    Model.Answer call(StepKey step, Supplier<Model.Answer> request) {
+        if (called.getAndSet(true)) {
+            var _ = answered.completeOnTimeout(false, FIRST_ANSWER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
+        }
+        var known = last;
+        if (known != null && known.appliesTo(step)) {
+            throw new NoAnswerException(known.message());
+        }
+        try {
+            var answer = request.get();
+            var refusal = answer.status() / 100 == 4 ? ProviderQuirks.Refusal.of(answer.status(), answer.body()) : null;
+            if (refusal == ProviderQuirks.Refusal.KEY || refusal == ProviderQuirks.Refusal.MODEL) {
+                var message = "the provider refuses the calls of this task: " + Replies.explain(answer);
+                last = new Refused(step, System.nanoTime(), message);
+                throw new NoAnswerException(message);
+            }
+            return answer;
+        } finally {
+            answered.complete(true);
+        }
+    }
+}

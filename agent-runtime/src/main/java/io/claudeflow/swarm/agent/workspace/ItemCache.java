@@ -1,0 +1,70 @@
+package io.claudeflow.swarm.agent.workspace;
+
+import io.claudeflow.swarm.agent.files.FileVersion;
+import io.claudeflow.swarm.agent.files.FolderScan;
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.gateway.AgentModel;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** What the items of a task share on one agent, so that the work for each item does not grow with their number. Any thread; blocks. */
+public final class ItemCache {
+    private static final int MAX_TASKS = 8;
+
+    final SpareCopies copies;
+    /** The settings of the agent's model that can change a result. */
+    final String model;
+    private final LinkedHashMap<String, SharedInputs> byTask = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** @param digest of their names, modes and content; empty for a task without reuse */
+    record SharedInputs(List<String> paths, String digest) {}
+
+    public ItemCache(Path workspace, @Nullable AgentModel model) {
+        copies = new SpareCopies(workspace);
+        this.model = model == null
+                ? ""
+                : Json.write(Arrays.asList(model.choice().provider(), model.choice().model(), model.choice().api(),
+                        model.choice().options(), model.context(), model.instructions(), model.takesPdf()));
+    }
+
+    /** The inputs of a task never change once it has begun. */
+    synchronized SharedInputs shared(String taskUid, @Nullable String isolated, boolean needsDigest,
+            NavigableMap<String, FileVersion> inputs)
+            throws IOException {
+        var key = taskUid + " " + isolated;
+        var known = byTask.get(key);
+        if (known == null) {
+            var files = new TreeMap<>(inputs);
+            Optional.ofNullable(isolated).map(ItemSettings::matcher).ifPresent(files.keySet()::removeIf);
+            known = new SharedInputs(List.copyOf(files.keySet()), needsDigest ? digest(files) : "");
+            byTask.put(key, known);
+            if (byTask.size() > MAX_TASKS) {
+                byTask.pollFirstEntry();
+            }
+        }
+        return known;
+    }
+
+    static String digest(NavigableMap<String, FileVersion> files) throws IOException {
+        var digest = Sha256.digest();
+        for (var file : files.entrySet()) {
+            // It lists what git ignores at the moment, which no step gets.
+            if (!file.getKey().endsWith(FolderScan.OUTER_RULES)) {
+                digest.update((file.getKey() + "\0" + file.getValue().mode() + file.getValue().digest())
+                        .getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+}

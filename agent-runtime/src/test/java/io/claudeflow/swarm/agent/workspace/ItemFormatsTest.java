@@ -1,0 +1,34 @@
+package io.claudeflow.swarm.agent.workspace;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.claudeflow.swarm.agent.files.ZipFiles;
+import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class ItemFormatsTest {
+    private static final Path GOLDEN = Path.of("src/test/resources/golden");
+
+    @Test
+    void theFirstFormOfTheItemsUploadIsRead() throws IOException {
+        var upload = ZipFiles.read(GOLDEN.resolve("items-1.zip"));
+        var each = ItemSettings.of("").each();
+        assertEquals("{\"zip\":\"01067\"}", StepItem.read("1", each, upload).text());
+        var withFile = StepItem.read("2", each, upload);
+        assertEquals("invoices/a.txt", withFile.text());
+        assertEquals("content", Objects.requireNonNull(withFile.file()).text("", 100));
+        assertEquals("3", StepItem.read("3", each, upload).text());
+    }
+
+    @Test
+    void theFirstFormOfAKeptResultIsRead() throws IOException {
+        assertEquals(new ItemSettings.Kept("42", List.of("cut")),
+                Json.read(Files.readString(GOLDEN.resolve("kept-result-1.json")), ItemSettings.Kept.class));
+    }
+}
