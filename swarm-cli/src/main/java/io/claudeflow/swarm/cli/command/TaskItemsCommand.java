@@ -2,13 +2,11 @@ package io.claudeflow.swarm.cli.command;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.yaml.Documents;
+import io.claudeflow.swarm.cli.items.ItemCsv;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.ItemCsv;
 import io.claudeflow.swarm.cli.task.ItemTable;
 import io.claudeflow.swarm.cli.terminal.Phrases;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -54,29 +52,20 @@ public final class TaskItemsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var items = JsonNodeFactory.instance.arrayNode();
+        var terminal = context.terminal();
         try (var api = where.api(context)) {
             var task = where.named(api, name);
-            try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
-                hivemind.each(task.path() + "/items", query(), "items", items::add);
-            } catch (SwarmException e) {
-                throw task.resource() != null && String.valueOf(e.getMessage()).startsWith("there is no task")
-                        ? new SwarmException(ErrorCode.NOT_FOUND,
-                                "the hive-mind does not have the steps of " + name
-                                        + ": it has not been submitted yet, or is not among the last 1,000 tasks that have ended; see: swarm describe swarmtask/"
-                                        + name,
-                                e)
-                        : e;
+            var runs = TaskOutput.runs(api, task, query());
+            if (output == Format.json) {
+                terminal.line(Documents.json(JsonNodeFactory.instance.arrayNode()
+                        .addAll(new TaskOutput(api, terminal).whole(task, runs).runs())));
+            } else if (output == Format.csv) {
+                ItemCsv.lines(new TaskOutput(api, terminal).whole(task, runs)).forEach(terminal::line);
+            } else if (runs.isEmpty()) {
+                terminal.say(phase == null ? name + " has no subtasks." : "No item is " + phase + ".");
+            } else {
+                ItemTable.print(terminal, runs, output == Format.wide);
             }
-        }
-        if (output == Format.json) {
-            context.terminal().line(Documents.json(items));
-        } else if (output == Format.csv) {
-            ItemCsv.lines(items.valueStream().toList()).forEach(context.terminal()::line);
-        } else if (items.isEmpty()) {
-            context.terminal().say(phase == null ? name + " has no subtasks." : "No item is " + phase + ".");
-        } else {
-            ItemTable.print(context.terminal(), items.valueStream().toList(), output == Format.wide);
         }
         return ExitCode.OK;
     }

@@ -5,6 +5,9 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.chat.ChatPrinter;
 import io.claudeflow.swarm.cli.files.TaskChanges;
+import io.claudeflow.swarm.cli.items.ItemCsv;
+import io.claudeflow.swarm.cli.items.ItemResults;
+import io.claudeflow.swarm.cli.items.Sample;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.task.NamedTask;
@@ -39,9 +42,15 @@ final class TaskOutput {
 
     private final KubeApi api;
     private final Terminal terminal;
+    private final @Nullable Sample sample;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     TaskOutput(KubeApi api, Terminal terminal) {
+        this(api, terminal, null);
+    }
+
+    TaskOutput(KubeApi api, Terminal terminal, @Nullable Sample sample) {
+        this.sample = sample;
         this.api = api;
         this.terminal = terminal;
     }
@@ -84,18 +93,63 @@ final class TaskOutput {
         }
         var verdict = TaskEnd.hasCandidates(ended) ? verdict(task, ended, progress) : List.<String>of();
         var end = TaskEnd.of(ended).orElseThrow();
-        var result = result(task, ended);
-        if (!result.isEmpty()) {
-            terminal.line(result.stripTrailing());
-        }
+        var rows = printResult(task, ended);
         var status = ended.json().path("status");
         warn(status);
         terminal.say(end.sentence());
+        if (status.has("reuse")) {
+            terminal.say("Items: " + status.at("/reuse/reused").asInt() + " reused, " + status.at("/reuse/ran").asInt()
+                    + " run.");
+        }
+        if (sample != null) {
+            sample.projection(status, rows).forEach(terminal::say);
+        }
         verdict.forEach(line -> terminal.say(line.replaceAll("[\\p{Cc}\\p{Cf}]", "?")));
         if (end.exitCode() == 0 && RecordedData.of(status, DataPiece.Kind.CHANGES).pieces() > 0) {
             terminal.say("To get its changes: swarm task diff " + ended.name() + " | git apply");
         }
         return end.exitCode();
+    }
+
+    /** The result of a sample, and of a task with rows, is a table. Returns its runs. */
+    private List<JsonNode> printResult(NamedTask.Lookup task, KubeObject ended) throws InterruptedException {
+        if ((sample != null || !ended.text("spec.each.data").isEmpty())
+                && ended.json().path("status").has("subtasks")) {
+            var results = whole(task.get(), runs(api, task.get(), Map.of()));
+            if (sample != null || !results.columns().isEmpty()) {
+                ItemCsv.lines(results).forEach(terminal::line);
+                // The warning that the task's own result is cut does not concern the table.
+                try (var hivemind = ServiceOptions.hivemind(api, task.get().swarm())) {
+                    warned.add(hivemind.get(task.get().path()).path("resultWarning").asText());
+                }
+                return results.runs();
+            }
+        }
+        var result = result(task, ended);
+        if (!result.isEmpty()) {
+            terminal.line(result.stripTrailing());
+        }
+        return List.of();
+    }
+
+    ItemResults whole(NamedTask task, List<JsonNode> runs) throws InterruptedException {
+        return ItemResults.of(task, runs,
+                () -> new MemoryClient(ServiceOptions.open(api, task.swarm(), "memory", null)), terminal);
+    }
+
+    /** The items, subtasks, candidates and checks that the query selects. */
+    static List<JsonNode> runs(KubeApi api, NamedTask task, Map<String, String> query) throws InterruptedException {
+        var runs = new ArrayList<JsonNode>();
+        try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
+            hivemind.each(task.path() + "/items", query, "items", runs::add);
+            return runs;
+        } catch (SwarmException e) {
+            throw task.resource() != null && String.valueOf(e.getMessage()).startsWith("there is no task")
+                    ? new SwarmException(ErrorCode.NOT_FOUND, "the hive-mind does not have the steps of " + task.name()
+                            + ": it has not been submitted yet, or is not among the last 1,000 tasks that have ended; see: swarm describe swarmtask/"
+                            + task.name(), e)
+                    : e;
+        }
     }
 
     /** Shows the last state of the candidates. Returns who has won and why, the changed files, the cost, and after a failure what to do next. */
@@ -168,14 +222,10 @@ final class TaskOutput {
 
     /** The items that have not completed. Throws Invalid if there are none. */
     static List<String> unfinishedItems(KubeApi api, NamedTask task) throws InterruptedException {
-        var items = new ArrayList<String>();
-        try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
-            hivemind.each(task.path() + "/items", Map.of(), "items", run -> {
-                if (run.has("item") && !run.path("phase").asText().equals("Completed")) {
-                    items.add(run.path("item").asText());
-                }
-            });
-        }
+        var items = runs(api, task, Map.of()).stream()
+                .filter(run -> run.has("item") && !run.path("phase").asText().equals("Completed"))
+                .map(run -> run.path("item").asText())
+                .toList();
         if (items.isEmpty()) {
             throw new SwarmException(ErrorCode.INVALID, "--failed: no item of " + task.name() + " has failed");
         }

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.http.Json;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.files.InputFiles;
+import io.claudeflow.swarm.cli.items.Sample;
 import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.Clusters;
@@ -64,9 +67,6 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     @Option(names = "--from", paramLabel = "TASK", description = "Copy this SwarmTask, or run this schedule now. A script and other options replace its own, and --param single parameters.")
     private @Nullable String from;
 
-    @Option(names = "--failed", description = "With --from: only the items that have not completed there.")
-    private boolean failed;
-
     @Option(names = "--label", paramLabel = "KEY=VALUE", description = "A label of the task; may be repeated.")
     private Map<String, String> labels = Map.of();
 
@@ -91,11 +91,8 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     @Mixin
     private InputOptions inputs = new InputOptions();
 
-    @Option(names = "--each", paramLabel = "GLOB", description = "Run once for each input that matches; quote it. A prompt gets the file's text, and a script its path in $ITEM.")
-    private @Nullable String each;
-
-    @Option(names = "--item", paramLabel = "TEXT", description = "Run once for this item, which a script gets in $ITEM; may be repeated.")
-    private List<String> items = List.of();
+    @Mixin
+    private ItemOptions items = new ItemOptions();
 
     @Option(names = "--answer", paramLabel = "FILE", description = "The JSON Schema that the answer to the prompt has to fit.")
     private @Nullable String answer;
@@ -142,42 +139,74 @@ public final class TaskSubmitCommand implements Callable<Integer> {
         var draft = draft();
         var files = inputs.given() ? inputs.read(context) : null;
         var fields = moreFields(draft, files);
+        var listed = items.read(context, files);
+        var schema = answer == null ? null : schema(answer);
+        boolean waits = wait || items.sample != null;
         try (var api = where.open(context)) {
             var tasks = new Tasks(api, where.of(api), labels);
             var clusters = new Clusters(api, where.of(api));
             var original = from == null ? null : tasks.get(from);
             var swarm = original != null && cluster == null ? clusters.of(original) : clusters.choose(cluster);
             if (model.given() && !ModelSetting.exists(swarm)) {
-                if (wait) {
+                if (waits) {
                     throw new SwarmException(ErrorCode.INVALID, ModelSetting.missing(swarm));
                 }
                 context.terminal().say("swarm: the task waits, because " + ModelSetting.missing(swarm));
             }
-            if (original != null && inputs.replacesBorrowed()) {
-                original.json().withObject("/spec").remove("borrow");
+            if (original != null && !items.given()) {
+                listed = items.ofCopy(api, new NamedTask(original.name(), original, swarm), files, context.terminal());
             }
-            if (files != null) {
-                InputOptions.upload(files, fields, api, swarm, context.terminal());
-                inputs.borrow(files, fields, !model.given() || model.tools.contains("shell") || check != null,
-                        where.target(context), context);
-            } else if (from == null && !model.given() && isCommand() && !Boolean.TRUE.equals(sandbox)) {
-                where.startDirectory(context)
-                        .filter(start -> !start.equals(context.directory()))
-                        .ifPresent(start -> context.terminal()
-                                .say("swarm: the command runs in " + start
-                                        + ", where the swarm was started; --input . gives it a copy of this folder"));
+            var step = listed.names().isEmpty()
+                    ? fields
+                    : onlySubtask(original == null ? fields : original.json().path("spec"));
+            items.addTo(fields, step, listed, api, swarm, context.terminal());
+            if (schema != null) {
+                step.set("answer", schema);
             }
+            if (original != null) {
+                dropReplaced(original.json().withObject("/spec"));
+            }
+            addInputs(files, fields, !listed.names().isEmpty(), api, swarm);
             model.hintAtUnreadInput(context.terminal());
-            return new TaskOutput(api, context.terminal()).submitted(swarm,
+            var sample = items.sample == null ? null : new Sample(step.path("items").size(), listed.names().size());
+            return new TaskOutput(api, context.terminal(), sample).submitted(swarm,
                     original == null
                             ? tasks.submit(draft, fields)
-                            : tasks.copy(original, draft, fields.put("clusterRef", swarm.name()),
-                                    failed
-                                            ? TaskOutput.unfinishedItems(api,
-                                                    new NamedTask(original.name(), original, swarm))
-                                            : items),
-                    wait,
-                    waitTimeout);
+                            : tasks.copy(original, draft, fields.put("clusterRef", swarm.name())),
+                    waits, waitTimeout);
+        }
+    }
+
+    private static ObjectNode onlySubtask(JsonNode task) {
+        if (task.path("subtasks").size() != 1) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "--from replaces the items of a task with one subtask; otherwise edit its manifest");
+        }
+        return (ObjectNode) task.at("/subtasks/0");
+    }
+
+    private void dropReplaced(ObjectNode original) {
+        if (inputs.replacesBorrowed()) {
+            original.remove("borrow");
+        }
+        if (items.given() && original.path("each") instanceof ObjectNode each) {
+            each.remove(items.each == null ? List.of("data", "pattern", "isolate") : List.of("data"));
+        }
+    }
+
+    private void addInputs(@Nullable InputFiles files, ObjectNode fields, boolean hasItems, KubeApi api,
+            KubeObject swarm) throws InterruptedException {
+        if (files != null) {
+            InputOptions.upload(files, fields, api, swarm, context.terminal());
+            inputs.borrow(files, fields,
+                    !hasItems && (!model.given() || model.tools.contains("shell") || check != null),
+                    where.target(context), context);
+        } else if (from == null && !model.given() && isCommand() && !Boolean.TRUE.equals(sandbox)) {
+            where.startDirectory(context)
+                    .filter(start -> !start.equals(context.directory()))
+                    .ifPresent(start -> context.terminal()
+                            .say("swarm: the command runs in " + start
+                                    + ", where the swarm was started; --input . gives it a copy of this folder"));
         }
     }
 
@@ -205,26 +234,13 @@ public final class TaskSubmitCommand implements Callable<Integer> {
             }
             Optional.ofNullable(check).ifPresent(script -> consensus.putObject("check").put("task", script));
         }
-        var step = fields;
-        if (each != null || !items.isEmpty() && from == null) {
-            if (each != null && files == null || fields.has("consensus")) {
-                throw new SwarmException(ErrorCode.INVALID,
-                        "--each needs --input, and like --item it goes with neither --candidates nor --check");
-            }
-            step = fields.putNull("task")
+        if (items.given() && from == null) {
+            fields.putNull("task")
                     .put("failFast", false)
                     .putArray("subtasks")
                     .addObject()
                     .put("name", "each")
                     .put("task", draft.script());
-            items.forEach(step.putArray("items")::add);
-            if (each != null && files != null) {
-                files.matching(each, model.given() && !model.tools.contains("shell"))
-                        .forEach(step.withArrayProperty("items")::add);
-            }
-        }
-        if (answer != null) {
-            step.set("answer", schema(answer));
         }
         return fields;
     }
@@ -252,22 +268,21 @@ public final class TaskSubmitCommand implements Callable<Integer> {
         parametersOnce();
         var prompt = model.text(context);
         var tools = model.tools;
-        if (from == null ? failed : each != null || candidates != null || check != null || failed && !items.isEmpty()) {
+        items.check(from != null, inputs.given());
+        if ((from != null || items.given()) && (candidates != null || check != null)) {
             throw new SwarmException(ErrorCode.INVALID,
-                    "--failed needs --from and no --item, and --from goes with neither --each, --candidates nor --check");
+                    "--from, --each, --item and --rows go with neither --candidates nor --check");
         }
         if (from != null && prompt == null && words.isEmpty() && tools.isEmpty()) {
-            return new TaskDraft(name, TaskDraft.prefixOf(from), "", cluster, type, capabilities, parameters, timeout,
-                    priority, retries, null);
+            return draft(TaskDraft.prefixOf(from), "", null);
         }
         if (prompt == null ? !tools.isEmpty() : !words.isEmpty()) {
             throw new SwarmException(ErrorCode.INVALID,
                     "give either a script or a command, or --prompt with its --tool options"
-                            + (each == null ? "" : "; put the pattern of --each in quotes"));
+                            + (items.each == null ? "" : "; put the pattern of --each in quotes"));
         }
         if (prompt != null) {
-            return new TaskDraft(name, "prompt-", prompt, cluster, type, capabilities, parameters, timeout, priority,
-                    retries, tools);
+            return draft("prompt-", prompt, tools);
         }
         if (words.isEmpty()) {
             throw new SwarmException(ErrorCode.INVALID,
@@ -284,8 +299,14 @@ public final class TaskSubmitCommand implements Callable<Integer> {
         var script = !command
                 ? ScriptFile.read(context, first)
                 : inputs.given() || from != null ? TaskDraft.line(words) : TaskDraft.script(words);
-        return new TaskDraft(name, TaskDraft.prefixOf(first), script, cluster, type, capabilities, parameters, timeout,
-                priority, retries, null);
+        return draft(TaskDraft.prefixOf(first), script, null);
+    }
+
+    /** A sample leaves the name free for the task with all items. */
+    private TaskDraft draft(String prefix, String script, @Nullable List<String> tools) {
+        boolean whole = items.sample == null;
+        return new TaskDraft(whole ? name : null, whole ? prefix : "sample-", script, cluster, type, capabilities,
+                parameters, timeout, priority, retries, tools);
     }
 
     /** Rejects a parameter that is given twice, because one of its values would be lost. */

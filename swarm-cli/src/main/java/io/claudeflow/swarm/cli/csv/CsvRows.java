@@ -4,12 +4,11 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.csv.CsvFactory;
 import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -20,7 +19,7 @@ import java.util.regex.Pattern;
 record CsvRows(char separator, List<Row> rows) {
     private static final CsvFactory CSV = CsvFactory.builder().enable(CsvParser.Feature.SKIP_EMPTY_LINES).build();
     /** Excel's way to state the separator. */
-    private static final Pattern STATED = Pattern.compile("\"?sep=(.)\"?(?=\n)");
+    static final Pattern STATED = Pattern.compile("\"?sep=(.)\"?(?=\n)");
     private static final Pattern BLANK_SEPARATED = Pattern.compile("\\s*[-+.,:0-9eETZ]+( +[-+.,0-9eE]+)+\\s*");
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
     /** The separator is chosen by this many lines. */
@@ -45,12 +44,7 @@ record CsvRows(char separator, List<Row> rows) {
 
     /** Decodes UTF-8 and UTF-16, and anything else as Windows-1252. Throws IllegalArgumentException for a binary file. */
     static String decode(byte[] saved) {
-        String text;
-        try {
-            text = TextDecoder.read(saved);
-        } catch (SwarmException notUnicode) {
-            text = new String(saved, Charset.forName("windows-1252"));
-        }
+        var text = TextDecoder.readAny(saved).text();
         if (text.indexOf(0) >= 0) {
             throw new IllegalArgumentException("it is not a text file; save a spreadsheet as CSV first");
         }
@@ -64,29 +58,40 @@ record CsvRows(char separator, List<Row> rows) {
         var content = (stated.lookingAt() ? text.substring(stated.end()) : text).replaceAll("(?m)^#(?!N/A).*", "");
         content = separator == ' ' ? content.replaceAll("(?m)^ +| +$", "").replaceAll(" +", " ") : content;
         var rows = new ArrayList<Row>();
-        try (var parser = CSV.createParser(content)) {
+        parse(CSV, content, separator, row -> {
+            var cells = row.cells().stream().map(CsvRows::unquoted).toList();
+            // A single empty cell was written as "", which is how a table of one column marks a missing value.
+            if (cells.size() == 1 || cells.stream().anyMatch(cell -> !cell.isEmpty())) {
+                rows.add(new Row(row.line(), cells));
+            }
+            return true;
+        });
+        return new CsvRows(separator, rows);
+    }
+
+    /** Passes on the rows until the receiver returns false. Throws IllegalArgumentException. */
+    static void parse(CsvFactory format, String text, char separator, Predicate<Row> receiver) {
+        int lastLine = 0;
+        try (var parser = format.createParser(text)) {
             parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));
             var cells = new ArrayList<String>();
             int line = 0;
             for (var token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (token == JsonToken.VALUE_STRING) {
                     line = cells.isEmpty() ? parser.currentTokenLocation().getLineNr() : line;
-                    cells.add(unquoted(parser.getText()));
+                    cells.add(parser.getText());
                 } else if (token == JsonToken.END_ARRAY) {
-                    // A single empty cell was written as "", which is how a table of one column marks a missing value.
-                    if (cells.size() == 1 || cells.stream().anyMatch(cell -> !cell.isEmpty())) {
-                        rows.add(new Row(line, List.copyOf(cells)));
+                    if (!receiver.test(new Row(line, List.copyOf(cells)))) {
+                        return;
                     }
+                    lastLine = line;
                     cells.clear();
                 }
             }
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "a quotation mark after line " + (rows.isEmpty() ? 0 : rows.getLast().line())
-                            + " is not closed where its cell ends",
-                    e);
+                    "a quotation mark after line " + lastLine + " is not closed where its cell ends", e);
         }
-        return new CsvRows(separator, rows);
     }
 
     /** The parser keeps quotation marks that follow a blank. Spreadsheets put an apostrophe before a number that is kept as text. */

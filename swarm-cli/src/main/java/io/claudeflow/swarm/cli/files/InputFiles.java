@@ -8,26 +8,26 @@ import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Progress;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.memory.MemoryVariables;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
@@ -35,6 +35,9 @@ import java.util.stream.Collectors;
 /** The files that {@code --input} names, by their paths in a step's working directory. */
 public final class InputFiles {
     private static final Pattern ENVIRONMENT = Pattern.compile("(.*/)?\\.env(\\.[^/]*|rc)?");
+    private static final Predicate<String> METADATA = Pattern
+            .compile("(^|/)(\\._[^/]*|~\\$[^/]*|Thumbs\\.db|desktop\\.ini)$")
+            .asPredicate();
     private static final int NAMED = 5;
 
     private final NavigableMap<String, FileVersion> files = new TreeMap<>();
@@ -168,33 +171,40 @@ public final class InputFiles {
     }
 
     /**
-     * The paths that a pattern matches. Throws Invalid if there is none.
-     *
-     * @param texts whether each has to fit into a prompt
-     */
-    public List<String> matching(String glob, boolean texts) {
-        PathMatcher matcher;
-        try {
-            matcher = FileSystems.getDefault()
-                    .getPathMatcher("glob:" + glob.replaceFirst("^\\./", "").replace("**/", "{**/,}"));
-        } catch (PatternSyntaxException e) {
-            throw new SwarmException(ErrorCode.INVALID, "--each " + glob + ": " + e.getDescription(), e);
-        }
-        var found = files.keySet()
+      * The paths that a pattern matches. Throws Invalid if there is none.
+    */
+    public List<String> matching(String glob, Consumer<String> notices) {
+        var paths = files.keySet()
                 .stream()
-                .filter(path -> origins.containsKey(path) && matcher.matches(Path.of(path)))
+                .filter(origins::containsKey)
+                .collect(Collectors.partitioningBy(matcher(glob)));
+        var found = paths.getOrDefault(true, List.of());
+        var anyCase = matcher(glob.toLowerCase(Locale.ROOT));
+        var otherCase = paths.getOrDefault(false, List.of())
+                .stream()
+                .filter(path -> anyCase.test(path.toLowerCase(Locale.ROOT)))
                 .toList();
-        if (found.isEmpty()) {
+        if (!otherCase.isEmpty()) {
+            notices.accept("swarm: warning: --each tells upper from lower case, so it leaves out " + some(otherCase)
+                    + "; a pattern such as '*.{txt,TXT}' matches both");
+        }
+        var metadata = found.stream().filter(METADATA).toList();
+        if (!metadata.isEmpty()) {
+            notices.accept("swarm: these files hold only the data of a file manager or an editor, and are no items: "
+                    + some(metadata));
+        }
+        if (found.size() == metadata.size()) {
             throw new SwarmException(ErrorCode.INVALID,
                     "--each " + glob + " matches none of the inputs, which are: " + some(files.keySet()));
         }
-        for (var path : texts ? found : List.<String>of()) {
-            try {
-                var _ = Objects.requireNonNull(files.get(path)).text(path, MemoryVariables.MAX_VALUE_BYTES);
-            } catch (IOException e) {
-                throw new SwarmException(ErrorCode.INVALID, "--each: " + e.getMessage(), e);
-            }
+        return found.stream().filter(METADATA.negate()).toList();
+    }
+
+    private static Predicate<String> matcher(String glob) {
+        try {
+            return ItemSettings.matcher(glob);
+        } catch (PatternSyntaxException e) {
+            throw new SwarmException(ErrorCode.INVALID, "--each " + glob + ": " + e.getDescription(), e);
         }
-        return found;
     }
 }

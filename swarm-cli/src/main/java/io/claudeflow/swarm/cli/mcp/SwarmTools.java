@@ -92,13 +92,20 @@ public record SwarmTools(CapturedCommand swarm, Waiter waiter, Path folder) {
         }
         var name = "mcp-" + UUID.randomUUID().toString().substring(0, 8);
         var words = new ArrayList<>(List.of("--sandbox", "--no-stdin", "--name=" + name));
-        options(arguments, "prompt", "each", "candidates", "check", "setup", "timeout").forEach(words::add);
+        options(arguments, "prompt", "each", "candidates", "check", "setup", "timeout", "reuse").forEach(words::add);
         arguments.path("items").forEach(item -> words.add("--item=" + item.asText()));
         for (var input : arguments.path("inputs")) {
             words.add("--input=" + inside(input.asText()));
         }
+        if (arguments.has("rows")) {
+            words.add("--rows=" + inside(arguments.path("rows").asText()));
+        }
         var script = Files.createTempFile("swarm-", ".sh");
+        var schema = Files.createTempFile("swarm-", ".json");
         try {
+            if (arguments.has("answer")) {
+                words.add("--answer=" + Files.writeString(schema, arguments.path("answer").toString()));
+            }
             if (arguments.has("script")) {
                 words.add(Files.writeString(script, arguments.path("script").asText()).toString());
             } else if (arguments.path("shell").asBoolean()) {
@@ -110,6 +117,7 @@ public record SwarmTools(CapturedCommand swarm, Waiter waiter, Path folder) {
                     : Result.of(submitted);
         } finally {
             Files.delete(script);
+            Files.delete(schema);
         }
     }
 

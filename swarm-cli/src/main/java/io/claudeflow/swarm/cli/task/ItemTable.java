@@ -27,7 +27,7 @@ public final class ItemTable {
                     wide ? agent : agent.replaceFirst(".*-([^-]+-[0-9]+)$", "$1"), item.path("duration").asText(),
                     item.has("message")
                             ? item.path("message").asText().replaceFirst("^ended with exit code", "exit")
-                            : item.path("result").asText()));
+                            : (item.has("warnings") ? "(warning) " : "") + item.path("result").asText()));
         }
         Columns.printFitting(terminal, rows, wide);
         terminal.say(Phrases.counted(items.stream().map(item -> item.path("phase").asText()).toList()));

@@ -45,10 +45,10 @@ public final class Tasks {
     }
 
     /** Creates a task with the spec of an earlier one, or a run of a schedule. What the draft and the fields say replaces that. */
-    public KubeObject copy(KubeObject original, TaskDraft draft, ObjectNode moreFields, List<String> items) {
+    public KubeObject copy(KubeObject original, TaskDraft draft, ObjectNode moreFields) {
         var task = json(draft);
         var spec = reusableSpec(original);
-        replaceWork(spec, draft, items);
+        replaceWork(spec, draft);
         // Labels with a prefix belong to programs.
         original.map("metadata.labels")
                 .entrySet()
@@ -78,20 +78,17 @@ public final class Tasks {
         return create(task.set("spec", spec));
     }
 
-    private static void replaceWork(ObjectNode spec, TaskDraft draft, List<String> items) {
+    private static void replaceWork(ObjectNode spec, TaskDraft draft) {
         var subtasks = spec.path("subtasks");
-        if (!items.isEmpty() && subtasks.size() != 1
-                || !draft.script().isEmpty() && subtasks.size() > (spec.has("task") ? 0 : 1)) {
+        if (!draft.script().isEmpty() && subtasks.size() > (spec.has("task") ? 0 : 1)) {
             throw new SwarmException(ErrorCode.INVALID,
-                    "--from replaces the script of a task that has only one, and the items of a task with one subtask; otherwise edit its manifest");
+                    "--from replaces the script of a task that has only one; otherwise edit its manifest");
         }
         var step = subtasks.path(0) instanceof ObjectNode only ? only : spec;
         if (!draft.script().isEmpty()) {
             step.put("task", draft.script()).put("executor", draft.tools() == null ? "shell" : "llm");
         }
-        if (!items.isEmpty()) {
-            items.forEach(step.putArray("items")::add);
-        }
+
     }
 
     /** The spec as the task has last run, without what concerns only that one task. */

@@ -36,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +106,7 @@ final class TaskEndpoints {
         if (prompt && !ModelSetting.exists(swarm.cluster())) {
             throw new SwarmException(ErrorCode.INVALID, ModelSetting.missing(swarm.cluster()));
         }
-        var tools = Stream.ofNullable(call.field("tool")).toList();
+        var tools = Optional.ofNullable(call.field("tool")).stream().toList();
         var draft = new TaskDraft(call.field("name"), prompt ? "prompt-" : "task-", script, swarm.name(),
                 call.field("agentType"), List.of(),
                 Map.of(), null, null, call.body().path("retries").asInt(-1), prompt ? tools : null);
@@ -246,7 +247,7 @@ final class TaskEndpoints {
     private Object copy(KubeObject original) {
         var draft = new TaskDraft(null, TaskDraft.prefixOf(original.name()), "", swarm.name(), null, List.of(),
                 Map.of(), null, null, -1, null);
-        return Map.of("name", tasks.copy(original, draft, JsonNodeFactory.instance.objectNode(), List.of()).name());
+        return Map.of("name", tasks.copy(original, draft, JsonNodeFactory.instance.objectNode()).name());
     }
 
     private Object suspend(Call call) {

@@ -1,0 +1,155 @@
+package io.claudeflow.swarm.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.csv.InputTable;
+import io.claudeflow.swarm.cli.files.InputFiles;
+import io.claudeflow.swarm.cli.files.Uploader;
+import io.claudeflow.swarm.cli.items.ItemList;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.service.MemoryClient;
+import io.claudeflow.swarm.cli.task.NamedTask;
+import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code swarm task submit} that run its script or prompt once for each of many items. */
+final class ItemOptions {
+    private static final int MAX_TABLE_BYTES = 64 << 20;
+
+    @Option(names = "--each", paramLabel = "GLOB", description = "Run once for each input that matches; quote it. A prompt gets the text, PDF or picture, and a script its path in $ITEM.")
+    @Nullable
+    String each;
+
+    @Option(names = "--isolate", negatable = true, description = "With --each: an item gets only its own file and the inputs that do not match, which is much faster. Default: on with --reuse.")
+    private @Nullable Boolean isolate;
+
+    @Option(names = "--item", paramLabel = "TEXT", description = "Run once for this item, which a script gets in $ITEM; may be repeated.")
+    private List<String> texts = List.of();
+
+    @Option(names = "--rows", paramLabel = "FILE", description = "Run once for each row of a CSV, TSV or JSON Lines file, which it gets as a JSON object. The result is that table with the answers.")
+    private @Nullable String rows;
+
+    @Option(names = "--failed", description = "With --from: only the items that have not completed there.")
+    private boolean failed;
+
+    @Option(names = "--parallelism", paramLabel = "N", description = "How many items may run at once. Default: as many as the agents take.")
+    private @Nullable Integer parallelism;
+
+    @Option(names = "--sample", paramLabel = "N", description = "Run only N items, wait for them, print their rows, and project the tokens and the cost of all.")
+    @Nullable
+    Integer sample;
+
+    @Option(names = "--reuse", paramLabel = "NAME", description = "Keep the items' results under this name for 30 days, and run only the items that are new, changed or have failed.")
+    private @Nullable String reuse;
+
+    boolean given() {
+        return each != null || rows != null || !texts.isEmpty();
+    }
+
+    /** Throws Invalid for options that do not go together. */
+    void check(boolean copies, boolean hasInputs) {
+        require(!failed || copies && !given(),
+                "--failed needs --from, and goes with neither --item, --each nor --rows");
+        require(each == null || hasInputs, "--each needs --input");
+        require(rows == null || each == null && texts.isEmpty(), "--rows goes with neither --each nor --item");
+        require(isolate == null || each != null || copies, "--isolate needs --each");
+        require(sample == null || sample > 0, "--sample needs a number of at least 1");
+    }
+
+    private static void require(boolean holds, String message) {
+        if (!holds) {
+            throw new SwarmException(ErrorCode.INVALID, message);
+        }
+    }
+
+    /** The items that the options name; empty if they name none. */
+    ItemList read(CommandContext context, @Nullable InputFiles files) {
+        if (rows == null) {
+            return ItemList.of(each == null || files == null
+                    ? texts
+                    : Stream.concat(texts.stream(), files.matching(each, context.terminal()::say).stream()).toList());
+        }
+        Consumer<String> notices = notice -> context.terminal().say("rows: " + notice.replaceAll("\\p{Cc}", " "));
+        var file = context.resolve(Path.of(rows)).normalize();
+        if (reuse != null && files != null && files.origins().contains(file)) {
+            context.terminal()
+                    .say("swarm: warning: " + rows
+                            + " is also an input of every row, so each change to it runs all rows again; list it in a .swarmignore");
+        }
+        try {
+            var table = InputTable.read(context.read(rows, MAX_TABLE_BYTES), ItemList.MAX_ITEMS, notices);
+            notices.accept(Phrases.counted(table.rows().size(), "row") + " with the columns "
+                    + String.join(", ", table.columns().keySet()));
+            return ItemList.of(table);
+        } catch (IllegalArgumentException e) {
+            throw new SwarmException(ErrorCode.INVALID, "--rows " + rows + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** The items of a copy for which the options name none. New inputs are matched with the original's pattern. */
+    ItemList ofCopy(KubeApi api, NamedTask original, @Nullable InputFiles files, Terminal terminal)
+            throws InterruptedException {
+        var spec = Objects.requireNonNull(original.resource()).json().path("spec");
+        var names = failed
+                ? TaskOutput.unfinishedItems(api, original)
+                : spec.path("subtasks").size() == 1
+                        ? spec.at("/subtasks/0/items").valueStream().map(JsonNode::asText).toList()
+                        : List.<String>of();
+        var pattern = spec.at("/each/pattern").asText();
+        boolean numbered = spec.path("each").has("data");
+        if (files == null || names.isEmpty() || failed && numbered) {
+            return ItemList.of(names);
+        }
+        if (pattern.isEmpty()) {
+            if (names.stream().anyMatch(files.files()::containsKey)) {
+                terminal.say("swarm: warning: " + original.name()
+                        + " has no pattern, so its items stay the same; --each matches the new inputs");
+            }
+            return ItemList.of(names);
+        }
+        var matching = files.matching(pattern, terminal::say);
+        var isFile = ItemSettings.matcher(pattern);
+        var items = failed
+                ? names.stream().filter(isFile.negate().or(files.files()::containsKey)).toList()
+                : Stream.concat(names.stream().filter(name -> !numbered && !isFile.test(name)), matching.stream())
+                        .toList();
+        require(!items.isEmpty(), "--failed: the files that have failed are no longer among the inputs");
+        return ItemList.of(items);
+    }
+
+    /** Uploads the data of the items, and adds them to a spec and its only subtask. */
+    void addTo(ObjectNode spec, ObjectNode step, ItemList items, KubeApi api, KubeObject swarm, Terminal terminal)
+            throws InterruptedException {
+        spec.put("reuse", reuse);
+        if (items.names().isEmpty()) {
+            require(sample == null && parallelism == null && isolate == null,
+                    "--sample, --parallelism and --isolate need items: --each, --rows or --item");
+            return;
+        }
+        (sample == null ? items.names() : items.sample(sample)).forEach(step.putArray("items")::add);
+        if (parallelism != null) {
+            step.put("parallelism", parallelism);
+        }
+        var settings = spec.objectNode().put("pattern", each).put("isolate", isolate).removeNulls();
+        if (!items.data().isEmpty()) {
+            try (var memory = new MemoryClient(ServiceOptions.open(api, swarm, "memory", null))) {
+                settings.put("data", new Uploader(memory, swarm, terminal).upload(items.data()));
+            }
+        }
+        if (!settings.isEmpty()) {
+            spec.set("each", settings);
+        }
+    }
+}

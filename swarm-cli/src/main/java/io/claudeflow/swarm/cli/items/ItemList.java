@@ -1,0 +1,67 @@
+package io.claudeflow.swarm.cli.items;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.agent.files.FileVersion;
+import io.claudeflow.swarm.cli.adapter.http.Json;
+import io.claudeflow.swarm.cli.csv.InputTable;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * The items of a new task.
+ *
+ * @param names as the task lists them
+ * @param data the entries of the upload {@code spec.each.data}; empty: the names are all there is
+ */
+public record ItemList(List<String> names, NavigableMap<String, FileVersion> data) {
+    public static final int MAX_ITEMS = 10_000;
+    private static final int MAX_NAME_LENGTH = 253;
+    private static final int MAX_BYTES_OF_NAMES = 1 << 20;
+
+    /** Throws Invalid if there are too many. */
+    public static ItemList of(List<String> texts) {
+        if (texts.size() > MAX_ITEMS) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "there are " + texts.size() + " items, and a task takes at most " + MAX_ITEMS
+                            + "; split them, or use map in Python, which takes any number");
+        }
+        boolean fit = texts.stream()
+                .allMatch(text -> !text.isEmpty() && text.length() <= MAX_NAME_LENGTH && text.indexOf(0) < 0)
+                && texts.stream()
+                        .mapToLong(text -> text.getBytes(StandardCharsets.UTF_8).length)
+                        .sum() <= MAX_BYTES_OF_NAMES;
+        return fit ? new ItemList(texts, new TreeMap<>()) : numbered(texts);
+    }
+
+    public static ItemList of(InputTable table) {
+        var list = numbered(table.rows());
+        var columns = JsonNodeFactory.instance.objectNode();
+        table.columns().forEach(columns::put);
+        list.data.put(ItemSettings.COLUMNS, FileVersion.of(Json.bytes(columns)));
+        return list;
+    }
+
+    private static ItemList numbered(List<String> texts) {
+        var list = new ItemList(new ArrayList<>(), new TreeMap<>());
+        for (var text : texts) {
+            list.names.add(String.valueOf(list.names.size() + 1));
+            list.data.put(ItemSettings.TEXTS + list.names.getLast(),
+                    FileVersion.of(text.getBytes(StandardCharsets.UTF_8)));
+        }
+        return list;
+    }
+
+    /** That many names at equal distances, because the first rows of a sorted table are seldom typical. */
+    public List<String> sample(int count) {
+        return count >= names.size()
+                ? names
+                : IntStream.range(0, count).mapToObj(at -> names.get(at * names.size() / count)).toList();
+    }
+}

@@ -1,0 +1,78 @@
+package io.claudeflow.swarm.cli.csv;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.cli.items.ItemCsv;
+import io.claudeflow.swarm.cli.items.ItemResults;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class InputTableTest {
+    private static final String TABLE = "zip,name,note\n01067,Zoë,\"a, b; c\nd\"\n#7, x ,=1+1\n";
+    private final List<String> notices = new ArrayList<>();
+
+    private InputTable read(String text) {
+        return InputTable.read(text.getBytes(StandardCharsets.UTF_8), 10, notices::add);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "windows-1252"})
+    void everyWayToSaveATableGivesTheSameRows(String charset) {
+        for (var above : List.of("", "Orders\n\n", "Orders,,\n,,\n", "sep=,\n")) {
+            for (var separator : List.of(",", ";", "\t")) {
+                var text = (above + TABLE + ",,\n\n").replaceAll(",(?! b)", separator).replace("\n", "\r\n");
+                assertEquals(
+                        List.of("{\"zip\":\"01067\",\"name\":\"Zoë\",\"note\":\"a, b; c\\nd\"}",
+                                "{\"zip\":\"#7\",\"name\":\" x \",\"note\":\"=1+1\"}"),
+                        InputTable.read(text.getBytes(Charset.forName(charset)), 10, notices::add).rows(), text);
+            }
+        }
+        assertEquals(Collections.nCopies(6, "line 1 is left out as a title: Orders"), notices);
+    }
+
+    @Test
+    void oneColumnKeepsItsCommas() {
+        assertEquals(List.of("{\"text\":\"Good, thanks\"}", "{\"text\":\"Bad, sorry\"}"),
+                read("\uFEFFtext\nGood, thanks\nBad, sorry").rows());
+        assertEquals(2, read("price\n1,5\n2,5").rows().size());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"a,b/1,2/1,2,3|line 3 has 3 cells",
+        "a,b/1,2/\"3,4|quotation mark after line 2", "a,b|no row", "/|empty", "[{}]|JSON array", "{\"a\": 1}/{|line 2",
+        "a/1/2/3/4/5/6/7/8/9/10/11|more than 10 rows"})
+    void aFaultIsNamed(String text, String cause) {
+        var message = assertThrows(IllegalArgumentException.class, () -> read(text.replace('/', '\n'))).getMessage();
+        assertTrue(String.valueOf(message).contains(cause), message);
+    }
+
+    private List<String> answered(String text) {
+        var table = read(text);
+        return ItemCsv.lines(new ItemResults(table.rows()
+                .stream()
+                .<JsonNode>map(row -> JsonNodeFactory.instance.objectNode()
+                        .put("data", row)
+                        .put("phase", "Completed")
+                        .put("result", "{\"a\": 2.50}"))
+                .toList(), table.columns())).toList();
+    }
+
+    @Test
+    void theOutputBeginsWithTheColumnsOfTheInput() {
+        assertEquals(List.of(",a,a,error,result.a,result.error,warning", "007,'=A1,\"-1,5\",,2.50,,"),
+                answered(";a;a;error\n007;=A1;-1,5;"));
+        assertEquals(List.of("n,m,a,error,warning", "1.10,,2.50,,", ",[1],2.50,,"),
+                answered("{\"n\": 1.10}\n\n{\"m\": [1]}"));
+    }
+}
