@@ -9,19 +9,15 @@ import subprocess
 import tempfile
 import warnings
 import zipfile
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
-
-from pathspec import GitIgnoreSpec
 
 from ._connection import Connection
 from ._errors import SwarmError, SwarmWarning
 
 StrPath = str | os.PathLike[str]
-Rules = list[tuple[Path, GitIgnoreSpec]]
 
 PART_BYTES = 1 << 20
-IGNORED = [".env", ".env.*", ".envrc", "node_modules/", ".venv/", "__pycache__/"]
 
 
 def listed(paths: StrPath | Iterable[StrPath]) -> list[StrPath]:
@@ -40,49 +36,6 @@ def borrow(paths: list[StrPath]) -> str | None:
         warnings.warn(f"nothing is borrowed: {answer.stderr.strip()}", SwarmWarning, stacklevel=3)
     logging.getLogger("swarm_client").info("%s", answer.stderr.strip())
     return answer.stdout.strip() or None
-
-
-def inputs(paths: StrPath | Iterable[StrPath]) -> dict[str, Path]:
-    """By their paths in the working directory. A path outside the current folder keeps its last name."""
-    files: dict[str, Path] = {}
-    for given in listed(paths):
-        path = Path(os.path.abspath(given))
-        root = Path.cwd() if path.is_relative_to(Path.cwd()) else path.parent
-        top = next((folder for folder in (path, *path.parents) if (folder / ".git").exists()), root)
-        outer = [rule for folder in reversed(path.parents) if folder.is_relative_to(top) for rule in rules_of(folder)]
-        rules = [(path, GitIgnoreSpec.from_lines(IGNORED)), *([] if ignores(outer, path) else outer)]
-        for file in walk(path, rules) if path.is_dir() else [path]:
-            source = file.resolve(strict=True) if file == path else file
-            if source.is_symlink() and not Path(os.path.realpath(source)).is_relative_to(path.resolve()):
-                warnings.warn(f"the link {file.relative_to(root)} leads out of its input", SwarmWarning, stacklevel=4)
-            name = file.relative_to(root).as_posix() + "/" * stat.S_ISDIR(source.lstat().st_mode)
-            if files.setdefault(name, source) != source:
-                raise ValueError(f"two inputs have the path {file.relative_to(root)}")
-        if path.is_dir() and (top / ".git").exists():
-            # This empty folder tells the agents that the files are from a repository.
-            files[".git/"] = top.resolve()
-    return files
-
-
-def rules_of(folder: Path) -> Rules:
-    files = (folder / name for name in (".git/info/exclude", ".gitignore", ".swarmignore"))
-    return [(folder, GitIgnoreSpec.from_lines(file.read_text("utf-8-sig", "replace").splitlines())) for file in files if file.is_file()]
-
-
-def ignores(rules: Rules, path: Path) -> bool:
-    verdicts = (spec.check_file(path.relative_to(folder).as_posix() + "/" * path.is_dir()).include for folder, spec in reversed(rules))
-    return next((verdict for verdict in verdicts if verdict is not None), False)
-
-
-def walk(folder: Path, outer: Rules) -> Iterator[Path]:
-    rules = outer + rules_of(folder)
-    for path in folder.iterdir():
-        if path.name == ".git" or ignores(rules, path) or os.path.exists(path / "pyvenv.cfg"):
-            logging.getLogger("swarm_client").info("left out of the inputs: %s", path)
-        elif path.is_symlink() or path.is_file():
-            yield path
-        elif path.is_dir():
-            yield from list(walk(path, rules)) or [path]
 
 
 def add(archive: zipfile.ZipFile, name: str, source: Path | bytes) -> None:

@@ -1,15 +1,16 @@
 import json
 import uuid
 from collections.abc import Callable, Iterable, Iterator
-from pathlib import PurePath
 from typing import Any, Protocol, TypeVar, overload
 
-from . import _files, _items
+from . import _files, _inputs, _items
 from ._connection import Connection
 from ._discovery import at_proxy, discover
 from ._errors import SwarmError
+from ._items import Results
 from ._memory import Findings, Memory
 from ._task import Approver, Task
+from ._values import parse, schema
 
 
 class Model(Protocol):
@@ -22,7 +23,7 @@ class Model(Protocol):
 
 
 M = TypeVar("M", bound=Model)
-Answer = type[Model] | dict[str, Any] | None
+Answer = type[Model] | type[list[Any]] | dict[str, Any] | None
 Inputs = _files.StrPath | Iterable[_files.StrPath]
 
 
@@ -60,7 +61,7 @@ class Swarm:
         paths = _files.listed(inputs)
         runs_commands = fields.get("executor") != "llm" or "shell" in fields.get("tools", ()) or "consensus" in fields
         wanted = self._borrows and runs_commands if borrow is None else borrow
-        return self._submit({"task": task, "inputs": self._upload(paths), **fields}, key, _files.borrow(paths) if wanted else None)
+        return self._submit({"task": task, "inputs": self._upload(paths), **fields}, key, borrow=_files.borrow(paths) if wanted else None)
 
     def run(self, script: str, **options: Any) -> str:
         """Runs a script with the options of `submit`, and returns its output. Raises TaskFailed."""
@@ -71,32 +72,45 @@ class Swarm:
     @overload
     def ask(self, prompt: str, answer: type[M], **options: Any) -> M: ...
     @overload
+    def ask(self, prompt: str, answer: type[list[M]], **options: Any) -> list[M]: ...
+    @overload
     def ask(self, prompt: str, answer: dict[str, Any], **options: Any) -> Any: ...
     def ask(self, prompt: str, answer: Answer = None, *, on_approval: Approver | None = None, **options: Any) -> Any:
-        """Asks the swarm's language model. `answer` is a Pydantic model or a JSON Schema. Raises TaskFailed."""
+        """Asks the swarm's language model. `answer` is a Pydantic model, a list of one, or a JSON Schema. Raises TaskFailed."""
         return parse(answer, self.submit(prompt, executor="llm", answer=schema(answer), **options).result(on_approval=on_approval))
 
     @overload
-    def map(self, items: Iterable[object], *, answer: None = None, **options: Any) -> list[str]: ...
+    def map(self, items: Iterable[object], *, answer: None = None, **options: Any) -> Results[str]: ...
     @overload
-    def map(self, items: Iterable[object], *, answer: type[M], **options: Any) -> list[M]: ...
+    def map(self, items: Iterable[object], *, answer: type[M], **options: Any) -> Results[M]: ...
     @overload
-    def map(self, items: Iterable[object], *, answer: dict[str, Any], **options: Any) -> list[Any]: ...
+    def map(self, items: Iterable[object], *, answer: type[list[M]], **options: Any) -> Results[list[M]]: ...
+    @overload
+    def map(self, items: Iterable[object], *, answer: dict[str, Any], **options: Any) -> Results[Any]: ...
     def map(self, items: Iterable[object], *, prompt: str = "", script: str = "", answer: Answer = None, inputs: Inputs = (),
             key: str | None = None, progress: Callable[[int, int], object] = _items.show_progress, on_approval: Approver | None = None,
-            borrow: bool = False, **fields: Any) -> list[Any]:
+            borrow: bool = False, parallelism: int | None = None, **fields: Any) -> Results[Any]:
         """Runs a prompt or a script for each item, and returns the results in their order. Raises ItemsFailed when all have ended."""
-        texts = [str(item) if isinstance(item, str | PurePath) else json.dumps(item, ensure_ascii=False) for item in items]
         if bool(prompt) == bool(script) or isinstance(items, str):
             raise TypeError("map needs a list of items, and either prompt= or script=")
         paths = _files.listed(inputs)
-        shared, borrowed = self._upload(paths), _files.borrow(paths) if borrow else None
-        step = {"name": "each", "executor": "llm", "answer": schema(answer)} if prompt else {"name": "each"}
-        tasks = (self._submit({"name": "map", "failFast": False, "subtasks": [{**step, "task": batch.text, "items": batch.items}],
-                               "inputs": [*shared, _files.upload(self._connection, batch.files)] if batch.files else shared, **fields},
-                              key and f"{key}/{number}", borrowed)
-                 for number, batch in enumerate(_items.batches(prompt or script, bool(prompt), texts)))
-        return _items.collect(tasks, lambda text: parse(answer, text), lambda done: progress(done, len(texts)), on_approval)
+        files = _inputs.files(paths)
+        listed = _items.read(items, bool(prompt), bool(fields.get("reuse")), files)
+        shared, borrowed = [_files.upload(self._connection, files)] if files else [], _files.borrow(paths) if borrow else None
+        step: dict[str, Any] = {"task": prompt, "executor": "llm", "answer": schema(answer)} if prompt else {"task": script}
+        if parallelism is not None:
+            step["parallelism"] = parallelism
+        budget = fields.get("budget") or {}
+
+        def submit(batch: _items.Batch, number: int, tokens: int | None) -> Task:
+            body = {"name": "map", "failFast": False, "subtasks": [{"name": "each", **step, "items": batch.names}], "inputs": shared, **fields}
+            if batch.data or script:
+                each = {"data": _files.upload(self._connection, batch.data)["upload"]} if batch.data else {"stdin": True}
+                body["each"] = {**fields.get("each", {}), **each}
+            return self._submit(body, key and f"{key}/{number}", borrow=borrowed, budget=None if tokens is None else {**budget, "tokens": tokens})
+
+        job = _items.Job(submit, lambda text: parse(answer, text), lambda done: progress(done, len(listed)), on_approval, budget.get("tokens"))
+        return job.run(listed, one_at_a_time=parallelism is not None)
 
     def task(self, uid: str) -> Task:
         return Task(self._connection, uid)
@@ -110,25 +124,18 @@ class Swarm:
         return self._connection.events(follow, query)
 
     def _upload(self, inputs: Inputs) -> list[dict[str, str]]:
-        return [_files.upload(self._connection, _files.inputs(inputs))] if inputs else []
+        return [_files.upload(self._connection, _inputs.files(inputs))] if inputs else []
 
-    def _submit(self, body: dict[str, Any], key: str | None, borrowed: str | None) -> Task:
+    def _submit(self, body: dict[str, Any], key: str | None, **varying: object) -> Task:
+        """The `varying` fields do not make it another task."""
         request_id = uuid.uuid5(uuid.NAMESPACE_URL, json.dumps([key, body], sort_keys=True)) if key else uuid.uuid4()
-        body = {**body, "borrow": borrowed} if borrowed else body
+        body = {**body, **{name: value for name, value in varying.items() if value}}
         try:
             return self.task(self._connection.send("hivemind", "POST", "/v1/tasks", json={"requestId": str(request_id), **body}).json()["uid"])
         except SwarmError as error:
             if error.status == 409 and key:
-                # The ID is a hash of all other fields, so the earlier task differs only in what it has borrowed.
+                # The ID is a hash of all other fields, so the earlier task differs only in the varying ones.
                 return self.task(f"{request_id}.1")
             if error.status == 410:
                 raise SwarmError(f"{error}; to do the work again, use another key", error.status) from None
             raise
-
-
-def schema(answer: Answer) -> dict[str, Any] | None:
-    return answer if answer is None or isinstance(answer, dict) else answer.model_json_schema()
-
-
-def parse(answer: Answer, text: str) -> Any:
-    return text if answer is None else json.loads(text) if isinstance(answer, dict) else answer.model_validate_json(text)
