@@ -22,8 +22,9 @@ import org.junit.jupiter.api.Test;
 class SourcesTest {
     private static final Path ROOT = Path.of(System.getProperty("repository.root"));
     private static final int LONGEST = 400;
-    /** Deprecated members do not count: a released type has to keep them, and cannot be split. */
-    private static final Pattern DEPRECATED = Pattern.compile("(?ms)^ {4}@Deprecated\\n.*?^ {4}}\\n");
+    /** Deprecated members and the setters of a nested builder do not count: a released type has to keep them, and cannot be split. */
+    private static final Pattern RELEASED = Pattern.compile(
+            "(?ms)^ {4}@Deprecated\\n.*?^ {4}}\\n|^ {8}public Builder [^\\n]*\\n +\\w+ = value;\\n +return this;\\n +}\\n");
     private static final List<Path> FILES = new ArrayList<>();
 
     @BeforeAll
@@ -50,7 +51,7 @@ class SourcesTest {
     @Test
     void noFileIsLongerThanAPersonReads() {
         assertEquals(List.of(),
-                breaking((_, text) -> DEPRECATED.matcher(text).replaceAll("").lines().count() > LONGEST));
+                breaking((_, text) -> RELEASED.matcher(text).replaceAll("").lines().count() > LONGEST));
     }
 
     @Test

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 /** The scenarios on a local swarm, and the official clients of MCP. */
 @Tag("fault")
 @OnSharedSwarm
-class ClientsIT extends ClientScenarios {
+class ClientsIT extends DocumentScenarios {
     private final LocalSwarm swarm;
 
     ClientsIT(LocalSwarm swarm) throws IOException {

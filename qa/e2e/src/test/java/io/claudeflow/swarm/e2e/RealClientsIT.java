@@ -8,7 +8,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The scenarios with real pods. */
 @EnabledIfEnvironmentVariable(named = RealCluster.KUBECONFIG, matches = ".+", disabledReason = "SWARM_TEST_CLUSTER names no kubeconfig of a real cluster (CONTRIBUTING.md)")
 @Isolated("installs the operator")
-class RealClientsIT extends ClientScenarios {
+class RealClientsIT extends DocumentScenarios {
     RealClientsIT() throws IOException {
         super(RealCluster.provider());
         RealCluster.bash("./deploy/deploy-hivemind-operator.sh").ok();
@@ -32,5 +32,10 @@ class RealClientsIT extends ClientScenarios {
                 k delete pod program --now
                 """,
                 "4711");
+    }
+
+    @Override
+    int rows() {
+        return 2_000;
     }
 }

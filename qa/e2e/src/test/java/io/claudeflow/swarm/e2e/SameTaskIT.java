@@ -71,9 +71,7 @@ class SameTaskIT {
 
     /** No agent matches, so the task waits. */
     private static ObjectNode everyField() throws IOException {
-        return read("task-json/src/test/resources/io/claudeflow/swarm/taskjson/every-field.yaml")
-
-        ;
+        return read("task-json/src/test/resources/io/claudeflow/swarm/taskjson/every-field.yaml");
     }
 
     private static ObjectNode read(String file) throws IOException {
@@ -83,6 +81,9 @@ class SameTaskIT {
     @Test
     void theLedgerStoresTheSameTask() throws IOException {
         var task = everyField();
+        // These go with neither artifacts nor two lists of items. The random tasks have them.
+        task.remove("reuse");
+        task.withObjectProperty("each").remove("data");
         swarm.kubectlWithInput(
                 "---\n{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmTask, metadata: {name: same-kubectl}, spec: "
                         + task + "}",
@@ -112,6 +113,10 @@ class SameTaskIT {
             task.properties()
                     .removeIf(field -> !Set.of("task", "agentSelector").contains(field.getKey())
                             && random.nextInt(3) > 0);
+            // The CRD refuses these two together before the task exists.
+            if (task.has("artifacts")) {
+                task.remove("reuse");
+            }
             var name = "random-" + number;
             swarm.kubectlWithInput("---\n{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmTask, metadata: {name: "
                     + name + "}, spec: " + task + "}", "create", "-n", "same", "-f", "-").ok();

@@ -123,11 +123,11 @@ abstract class UserFilesScenarios {
         prints("""
                 mkdir invoices; for n in $(seq 29); do echo "Jürgen owes $n" > "invoices/März $n.txt"; done
                 echo '=SUM(1,2) owes 5' > invoices/a.txt; printf 'PK\\3\\4\\0' > invoices/scan.txt
-                """ + documented("--each") + "rm invoices/scan.txt\n" + documented("--each")
+                """ + ShellBlock.of("docs/documents.md").getFirst().text() + "\n"
                 + "cat invoices.csv; wc -l invoices.csv; swarm usage",
-                "invoices/scan.txt is a binary file", "30 files", "item,phase,payer,amount,error\n",
+                "31 files", "item,phase,payer,amount,error\n",
                 "invoices/März 7.txt,Completed,Jürgen,7,\n", "invoices/a.txt,Completed,\"'=SUM(1,2)\",5,\n",
-                "31 invoices.csv",
+                "invoices/scan.txt,Failed", "--tool shell", "32 invoices.csv",
                 "scripted (" + address.getHostAddress(), "invoices", "0.0033");
         assertEquals(30, provider.served.size());
     }
