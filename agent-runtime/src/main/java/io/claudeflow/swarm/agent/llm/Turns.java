@@ -204,7 +204,7 @@ final class Turns {
                 .filter(prompt -> !sent(prompt).equals(prompt.text()))
                 .forEach(prompt -> warnings.add("the model got "
                         + Math.min(99, 100L * sent(prompt).length() / prompt.text().length())
-                        + " % of its prompt, because the parameters and earlier results do not fit its context; use a larger context, or combine them in several steps"));
+                        + " % of its prompt, because the item, the parameters and earlier results do not fit its context; use a larger context, or combine them in several steps"));
         if (dropped() > 0 || conversation.all(Entry.Called.class)
                 .anyMatch(called -> called.output().equals(Conversation.DROPPED))) {
             warnings.add(

@@ -5,6 +5,9 @@ import java.util.Collection;
 
 /** Describes how a result differs from what its step has produced, and what to do. Each text continues the words "the result". */
 public final class ResultFlaws {
+    /** A warning that does not concern those who read the results of the items. */
+    public static final String RESULT_CUT = "the task's result is cut, because the results of its subtasks have more than 64 KiB together; swarm task items -o json has each of them";
+
     public static final String TOO_LONG = "is cut to its beginning and end, because it has more than 1 MiB; write it into a file, and name that in spec.artifacts";
     public static final String NO_MEMORY = "is cut to its beginning and end, because it has more than 64 KiB; with spec.memory, a swarm keeps up to 1 MiB";
     public static final String NOT_TEXT = "has bytes that are not UTF-8 text, which were replaced; encode it with base64, or pass it as a file in spec.artifacts";

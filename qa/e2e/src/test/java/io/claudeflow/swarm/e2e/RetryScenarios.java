@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Candidates as ordinary steps, retries with corrections, and tasks that are no SwarmTasks. They share the swarm of the other scenarios. */
@@ -33,6 +34,7 @@ abstract class RetryScenarios extends UserFilesScenarios {
     }
 
     @Test
+    @Tag("thorough")
     void candidatesContinueAfterASpentBudgetWithACorrectedSetup() {
         replies(shell("seq 999 > f"), shell("echo $TOOL >> f"), "SAY Done.");
         prints("touch f; fix spent --turns 1 --candidates 2 --on-exit true --check 'date +%N; grep 999 f && grep ready f'; swarm task retry spent --wait --turns 9 --setup 'export TOOL=ready'",
@@ -41,12 +43,14 @@ abstract class RetryScenarios extends UserFilesScenarios {
     }
 
     @Test
+    @Tag("thorough")
     void aVoteOnAnswersCanBeRetriedToo() {
         prints("swarm task submit --wait --name answers --candidates 3 --check false -- echo 42; swarm task retry answers --wait --check 'test $ANSWER = 42'",
                 "failed (Undecided)", "42\n", "has won");
     }
 
     @Test
+    @Tag("thorough")
     void aRetryVoidsAnOpenApproval() {
         replies(shell("echo $TOOL"), "SAY LAST");
         prints("""

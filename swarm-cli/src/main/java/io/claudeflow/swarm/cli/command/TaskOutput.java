@@ -118,10 +118,7 @@ final class TaskOutput {
             var results = whole(task.get(), runs(api, task.get(), Map.of()));
             if (sample != null || !results.columns().isEmpty()) {
                 ItemCsv.lines(results).forEach(terminal::line);
-                // The warning that the task's own result is cut does not concern the table.
-                try (var hivemind = ServiceOptions.hivemind(api, task.get().swarm())) {
-                    warned.add(hivemind.get(task.get().path()).path("resultWarning").asText());
-                }
+                warned.add(ResultFlaws.RESULT_CUT);
                 return results.runs();
             }
         }

@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
 import io.claudeflow.swarm.hivemind.ledger.task.Results;
-import io.claudeflow.swarm.hivemind.ledger.task.TaskWarnings;
 import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Page;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Seen;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.kit.trace.TraceContext;
+import io.claudeflow.swarm.mesh.agent.ResultFlaws;
 import io.claudeflow.swarm.mesh.hivemind.CheckpointInfo;
 import io.claudeflow.swarm.mesh.hivemind.ChosenStrategy;
 import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
@@ -92,7 +92,7 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
                 whole && llm != null && !llm.approvals().isEmpty() ? llm.approvals() : null, task.submitter(),
                 output.warnings().isEmpty() ? null : output.warnings(), output.data().isEmpty() ? null : output.data(),
                 whole ? Results.key(state.result(), state.resultTruncated()) : null,
-                output.warnings().contains(TaskWarnings.RESULT_CUT) ? TaskWarnings.RESULT_CUT : null,
+                output.warnings().contains(ResultFlaws.RESULT_CUT) ? ResultFlaws.RESULT_CUT : null,
                 state.generation(), whole ? task.vote() : null, llm == null || llm.approvals().isEmpty() ? null : true,
                 output.reuse());
     }

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.ledger.task;
 
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.mesh.agent.ResultFlaws;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
@@ -15,8 +16,7 @@ import java.util.stream.Stream;
 
 /** Collects what was cut, dropped, masked or ignored in a task, in a few sentences. Pure. */
 public final class TaskWarnings {
-    /** It does not concern those who read the results of the items. */
-    public static final String RESULT_CUT = "the task's result is cut, because the results of its subtasks have more than 64 KiB together; swarm task items -o json has each of them";
+
     private static final int MAX_WARNINGS = 8;
     /** The state of a running task is computed at each change, so its cost must not grow with the number of steps. */
     private static final int MAX_STEPS_WHILE_RUNNING = 16;
@@ -50,7 +50,7 @@ public final class TaskWarnings {
         var outcome = task.outcome();
         if (outcome != null && outcome.phase() == TaskPhase.COMPLETED) {
             if (outcome.truncated() && task.spec().script().isEmpty()) {
-                warnings.add(RESULT_CUT);
+                warnings.add(ResultFlaws.RESULT_CUT);
             }
             if (task.spec().usesLlm() && String.valueOf(outcome.message()).contains("(TieBroken")) {
                 warnings.add(
