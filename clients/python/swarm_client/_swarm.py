@@ -105,7 +105,7 @@ class Swarm:
         def submit(batch: _items.Batch, number: int, tokens: int | None) -> Task:
             body = {"name": "map", "failFast": False, "subtasks": [{"name": "each", **step, "items": batch.names}], "inputs": shared, **fields}
             if batch.data or script:
-                each = {"data": _files.upload(self._connection, batch.data)["upload"]} if batch.data else {"stdin": True}
+                each: dict[str, object] = {"data": _files.upload(self._connection, batch.data)["upload"]} if batch.data else {"stdin": True}
                 body["each"] = {**fields.get("each", {}), **each}
             return self._submit(body, key and f"{key}/{number}", borrow=borrowed, budget=None if tokens is None else {**budget, "tokens": tokens})
 
