@@ -1,8 +1,6 @@
 package io.claudeflow.swarm.cli.csv;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.adapter.http.Json;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,7 +59,7 @@ public record InputTable(Map<String, String> columns, List<String> rows) {
         }
         var object = JsonNodeFactory.instance.objectNode();
         fields.forEach(field -> object.put(field, row.cell(object.size())));
-        return new String(Json.bytes(object), StandardCharsets.UTF_8);
+        return object.toString();
     }
 
     private static InputTable ofJsonLines(String text, int maxRows) {
