@@ -1,10 +1,12 @@
 // Calls every tool of swarm mcp with the official client for TypeScript, in both revisions. The argument is the project's folder.
 import assert from 'node:assert/strict';
 import console from 'node:console';
+import { writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 
+writeFileSync(`${process.argv[2]}/rows.csv`, 'zip\n01067\n');
 for (const mode of ['legacy', 'auto']) {
   const client = new Client({ name: 'test', version: '1' }, { versionNegotiation: { mode } });
   await client.connect(new StdioClientTransport({ command: 'swarm', args: ['mcp'], env: process.env, cwd: process.argv[2] }));
@@ -19,6 +21,7 @@ for (const mode of ['legacy', 'auto']) {
   await call('status', /Ready/);
   const task = await call('submit', /mcp-\w+/, { script: 'echo new | tee note.txt', inputs: ['note.txt'] });
   await Promise.all([call('result', /^new/, { task }), call('logs', /^new/m, { task }), call('diff', /\+new/, { task }), call('cancel', /ended already/, { task })]);
+  await call('submit', /^zip,ok,error,warning\n01067,true,,/, { rows: 'rows.csv', prompt: 'SAY {"ok": true}', answer: { type: 'object' } });
   await call('ask_jury', /^Paris/, { question: 'SAY Paris' });
   await call('recall', /cents/, { query: 'amount in invoices' });
   assert.equal(uncalled.size, 0);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.agent.adapter.schema.JsonSchemas;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
+import io.claudeflow.swarm.agent.document.Document;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.mesh.agent.v1.Pause;
 import io.claudeflow.swarm.mesh.agent.v1.PauseEnd;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A model that follows a script, tools that count their effects, and storage. It can crash before and after each of their actions. */
 final class World implements ConversationStore, Model {
+    Document.@Nullable Attachment attachment;
+
     final List<JsonNode> requests = new ArrayList<>();
     final Map<String, Integer> effects = new TreeMap<>();
     final Set<Integer> crashes = new HashSet<>();
@@ -80,7 +83,7 @@ final class World implements ConversationStore, Model {
                 var work = new Assignment(new Entry.Prompt(api, "system", task, choice),
                         List.of(tool("read", true), tool("write", false), tool("docs.delete", false).approved(),
                                 tool("delegate", false)),
-                        answer == null ? null : json(answer), turns, context, pauseEnd, retried);
+                        answer == null ? null : json(answer), turns, context, pauseEnd, retried, attachment);
                 var loop = new ConversationLoop(new Conversation(this, checkpoint), work, this, new JsonSchemas());
                 switch (loop.run(_ -> {})) {
                     case ConversationLoop.Answered(var text) -> {

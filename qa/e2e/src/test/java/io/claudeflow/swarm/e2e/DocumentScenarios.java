@@ -87,4 +87,15 @@ abstract class DocumentScenarios extends ClientScenarios {
     void pythonTakesAnyItemWithinOneBudget() {
         assertTrue(calls("python $repository/qa/e2e/src/test/python/python_items.py", "the items work") < 1_100);
     }
+
+    @Test
+    void aWrongKeyStopsTheItemsEarly() {
+        var usual = provider.model;
+        provider.model = _ -> "FAIL 401 Incorrect API key provided";
+        try {
+            assertTrue(calls("submit $(seq -f --item=%g 300) --prompt Go.", "300 of 300 items", "check the key") < 200);
+        } finally {
+            provider.model = usual;
+        }
+    }
 }

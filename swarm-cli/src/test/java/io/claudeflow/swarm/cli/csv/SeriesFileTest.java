@@ -138,4 +138,10 @@ class SeriesFileTest {
         table.keep("host", "b");
         assertArrayEquals(new double[]{50, 60}, new SeriesFile(table).one(null).values());
     }
+
+    @Test
+    void aSeriesKnowsWhichValuesItHasFilledIn() {
+        assertArrayEquals(new int[]{1},
+                IntStream.range(0, 4).filter(series("step,value\n1,\n2,5\n4,6\n5,7").filledIn()).toArray());
+    }
 }

@@ -1,0 +1,49 @@
+package io.claudeflow.swarm.agent.llm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.agent.document.Document;
+import io.claudeflow.swarm.agent.document.DocumentMemory;
+import io.claudeflow.swarm.agent.files.FileVersion;
+import io.claudeflow.swarm.mesh.gateway.ModelApi;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DocumentAnswersTest {
+    @ParameterizedTest
+    @CsvSource({"CHAT, application/pdf, file, /file/file_data", "CHAT, image/png, image_url, /image_url/url",
+        "RESPONSES, application/pdf, input_file, /file_data", "RESPONSES, image/png, input_image, /image_url",
+        "MESSAGES, application/pdf, document, /source/data", "MESSAGES, image/png, image, /source/data"})
+    void eachRequestHasTheAttachmentInTheFormOfItsApi(ModelApi api, String mediaType, String type, String pointer) {
+        var world = new World(">read a", "done");
+        world.api = api;
+        world.attachment = new Document.Attachment("a", mediaType, FileVersion.of(new byte[]{1, 2, 3}), "placeholder");
+        world.run();
+        var sent = DocumentMemory.send(world.attachment, world.lastRequest(), () -> true, JsonValues::parse)
+                .orElseThrow();
+        assertEquals(List.of((api == ModelApi.MESSAGES ? "" : "data:" + mediaType + ";base64,") + "AQID"),
+                sent.findValues("content")
+                        .stream()
+                        .flatMap(JsonNode::valueStream)
+                        .filter(part -> part.path("type").asText().equals(type))
+                        .map(part -> part.at(pointer).asText())
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Here it is: {\"a\": \"x\"}", "{\"a\": \"x\ny\"}", "```json\n{\"a\": \"x ```y```\"}\n```"})
+    void anAnswerMayBeUntidy(String text) {
+        assertTrue(JsonValues.inAnswer(text).orElseThrow().path("a").asText().startsWith("x"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"There are none, see page [3]", "Either {\"a\": 1} or {\"a\": 2}", "[1, {\"a\": 2}"})
+    void aPartOfAnAnswerIsNone(String text) {
+        assertEquals(Optional.empty(), JsonValues.inAnswer(text));
+    }
+}
