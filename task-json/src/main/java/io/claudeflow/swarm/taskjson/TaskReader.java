@@ -122,6 +122,13 @@ public final class TaskReader {
         unread.stream()
                 .filter(field -> fields.has(field) && !TaskSource.SWARMTASK_ONLY.containsKey(field))
                 .forEach(field -> rest.set(field, fields.value(field)));
+        // Equal tasks have equal text here, whatever the order of their fields was.
+        if (rest.path("each") instanceof ObjectNode each) {
+            var sorted = rest.putObject("each");
+            each.propertyStream()
+                    .sorted(Map.Entry.comparingByKey())
+                    .forEach(field -> sorted.set(field.getKey(), field.getValue()));
+        }
         return rest.isEmpty() ? "" : rest.toString();
     }
 
