@@ -1,10 +1,15 @@
 package io.claudeflow.swarm.cli.command;
 
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.decision.Decisions;
 import io.claudeflow.swarm.cli.decision.Explanation;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.task.NamedTask;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -26,11 +31,26 @@ public final class DecisionExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var api = where.api(context); var hivemind = ServiceOptions.hivemind(api, where.named(api, id).swarm())) {
-            var path = Decisions.path(where.named(api, id).uid());
-            var ballots = hivemind.get(path + "/ballots");
-            Explanation.reasons(hivemind.get(path), ballots).forEach(context.terminal()::line);
-            return ExitCode.OK;
+        try (var api = where.api(context)) {
+            var task = task(api);
+            try (var hivemind = task == null ? where.hivemind(context) : ServiceOptions.hivemind(api, task.swarm())) {
+                var path = Decisions.path(task == null ? id : task.uid());
+                var ballots = hivemind.get(path + "/ballots");
+                Explanation.reasons(hivemind.get(path), ballots).forEach(context.terminal()::line);
+                return ExitCode.OK;
+            }
+        }
+    }
+
+    /** Null: the decision is not that of a task. */
+    private @Nullable NamedTask task(KubeApi api) throws InterruptedException {
+        try {
+            return where.named(api, id);
+        } catch (SwarmException e) {
+            if (!e.code().equals(ErrorCode.NOT_FOUND)) {
+                throw e;
+            }
+            return null;
         }
     }
 }

@@ -39,6 +39,10 @@ public record TaskFinder(KubeApi api, String namespace, Ledger ledger) {
                         "/v1/tasks" + KubeApi.query(
                                 Map.of("submitter", "all", "name", name, "limit", String.valueOf(LISTED_MATCHES))))
                 .path("tasks");
+        // The data of a SwarmTask can outlive it.
+        if (found.isEmpty() && name.matches("[0-9a-f-]{36}")) {
+            return new NamedTask(name, null, swarm);
+        }
         if (found.isEmpty()) {
             throw new NamedTask(name, null, swarm).unknown();
         }
