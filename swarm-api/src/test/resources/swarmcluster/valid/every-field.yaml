@@ -139,6 +139,7 @@ spec:
         matchLabels: {purpose: monitoring}
   memoryGateway: {replicas: 3}
   kubernetesAccess: {agents: true, jobs: true}
+  sandbox: true
   network:
     dns: cluster
     egress:

@@ -93,10 +93,11 @@ public record AgentConfig(HostAndPort gateway, SessionConfig session, ShellConfi
         inherited.putAll(ProxyVariables.of(environment.variables()));
         authorities.addTo(inherited);
         var kubernetes = KubernetesAccess.from(settings, environment);
-        settings.check();
+        boolean sandbox = settings.flag(AgentVariables.SANDBOX, false);
+settings.check();
         return new AgentConfig(gateway, new SessionConfig(tokenFile, version(), once),
                 new ShellConfig(workspace, path, language, type, shared, passedOn, volumes, model.isPresent(),
-                        privateFolders, inherited, kubernetes),
+                        privateFolders, inherited, kubernetes, sandbox),
                 certificates, host, monitoring, tracer, model.orElse(null), modelGateway, authorities);
     }
 

@@ -28,7 +28,7 @@ public interface StepInputs {
         return null;
     }
 
-    /** Whether its commands are kept from the user's files on a local swarm. */
+    /** Whether its commands ask for a sandbox. */
     default boolean sandboxed() {
         return false;
     }

@@ -87,7 +87,10 @@ public final class AgentVariables {
     /** The folder with a token for the Kubernetes API that scripts may use; absent: they get none. */
     public static final String KUBERNETES_ACCOUNT = "SWARM_KUBERNETES_ACCOUNT";
 
-    private AgentVariables() {}
+    /** In an agent's pod: {@code true} if steps that ask for a sandbox get one. An agent of an earlier release refuses to start with it. */
+public static final String SANDBOX = "AGENT_SANDBOX";
+
+private AgentVariables() {}
 
     /**
      * The variable of a parameter: {@code inputFile} and {@code input-file} become {@code SWARM_PARAM_INPUTFILE} and

@@ -233,7 +233,7 @@ public record TaskSpec(String executor, String script, Map<String, String> param
                 || workflow.subtasks().stream().anyMatch(subtask -> word.equals(subtask.executor()));
     }
 
-    /** Whether the commands of that step run in a sandbox on a local swarm. A check runs what a model has written. */
+    /** Whether the commands of that step ask for a sandbox. A check runs what a model has written. */
     public boolean sandboxed(String path) {
         return Objects.requireNonNullElse(workspace.sandbox(),
                 (prompts(path) || path.startsWith(StepKey.CHECK) && usesLlm())

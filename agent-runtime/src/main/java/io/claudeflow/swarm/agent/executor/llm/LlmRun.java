@@ -215,10 +215,10 @@ final class LlmRun implements StepRun {
         for (var tool : tools) {
             if (tool.name().equals(BuiltInTools.SHELL)) {
                 folder.prepareShell();
-                if (parts.shellConfig().local() && !tool.approve() && !request.inputs().sandboxed()
+                if (parts.shellConfig().offersSandbox() && !tool.approve() && !request.inputs().sandboxed()
                         && files.workspace().sandbox() == null) {
                     listener.output()
-                            .warn("the model's shell can read and change all your files; choose with spec.sandbox, --sandbox or --no-sandbox");
+                            .warn("the model's shell can " + (parts.shellConfig().local() ? "read and change all your files" : "read the agent's token and the files of other tasks") + "; choose with spec.sandbox, --sandbox or --no-sandbox");
                 }
             }
         }

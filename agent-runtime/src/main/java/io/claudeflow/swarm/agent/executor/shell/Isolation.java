@@ -1,10 +1,11 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
+import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs a command in a mount namespace of its own, in which the pod's volumes are at their absolute paths. */
+/** Runs a command in a sandbox, or in a mount namespace in which the pod's volumes are at their absolute paths. */
 interface Isolation {
     /** Runs the command unchanged: no isolation is needed, or none is available. */
     Isolation NONE = (command, _, _) -> command;
@@ -16,4 +17,7 @@ interface Isolation {
      * @param folder for files that are needed while the command runs
      */
     List<String> wrap(List<String> command, Path work, Path folder) throws IOException;
+
+/** The variables with which that command line has to be started, so that the command gets the given ones. */
+default Map<String, String> variables(Map<String, String> ofCommand) { return ofCommand; }
 }

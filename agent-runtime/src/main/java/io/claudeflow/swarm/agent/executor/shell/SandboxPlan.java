@@ -111,18 +111,24 @@ record SandboxPlan(List<Path> system, List<Path> hidden, List<Path> readable, Li
         return options;
     }
 
-    /** The profile for macOS's sandbox-exec, in which the last matching rule applies. */
+    /** The profile for macOS's sandbox-exec, in which the last matching rule applies. Of the system's services, commands reach only those for users' names, the network and certificates. */
     String seatbeltProfile() {
         return """
                 (version 1)
-                (allow default)
-                (deny file-write* appleevent-send lsopen job-creation signal)
-                (allow signal (target same-sandbox))
+                (deny default)
+                (allow process-fork process-exec sysctl-read ipc-posix-sem pseudo-tty system-socket file-read* file-map-executable)
+                (allow signal process-info* (target same-sandbox))
+                (deny sysctl-read (sysctl-name-prefix "kern.procargs"))
+                (allow sysctl-write (sysctl-name "kern.grade_cputype"))
+                (allow mach-lookup (global-name-prefix "com.apple.system.opendirectoryd.") (global-name-prefix "com.apple.SystemConfiguration.")
+                  (global-name-prefix "com.apple.trustd") (global-name "com.apple.networkd") (global-name "com.apple.bsd.dirhelper"))
+                (allow network*)
                 (deny network-outbound (remote unix-socket))
                 (allow network-outbound (remote unix-socket (path-literal "/private/var/run/mDNSResponder")))
-                (deny file-read-data (subpath "/Users") (subpath "/Volumes") (subpath "/private/tmp") (subpath "/private/var/folders")%s)
-                (allow file-read-data (subpath "/dev")%s)
-                (allow file-read-data file-write* (subpath "/dev")%s)
+                (deny file-read-data (subpath "/dev") (subpath "/Users") (subpath "/Volumes") (subpath "/private/tmp") (subpath "/private/var/folders")%s)
+                (allow file-read-data (literal "/dev") (literal "/dev/random") (literal "/dev/urandom")%s)
+                (allow file-read-data file-write* file-ioctl (literal "/dev/null") (literal "/dev/zero") (literal "/dev/ptmx") (subpath "/dev/fd")
+                  (require-all (subpath "/dev") (extension "com.apple.sandbox.pty"))%s)
                 """
                 .formatted(subpaths(hidden), subpaths(readable), subpaths(writable))
                 + writable.stream()

@@ -21,11 +21,12 @@ import org.jspecify.annotations.Nullable;
  * @param privateFolders the user's home and the swarm's data; empty in a container
  * @param inherited the variables for the proxy and the CAs, and those that the programs of a user's image rely on; a task may override them
  * @param kubernetes null: scripts have no token for the Kubernetes API
+ * @param podSandbox the SwarmCluster's {@code spec.sandbox}
  */
 public record ShellConfig(Path workspace, String path, String language, String agentType,
         Optional<Path> sharedWorkspace, Map<String, String> passedOn, Volumes volumes,
         boolean gateway, List<Path> privateFolders, Map<String, String> inherited,
-        @Nullable KubernetesAccess kubernetes) {
+        @Nullable KubernetesAccess kubernetes, boolean podSandbox) {
     public ShellConfig {
         passedOn = Map.copyOf(passedOn);
     }
@@ -33,8 +34,7 @@ public record ShellConfig(Path workspace, String path, String language, String a
     /** For a swarm without a language model. */
     public ShellConfig(Path workspace, String path, String language, String agentType, Optional<Path> sharedWorkspace,
             Map<String, String> passedOn, Volumes volumes) {
-        this(workspace, path, language, agentType, sharedWorkspace, passedOn, volumes, false, List.of(), Map.of(),
-                null);
+        this(workspace, path, language, agentType, sharedWorkspace, passedOn, volumes, false, List.of(), Map.of(), null, false);
     }
 
     /** Whether commands run on the user's own machine. */
@@ -46,4 +46,7 @@ public record ShellConfig(Path workspace, String path, String language, String a
     Path machineFolder() {
         return local() ? privateFolders.getLast() : workspace.toAbsolutePath().resolve(".swarm");
     }
+
+/** Whether the steps that ask for a sandbox get one. */
+public boolean offersSandbox() { return local() || podSandbox; }
 }

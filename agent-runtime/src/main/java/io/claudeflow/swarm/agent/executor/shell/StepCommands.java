@@ -48,7 +48,7 @@ final class StepCommands {
     }
 
     /** @param path the agent's own PATH */
-    record Launch(StepFolder folder, Map<String, String> variables, Isolation isolation, boolean sandboxed, String bash,
+    record Launch(StepFolder folder, Map<String, String> variables, Isolation isolation, boolean sandboxed, boolean landlock, String bash,
             String path) {}
 
     StepCommands(StepRequest request, StepListener listener) {
@@ -87,7 +87,7 @@ final class StepCommands {
     StepProcesses start(Launch launch, List<String> program, boolean input) throws IOException {
         var folder = launch.folder();
         var started = StepProcesses.start(launch.isolation().wrap(program, folder.work(), folder.root()),
-                launch.variables(), folder, launch.path(), input);
+                launch, input);
         processes = started;
         if (killed) {
             started.kill();
@@ -118,8 +118,8 @@ final class StepCommands {
         if (why != null) {
             started.terminate(why.grace());
         }
-        // The first process of a sandbox is bubblewrap's own.
-        int strays = started.killAll() - (launch.sandboxed() ? 1 : 0);
+        // The first process of a local sandbox is bubblewrap's own.
+        int strays = started.killAll() - (launch.sandboxed() && !launch.landlock() ? 1 : 0);
         int exit = process.waitFor();
         if (!out.await(LAST_OUTPUT) | !err.await(LAST_OUTPUT)) {
             listener.output()

@@ -65,7 +65,7 @@ final class StepEnvironment {
         this.folder = folder;
         this.commands = commands;
         output = commands.listener().output();
-        sandboxed = shared.config().local() && request.inputs().sandboxed();
+        sandboxed = shared.config().offersSandbox() && request.inputs().sandboxed();
         files = request.inputs().files();
         setup = cleansUp() ? null : request.fields().setup();
     }
@@ -93,11 +93,14 @@ final class StepEnvironment {
             createRepository(copy);
         }
         var variables = variables(resumes);
+if (request.inputs().sandboxed() && !sandboxed) {
+output.warn("its commands ran without a sandbox, and could read the agent's token; set spec.sandbox: true in the SwarmCluster, or accept this with --no-sandbox or spec.sandbox: false in the task");
+}
         var isolation = sandboxed
                 ? shared.sandbox().of(folder, variables, projects, readable)
                 : shared.runtime().isolation();
         notes(LongVariables.move(variables, folder.variables()));
-        var launch = new StepCommands.Launch(folder, variables, isolation, sandboxed, shared.bash(),
+        var launch = new StepCommands.Launch(folder, isolation.variables(variables), isolation, sandboxed, isolation instanceof PodSandbox, shared.bash(),
                 shared.config().path());
         var ready = setup == null ? launch : setUp(launch, setup);
         if (copy != null && setup != null) {
@@ -177,8 +180,8 @@ final class StepEnvironment {
             kubernetes.giveTo(folder, variables);
         } else if (kubernetes != null && !sandboxed) {
             throw new IOException(
-                    "this step needs a sandbox, but its pod has a token for the Kubernetes API that cannot be hidden;"
-                            + " set spec.kubernetesAccess.jobs instead of agents in the SwarmCluster, or let the step have the token with spec.sandbox: false");
+                    "this step needs a sandbox, but its pod has a token for the Kubernetes API;"
+                            + " hide it with spec.sandbox: true in the SwarmCluster, or let the step have it with spec.sandbox: false in the task");
         }
         if (files != null && files.workspace().hasFiles() && request.script().contains(AgentVariables.PATCH)) {
             var patch = folder.root().resolve("changes.patch");
@@ -224,7 +227,7 @@ final class StepEnvironment {
         Isolation exported = (command, work, root) -> launch.isolation()
                 .wrap(Stream.concat(Stream.of(launch.bash(), "-p", "-c", LOAD_EXPORTS, file), command.stream())
                         .toList(), work, root);
-        return new StepCommands.Launch(folder, launch.variables(), exported, sandboxed, launch.bash(), launch.path());
+        return new StepCommands.Launch(folder, launch.variables(), exported, sandboxed, launch.landlock(), launch.bash(), launch.path());
     }
 
     /** Without a set-up, it is the baseline that fills the caches of Go and Maven. */

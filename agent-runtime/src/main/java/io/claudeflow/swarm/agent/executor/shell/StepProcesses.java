@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
@@ -34,7 +33,8 @@ final class StepProcesses {
     private static final Duration LONGEST_LOOK = Duration.ofMillis(200);
     /** How often {@link #killAll} looks for processes that were started while others were killed. */
     private static final int ROUNDS = 20;
-    private static final int VSIZE = 20;
+    private static final int THREADS = 17;
+private static final int VSIZE = 20;
     private static final int STARTCODE = 23;
     private static final int EXIT_SIGNAL = 35;
     /** Within this time after a step's start, the kernel cannot have used all process IDs again (there are 32,768 or more). */
@@ -42,16 +42,18 @@ final class StepProcesses {
 
     private final Process main;
     private final boolean ownGroup;
+private final boolean landlock;
     private final byte[] marker;
     private final long begin = System.nanoTime();
 
     private volatile boolean killed;
 
     /** @param ownGroup whether the main process leads its own process group */
-    StepProcesses(Process main, boolean ownGroup, String marker) {
+    StepProcesses(Process main, boolean ownGroup, StepCommands.Launch launch) {
+landlock = launch.landlock();
         this.main = main;
         this.ownGroup = ownGroup;
-        this.marker = (ScriptEnvironment.MARKER + "=" + marker).getBytes(StandardCharsets.UTF_8);
+        this.marker = (ScriptEnvironment.MARKER + "=" + launch.folder().marker()).getBytes(StandardCharsets.UTF_8);
         MAINS.add(main.pid());
         var _ = main.onExit().thenRun(() -> MAINS.remove(main.pid()));
     }
@@ -59,24 +61,23 @@ final class StepProcesses {
     /**
      * Starts a step's main process, in a session of its own if the system allows that.
      *
-     * @param path on which setsid is searched
-    * @param input whether the agent writes to its standard input
+     * @param input whether the agent writes to its standard input
      */
-    static StepProcesses start(List<String> command, Map<String, String> variables, StepFolder folder, String path,
-            boolean input)
-            throws IOException {
+    static StepProcesses start(List<String> command, StepCommands.Launch launch, boolean input) throws IOException {
+var variables = launch.variables();
+var folder = launch.folder();
         var direct = input ? null : SessionProcess.start(command, variables, folder.work());
         if (direct != null) {
-            return new StepProcesses(direct, true, folder.marker());
+            return new StepProcesses(direct, true, launch);
         }
-        var setsid = NewSession.prefix(program -> Executables.find(program, path));
+        var setsid = NewSession.prefix(program -> Executables.find(program, launch.path()));
         var builder = new ProcessBuilder(Stream.concat(setsid.stream(), command.stream()).toList())
                 .directory(folder.work().toFile())
                 .redirectInput(
                         input ? ProcessBuilder.Redirect.PIPE : ProcessBuilder.Redirect.from(new File("/dev/null")));
         builder.environment().clear();
         builder.environment().putAll(variables);
-        return new StepProcesses(builder.start(), !setsid.isEmpty(), folder.marker());
+        return new StepProcesses(builder.start(), !setsid.isEmpty(), launch);
     }
 
     Process main() {
@@ -128,7 +129,11 @@ final class StepProcesses {
         if (!LINUX && ownGroup) {
             Posix.signalGroup(main.pid(), Posix.SIGKILL);
         }
-        var ended = new HashSet<ProcessHandle>();
+        if (landlock) {
+// Only then are the processes that it has adopted orphans.
+main.waitFor();
+}
+var ended = new HashSet<ProcessHandle>();
         for (int round = 0; round < ROUNDS; round++) {
             var strays = strays();
             if (strays.isEmpty()) {
@@ -195,18 +200,30 @@ final class StepProcesses {
         try {
             var fields = stat(process);
             // A thread has a folder too, and no exit signal.
-            if (fields[0].equals("Z") || fields[0].equals("X") || fields[EXIT_SIGNAL].equals("-1")) {
+            if (fields[0].equals("Z") && fields[THREADS].equals("1") || fields[0].equals("X") || fields[EXIT_SIGNAL].equals("-1")) {
                 return false;
             }
             return ownGroup && Long.parseLong(fields[2]) == main.pid()
-                    || contains(environment(process));
+                    || landlock && isSandboxOrphan(process) || contains(environment(process));
         } catch (IOException | RuntimeException gone) {
             // The process has ended, or belongs to another user.
             return false;
         }
     }
 
-    /** The format is "pid (name) state parent group ...". The name may contain any character, so these fields begin with the state. */
+    /**
+ * A sandbox in a pod has no namespace that would end its processes, and these can drop the marker. But its main process adopts all that lose their
+ * parent, so a sandboxed process without a main process above it is left over.
+ */
+private static boolean isSandboxOrphan(Path process) throws IOException {
+if (Files.readAllLines(process.resolve("limits")).stream().noneMatch(line -> line.matches(Landlock.MARKING_LIMIT + " +0 +0 .*"))) { return false; }
+for (var parent = stat(process)[1]; !parent.equals("0"); parent = stat(PROC.resolve(parent))[1]) {
+ if (MAINS.contains(Long.valueOf(parent))) { return false; }
+}
+return true;
+}
+
+/** The format is "pid (name) state parent group ...". The name may contain any character, so these fields begin with the state. */
     private static String[] stat(Path process) throws IOException {
         var stat = Files.readString(process.resolve("stat"), StandardCharsets.ISO_8859_1);
         return stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);

@@ -50,7 +50,7 @@ public final class AgentPodParts {
         return env;
     }
 
-    /** Variables that are the same for all agents of a swarm: the tracing endpoint and the addresses of its services. The list is mutable. */
+    /** Variables that are the same for all agents of a swarm: the tracing endpoint, the sandbox and the addresses of its services. The list is mutable. */
     public static List<EnvVar> shared(ClusterNames names, SwarmClusterSpec cluster, boolean secured) {
         var env = new ArrayList<>(PodParts.tracing(cluster));
         var scheme = secured ? "https://" : "http://";
@@ -63,7 +63,8 @@ public final class AgentPodParts {
         if (cluster.usesLlm()) {
             env.add(PodParts.env(LlmVariables.GATEWAY_URL, scheme + names.modelGatewayApi()));
         }
-        // Also while it is turned off: another variable would replace all agents.
+        if (Boolean.TRUE.equals(cluster.sandbox())) { env.add(PodParts.env(AgentVariables.SANDBOX, "true")); }
+// Also while it is turned off: another variable would replace all agents.
         if (cluster.autoscaling() != null) {
             env.add(PodParts.env(AgentVariables.AUTOSCALER_URL, scheme + names.autoscalerApi()));
         }

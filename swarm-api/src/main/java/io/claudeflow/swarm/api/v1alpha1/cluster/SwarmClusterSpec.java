@@ -90,7 +90,9 @@ public record SwarmClusterSpec(
         @JsonPropertyDescription("The service that serves the HTTP API of the shared memory. A swarm has it if it has a memory.") //
         @Nullable MemoryGatewaySpec memoryGateway,
         @JsonPropertyDescription("Gives scripts a token for the Kubernetes API. A Role that reads Secrets then lets them read the keys of providers. Default: no token.") //
-        @Nullable KubernetesAccessSpec kubernetesAccess) {
+        @Nullable KubernetesAccessSpec kubernetesAccess,
+@JsonPropertyDescription("Whether steps that ask for a sandbox get one in their pod, which hides its tokens and other steps. The nodes need Linux 5.19 with Landlock. Default false; a local swarm always has a sandbox.") //
+@Nullable Boolean sandbox) {
     public SwarmClusterSpec {
         ringOrder = Absent.list(ringOrder);
         tools = Absent.list(tools);
@@ -115,7 +117,7 @@ public record SwarmClusterSpec(
             @Nullable ModelGatewaySpec modelGateway) {
         this(topology, queenMode, strategy, consensusThreshold, consensus, replicas, ringOrder, drainTimeout,
                 resourceProfile, hiveMind, autoscaling, memory, neural, monitoring, network, agentTemplate, executor,
-                persistentVolumes, tools, budget, artifacts, pods, componentPods, modelGateway, null, null);
+                persistentVolumes, tools, budget, artifacts, pods, componentPods, modelGateway, null, null, null);
     }
 
     /**
