@@ -8,6 +8,8 @@
 #   --namespace NAME   serve this namespace alone, with rights in it alone; by default the operator serves all, from swarm-system
 #   --ha               three operators, of which one works and another takes over within seconds, with the requests of production
 #   --with-monitoring  also a small Prometheus and Grafana in the namespace monitoring, with the alerts and dashboards of all swarms
+#   --no-aggregate-roles
+#                      do not add the rights to the four kinds to Kubernetes' roles view, edit and admin
 #   --registry PREFIX  take all images from there, as push-images.sh stores them; for example registry.example.com/ai
 #   --push             build the images, and send them to that registry first
 #   --platform NAME    build them for this platform, such as linux/arm64; that of the nodes by default
@@ -37,6 +39,7 @@ while [ $# -gt 0 ]; do
     --namespace) value "$@"; namespace=$2 alone=yes; shift ;;
     --ha) components+=(high-availability) ;;
     --with-monitoring) monitoring=yes ;;
+    --no-aggregate-roles) components+=(no-aggregate-roles) ;;
     --registry) value "$@"; registry=${2%/}; variables+=("OPERATOR_REGISTRY=$registry"); shift ;;
     --push) push=yes ;;
     --platform) value "$@"; platform=$2; shift ;;

@@ -7,6 +7,7 @@ env: {}
 replicas: 1
 meshReplicas: 1
 oneNamespace: false
+aggregateRoles: true
 resources:
   requests: {cpu: 50m, memory: 192Mi}
 nodeSelector: {}

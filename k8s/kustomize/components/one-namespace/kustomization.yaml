@@ -33,6 +33,11 @@ patches:
     - {op: replace, path: /kind, value: Role}
     - {op: test, path: /rules/0/verbs, value: [bind]}
     - {op: replace, path: /rules/0, value: {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, update]}}
+- target: {name: swarm-(view|edit)}
+  options: {allowKindChange: true}
+  patch: |
+    - {op: replace, path: /kind, value: Role}
+    - {op: replace, path: /metadata/labels, value: {app.kubernetes.io/name: swarm-operator, app.kubernetes.io/part-of: swarm}}
 - target: {kind: ClusterRoleBinding}
   options: {allowKindChange: true}
   patch: |

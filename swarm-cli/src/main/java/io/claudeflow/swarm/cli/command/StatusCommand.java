@@ -1,5 +1,8 @@
 package io.claudeflow.swarm.cli.command;
 
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.cli.history.History;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -26,7 +29,7 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         try (var api = where.server.open(context)) {
             context.terminal().line("API server " + api.address());
-            var overview = Overview.read(api, where.namespace, Clock.systemUTC());
+            var overview = read(api);
             var history = new History(overview.tasks(), false);
             var warnings = history.ask(overview.clusters(), swarm -> ServiceOptions.hivemind(api, swarm), null);
             overview.print(context.terminal(), history.rows());
@@ -34,4 +37,12 @@ public final class StatusCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
     }
+
+/** A person whose rights are limited to some namespaces sees that of their kubeconfig. */
+private Overview read(KubeApi api) {
+try { return Overview.read(api, where.namespace, Clock.systemUTC()); } catch (SwarmException e) {
+if (where.namespace != null || !e.code().equals(ErrorCode.FORBIDDEN)) { throw e; }
+context.terminal().line("Namespace " + api.namespace());
+return Overview.read(api, api.namespace(), Clock.systemUTC());
+}}
 }

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.cli.status;
 
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.kube.PagedList;
@@ -31,8 +33,14 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
     /** Reads the data; {@code namespace} null: all namespaces. */
     public static Overview read(KubeApi api, @Nullable String namespace, Clock clock) {
         return new Overview(list(api, namespace, "swarmclusters"), list(api, namespace, "swarmagents"),
-                list(api, namespace, "swarmtasks"), list(api, namespace, "swarmmemories"), clock);
-    }
+                list(api, namespace, "swarmtasks"), memories(api, namespace), clock); }
+
+/** The role {@code view} does not include them. */
+private static List<KubeObject> memories(KubeApi api, @Nullable String namespace) {
+try { return list(api, namespace, "swarmmemories"); } catch (SwarmException e) {
+if (e.code().equals(ErrorCode.FORBIDDEN)) { return List.of(); }
+throw e;
+}}
 
     /** Outlines of all objects of one of the swarm's kinds; {@code namespace} null: in all namespaces. */
     public static List<KubeObject> list(KubeApi api, @Nullable String namespace, String plural) {
