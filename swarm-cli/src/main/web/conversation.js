@@ -3,7 +3,7 @@
 import { html, nothing } from './lib/lit-html.js';
 import { live } from './api.js';
 import { linkTo } from './place.js';
-import { act, block, card, onSubmit, verdict, whenLoaded } from './widgets.js';
+import { act, badge, block, card, moment, onSubmit, table, verdict, whenLoaded } from './widgets.js';
 
 /** These could hide or reorder a part of a command. */
 const INVISIBLE = /(?![\n\t])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
@@ -65,4 +65,11 @@ export function followUp(path, task, spec) {
   return card('Continue the conversation', html`<form class="toolbar" @submit=${onSubmit(send)}>
     <textarea name="message" class="wide" rows="2" required aria-label="Next message" placeholder="Your next message to the model"></textarea>
     <button class="primary">Continue</button></form>`);
+}
+
+/** @param {Task} task */
+export function decidedApprovals({ status, resource }) {
+  const all = resource?.status?.decidedApprovals ?? status.decidedApprovals ?? [];
+  return all.length ? card('Approvals', table(['Tool', 'Decision', 'By', 'When', 'Call'], all.map(({ id, tool, approved, by, at, calls }) =>
+    [tool, badge(approved ? 'Approved' : 'Rejected'), by, moment(at), calls > 1 ? `${id} and ${calls - 1} before it` : id]), '')) : nothing;
 }

@@ -91,7 +91,7 @@ export class SwarmState {
   }
 
   /** @param {string} verb @param {SwarmEvent} event */
-  #task(verb, { subject, time, data: { uid = '', message = '' } }) {
+  #task(verb, { subject, time, data: { uid = '', message = '', submittedBy } }) {
     const phase = PHASES[verb];
     const ended = ['completed', 'failed', 'cancelled'].includes(verb) ? time : undefined;
     if (ended) {
@@ -101,7 +101,7 @@ export class SwarmState {
     if (verb !== 'started' || this.#waiting.get(uid) === 1) this.#sampleQueue(time, uid, Number(verb === 'submitted'));
     // Only the UID of a SwarmTask has nothing after its UUID, and Kubernetes reports those.
     if (!uid.includes('.')) return;
-    const known = this.clientTasks.get(uid) ?? { uid, name: subject, from: 'client', submitted: time, duration: '' };
+    const known = this.clientTasks.get(uid) ?? { uid, name: subject, from: 'client', submitted: time, duration: '', submittedBy };
     this.clientTasks.set(uid, { ...known, phase, ended, message });
     if (this.clientTasks.size > KEPT_CLIENT_TASKS) this.clientTasks = new Map([...this.clientTasks].filter(recent(this.clientTasks.size)));
   }

@@ -5,7 +5,7 @@ import { html, nothing } from './lib/lit-html.js';
 import { download, live } from './api.js';
 import { candidates, correction } from './candidates.js';
 import { changes } from './changes.js';
-import { approval, conversations, followUp } from './conversation.js';
+import { approval, conversations, decidedApprovals, followUp } from './conversation.js';
 import { linkTo } from './place.js';
 import { scheduleActions, scheduleRuns } from './schedule.js';
 import { output, steps } from './steps.js';
@@ -37,10 +37,11 @@ export function taskScreen(state, place) {
         ${candidates(path, place, task, version)}
         ${warnings(task)}
         ${correction(path, task, spec)}
-        ${figures(task, row?.schedule)}`}
+        ${figures(task, row?.schedule, row?.submittedBy)}`}
       ${changes(path, place.name, task)}
       ${subtasks?.length ? steps(path, place, task, spec, version) : nothing}
       ${conversations(task)}
+      ${decidedApprovals(task)}
       ${attempts.length ? html`<details class="card" ?open=${!task.candidates.length}><summary>Attempts</summary>${attemptLanes(attempts)}</details>` : nothing}
       ${!task.conversations.length && !task.candidates.length && task.status.attempts && !place.query.has('step') ? output(path, '', version) : nothing}
       <div class="columns even">
@@ -100,11 +101,12 @@ function warnings({ status, resource }) {
   return all.length ? verdict('warn', counted(all.length, 'warning'), all.map(text => html`<p>${text}</p>`)) : nothing;
 }
 
-/** @param {Task} task @param {string} [schedule] */
-function figures({ status: { exitCode, attempts, duration, usage, traceId, submittedAt, startedAt, finishedAt, subtasks }, resource }, schedule) {
+/** @param {Task} task @param {string} [schedule] @param {string} [person] */
+function figures({ status: { exitCode, attempts, duration, usage, traceId, submittedAt, startedAt, finishedAt, subtasks }, resource }, schedule, person) {
   const decision = resource?.status?.decisionId;
   return facts({
-    Submitted: moment(resource?.metadata.creationTimestamp ?? submittedAt), Started: moment(startedAt), Ended: moment(finishedAt),
+    Submitted: moment(resource?.metadata.creationTimestamp ?? submittedAt), 'Submitted by': person || undefined,
+    Started: moment(startedAt), Ended: moment(finishedAt),
     'Exit code': exitCode, [subtasks?.length ? 'Attempts of all steps' : 'Attempts']: attempts, Duration: duration,
     Schedule: schedule ? html`<a href=${linkTo('tasks', schedule)}>${schedule}</a>` : undefined,
     Model: usage && `${counted(usage.calls ?? 0, 'call')}, ${grouped(usage.inputTokens ?? 0)} input and ${grouped(usage.outputTokens ?? 0)} output tokens`,

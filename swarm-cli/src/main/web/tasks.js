@@ -10,7 +10,10 @@ const PHASES = ['Pending', 'Running', 'Suspended', 'Completed', 'Failed', 'Cance
 /** @param {SwarmState} state @param {Place} place */
 export function taskList(state, place) {
   const [phase, words] = [place.query.get('phase') ?? '', place.query.get('q') ?? ''];
-  const found = state.tasks.filter(task => `${task.name} ${task.message}`.toLowerCase().includes(words.toLowerCase()));
+  const by = place.query.get('by') ?? '';
+  const people = [...new Set([by, ...state.tasks.map(task => task.submittedBy ?? '')])].filter(Boolean).sort();
+  const found = state.tasks.filter(task => !by || task.submittedBy === by)
+    .filter(task => `${task.name} ${task.message}`.toLowerCase().includes(words.toLowerCase()));
   const matching = found.filter(task => !phase || task.phase === phase);
   const { shown, links } = paged(matching.sort((a, b) => a.submitted < b.submitted ? 1 : a.submitted > b.submitted ? -1 : a.name < b.name ? -1 : 1), 50, place);
   const tabs = ['', ...PHASES].map(name => ({ name, count: found.filter(task => !name || task.phase === name).length }));
@@ -19,6 +22,8 @@ export function taskList(state, place) {
       <nav class="tabs" aria-label="Phase">${tabs.filter(({ name, count }) => count || name === phase || !name).map(({ name, count }) => html`
         <a href=${withQuery({ phase: name, page: '' })} aria-current=${String(name === phase)}>${name || 'All'} <small>${grouped(count)}</small></a>`)}</nav>
       <input type="search" aria-label="Search tasks" placeholder="Search names and messages" .value=${words} @input=${filterBy('q')}>
+      ${by || people.length > 1 ? html`<select aria-label="Person" @change=${filterBy('by')}><option value="">All people</option>
+        ${people.map(name => html`<option value=${name} .selected=${name === by}>${name}</option>`)}</select>` : nothing}
       <a class="button" href="#/submit?prompt=1">New prompt</a>
       <a class="button primary" href="#/submit">New task</a>
     </div>
@@ -29,7 +34,7 @@ export function taskList(state, place) {
 
 /** @param {TaskRow} task */
 const row = task => [
-  html`<a href=${taskLink(task.uid, task.name)}>${task.name}</a>`, badge(task.phase), task.from, ago(task.submitted),
+  html`<a href=${taskLink(task.uid, task.name)}>${task.name}</a>`, badge(task.phase), task.submittedBy || task.from, ago(task.submitted),
   task.duration || (task.ended ? span(Date.parse(task.ended) - Date.parse(task.submitted)) : ''), task.message === 'completed' ? '' : task.message,
 ];
 

@@ -16,12 +16,12 @@ export interface Agent { uid: string; name: string; type: string; phase: string;
 
 export interface TaskRow {
   uid: string; name: string; from: string; phase: string; submitted: string; ended?: string; duration: string; message: string; schedule?: string;
-  inputRequired?: boolean;
+  inputRequired?: boolean; submittedBy?: string;
 }
 
 export interface SwarmEvent {
   type: string; subject: string; time: string;
-  data: { uid?: string; step?: string; attempt?: number; remaining?: number; agent?: string; message?: string; question?: string; outcome?: string };
+  data: { uid?: string; step?: string; attempt?: number; remaining?: number; agent?: string; message?: string; question?: string; outcome?: string; submittedBy?: string };
 }
 
 /** One attempt at a step. `uid` is that of its task. */
@@ -38,14 +38,14 @@ export type Change =
 
 export interface Task {
   uid: string;
-  resource?: { metadata: { generation: number; creationTimestamp: string }; status?: { decisionId?: string; decision?: { winner?: string }; warnings?: string[] } };
+  resource?: { metadata: { generation: number; creationTimestamp: string }; status?: { decisionId?: string; decision?: { winner?: string }; decidedApprovals?: DecidedApproval[]; warnings?: string[] } };
   status: {
     name?: string; phase?: string; message?: string; exitCode?: number; result?: string; attempts?: number; duration?: string;
     submittedAt?: string; startedAt?: string; assignedAgents?: string[]; schedule?: { nextRunAt?: string; lastRunAt?: string };
     generation?: number; vote?: { winner?: string; reason?: string; baseline?: string };
     traceId?: string; finishedAt?: string; warnings?: string[];
     usage?: Usage; data?: { kind: string; pieces: number; bytes: number }[];
-    approvals?: { id: string; tool: string; arguments: string }[];
+    approvals?: { id: string; tool: string; arguments: string }[]; decidedApprovals?: DecidedApproval[];
     subtasks?: { name: string; phase: string; done?: string; message?: string }[];
   };
   conversations: { title: string; lines: Line[] }[];
@@ -121,6 +121,9 @@ export interface Usage {
   calls?: number; inputTokens?: number; cachedTokens?: number; outputTokens?: number; cost?: number; models?: (Usage & { model: string })[];
 }
 
+export interface DecidedApproval { id: string; tool: string; approved: boolean; by: string; at: string; calls: number }
+
 export interface UsageReport {
+  people?: { name: string; usage: Usage }[];
   summary: string; budget?: { tokens: number; left: number }; usage: Usage; tasks: { uid: string; name: string; usage: Usage }[];
 }

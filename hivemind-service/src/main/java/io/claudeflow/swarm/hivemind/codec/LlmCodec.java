@@ -1,5 +1,8 @@
 package io.claudeflow.swarm.hivemind.codec;
 
+import io.claudeflow.swarm.mesh.llm.DecidedApproval;
+import java.time.Instant;
+import io.claudeflow.swarm.hivemind.codec.v1.DecidedApprovalRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.AccountRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.CountUsageRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.DecideApprovalRecord;
@@ -47,7 +50,7 @@ final class LlmCodec {
                 .setInput(usage.input())
                 .setCached(usage.cached())
                 .setOutput(usage.output())
-                .setPeriod(account.period())
+                .setPeriod(account.period()).addAllDecided(account.decided().stream().map(LlmCodec::write).toList())
                 .addAllModels(account.models().stream().map(LlmCodec::write).toList())
                 .build();
     }
@@ -55,8 +58,15 @@ final class LlmCodec {
     static Account read(AccountRecord record) {
         return new Account(record.getId(),
                 new TokenUsage(record.getCalls(), record.getInput(), record.getCached(), record.getOutput()),
-                record.getPeriod(), record.getModelsList().stream().map(LlmCodec::model).toList());
-    }
+                record.getPeriod(), record.getModelsList().stream().map(LlmCodec::model).toList(), record.getDecidedList().stream().map(LlmCodec::read).toList()); }
+
+private static DecidedApprovalRecord write(DecidedApproval one) {
+return DecidedApprovalRecord.newBuilder().setId(one.id()).setTool(one.tool()).setApproved(one.approved()).setBy(one.by()).setAt(one.at().toEpochMilli()).setCalls(one.calls()).build();
+}
+
+private static DecidedApproval read(DecidedApprovalRecord record) {
+return new DecidedApproval(record.getId(), record.getTool(), record.getApproved(), record.getBy(), Instant.ofEpochMilli(record.getAt()), record.getCalls());
+}
 
     private static AccountRecord write(ModelUsage model) {
         return write(new Account(model.model(), model.usage(), 0, List.of())).toBuilder()
@@ -135,14 +145,14 @@ final class LlmCodec {
                 .setTaskUid(decide.taskUid())
                 .setId(decide.id())
                 .setApproved(decide.approved())
-                .setBy(decide.by())
+                .setBy(decide.by()).setRecorded(decide.recorded())
                 .setReason(decide.reason())
                 .build();
     }
 
     static LedgerCommand read(DecideApprovalRecord record) {
         return new LedgerCommand.DecideApproval(record.getTaskUid(), record.getId(), record.getApproved(),
-                record.getBy(), record.getReason());
+                record.getBy(), record.getReason(), record.getRecorded());
     }
 
     static UseApprovalRecord write(LedgerCommand.UseApproval use) {

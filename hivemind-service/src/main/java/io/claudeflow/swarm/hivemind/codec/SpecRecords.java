@@ -29,7 +29,7 @@ final class SpecRecords {
                 .setGeneration(about.generation())
                 .setSpec(write(about.spec()))
                 .setTraceparent(about.traceparent())
-                .setSubmitter(about.submitter())
+                .setSubmitter(about.submitter()).setSubmittedBy(about.submittedBy())
                 .build();
     }
 
@@ -47,7 +47,7 @@ final class SpecRecords {
             case ORIGIN_UNSPECIFIED, UNRECOGNIZED -> throw unknown("origin", about.getOriginValue());
         };
         return new Task.About(about.getUid(), origin, about.getNamespace(), about.getName(), about.getSubmitter(),
-                about.getGeneration(), read(about.getSpec()), about.getTraceparent());
+                about.getGeneration(), read(about.getSpec()), about.getTraceparent(), about.getSubmittedBy());
     }
 
     static SpecRecord write(TaskSpec spec) {

@@ -197,7 +197,7 @@ final class BusCommandHandler {
             return Future.failedFuture(refused.error());
         }
         return reply(submissions.submit(new Task.About(submit.taskUid(), submit.origin(), submit.namespace(),
-                submit.name(), submit.submitter(), submit.generation(), plan.orThrow(), submit.traceparent())));
+                submit.name(), submit.submitter(), submit.generation(), plan.orThrow(), submit.traceparent(), submit.submittedBy())));
     }
 
     private Future<HivemindReply> commit(LedgerCommand command) {

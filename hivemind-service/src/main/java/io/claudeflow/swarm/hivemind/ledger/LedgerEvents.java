@@ -115,7 +115,7 @@ public final class LedgerEvents {
                 case FAILED, PENDING, RUNNING, SUSPENDED -> EventType.TASK_FAILED;
             };
             add(type, task, new EventData.OfTask(task.uid(), outcome.reason(), task.root().exitCode(),
-                    outcome.message() == null ? null : cut(outcome.message())));
+                    outcome.message() == null ? null : cut(outcome.message()), submittedBy(task)));
         }
     }
 
@@ -157,8 +157,9 @@ public final class LedgerEvents {
     }
 
     private void add(EventType type, Task task) {
-        add(type, task, new EventData.OfTask(task.uid(), null, null, null));
-    }
+        add(type, task, new EventData.OfTask(task.uid(), null, null, null, submittedBy(task))); }
+
+private static @Nullable String submittedBy(Task task) { return task.about().submittedBy().isEmpty() ? null : task.about().submittedBy(); }
 
     /** As in the HTTP API, a client's task is visible only to its submitter. */
     private void add(EventType type, Task task, EventData data) {

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.hivemind.port;
 
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
 import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -128,8 +130,16 @@ public interface TaskRequests {
      *
      * @param submitter the account that submitted tasks count for
      * @param person false: an agent
+     * @param name that the client gives for its person; empty: none
      */
-    record Caller(String submitter, boolean person) {}
+    record Caller(String submitter, boolean person, String name) {
+public Caller(String submitter, boolean person) { this(submitter, person, ""); }
+
+/** Throws Forbidden if an agent gives a name. */
+public Caller named(String claimed) {
+if (!person && !claimed.isEmpty()) { throw new SwarmException(ErrorCode.FORBIDDEN, PersonName.HEADER + ": an agent cannot give the name of a person; leave the header out"); }
+return new Caller(submitter, person, claimed);
+}}
 
     /**
      * A task to submit.
@@ -147,7 +157,7 @@ public interface TaskRequests {
      * @param traceparent empty: it has none
      */
     record Seen(TaskState state, int priority, int retriesLeft, String traceparent, String submitter,
-            @Nullable VoteSummary vote) {}
+            @Nullable VoteSummary vote, String submittedBy) {}
 
     /**
      * A task that is in the ledger.

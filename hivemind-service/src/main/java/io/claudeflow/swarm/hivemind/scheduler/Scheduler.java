@@ -107,7 +107,7 @@ public final class Scheduler {
 
     private void add(Task task, Step step, AgentRequirements requirements) {
         add(new WaitingStep(task.spec().priority(), task.birth().time(), task.birth().order(), task.key(step)),
-                task.about().submitter(), task.spec(), requirements);
+                Submitter.nameOf(task.about()), task.spec(), requirements);
     }
 
     private void add(WaitingStep entry, String account, TaskSpec spec, AgentRequirements requirements) {

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.hivemind.codec;
 
+import io.claudeflow.swarm.mesh.llm.DecidedApproval;
+import java.time.Instant;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -68,7 +70,7 @@ class GoldenTest {
             new LedgerCommand.Assign(FIRST, Samples.assignment("a")),
             new LedgerCommand.CountUsage(11, "t", new TokenUsage(1, 30, 20, 5), 86_400_000),
             new LedgerCommand.PauseStep(FIRST, "a", new LlmState.Approval("id", "docs.delete", "{}"), List.of()),
-            new LedgerCommand.DecideApproval("t", "id", true, "ada", "fine"),
+            new LedgerCommand.DecideApproval("t", "id", true, "ada", "fine", false),
             new LedgerCommand.UseApproval(12, new StepKey("t", "", 2), "docs.delete", "{}"),
             Samples.finished("v", 1, "a", LedgerCommand.Ending.BUDGET_SPENT),
             Samples.finished("v", 1, "a", LedgerCommand.Ending.NO_ANSWER)));
@@ -86,7 +88,21 @@ class GoldenTest {
                 SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-5.bin", bytes(ledger.image())))));
     }
 
-    private static final LedgerEntry RERUN_ENTRY = new LedgerEntry(6, 1, 1, 1, 1, List.of(
+    @Test
+void namesOfPeopleNeedNoNewLevel() throws IOException {
+var commands = new ArrayList<>(LLM_ENTRY.commands().subList(0, 6));
+commands.add(new LedgerCommand.DecideApproval("t", "id", true, "ada", "fine", true));
+commands.add(new LedgerCommand.Submit(new Task.About("v", TaskOrigin.CLIENT, "ns", "v", "user", 1, Samples.SPEC, "", "bob"), null));
+var entry = new LedgerEntry(5, 1, 1, 1, 1, commands);
+assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-5-people.bin", EntryCodec.write(entry)))));
+var ledger = new Ledger(LedgerImage.empty(1));
+ledger.apply(entry);
+var read = SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-5-people.bin", bytes(ledger.image()))));
+assertEquals(ledger.image(), read);
+assertEquals(List.of(new DecidedApproval("id", "docs.delete", true, "ada", Instant.ofEpochMilli(1), 1)), read.llm().accounts().getLast().decided());
+}
+
+private static final LedgerEntry RERUN_ENTRY = new LedgerEntry(6, 1, 1, 1, 1, List.of(
             new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 1)), null),
             Samples.submit("t", TaskOrigin.KUBERNETES, TaskSpec.builder()
                     .artifacts(List.of("out"))

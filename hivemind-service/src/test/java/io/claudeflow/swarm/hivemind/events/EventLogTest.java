@@ -16,7 +16,7 @@ class EventLogTest {
     private void append(long index, long millis, int count) {
         log.append(index, millis, IntStream.rangeClosed(1, count)
                 .mapToObj(position -> new SwarmEvent(new EventId(index, position), millis, EventType.TASK_STARTED, "t",
-                        SwarmEvent.PEOPLE, new EventData.OfTask("t", null, null, null)))
+                        SwarmEvent.PEOPLE, new EventData.OfTask("t", null, null, null, null)))
                 .toList());
     }
 

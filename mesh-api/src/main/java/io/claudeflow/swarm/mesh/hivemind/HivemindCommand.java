@@ -68,11 +68,22 @@ public sealed interface HivemindCommand {
      * Submits a task. Key: taskUid. Answer: Submitted.
      *
      * @param submitter the account to which the task is charged; agents are shared fairly among submitters
+     * @param submittedBy a {@link PersonName}; empty: unknown
      */
     record SubmitTask(String taskUid, TaskOrigin origin, String namespace, String name, String submitter,
-            long generation, TaskSpec spec, String traceparent) implements HivemindCommand {
+            long generation, TaskSpec spec, String traceparent, String submittedBy) implements HivemindCommand {
         /** The prefix of a submitter that the label of a SwarmTask names. Nobody can sign in as such a submitter. */
         public static final String LABELLED = "swarmtasks/";
+
+public SubmitTask {
+// Earlier releases send none.
+submittedBy = submittedBy == null ? "" : submittedBy;
+}
+
+/** Without the name of a person. */
+public SubmitTask(String taskUid, TaskOrigin origin, String namespace, String name, String submitter, long generation, TaskSpec spec, String traceparent) {
+this(taskUid, origin, namespace, name, submitter, generation, spec, traceparent, "");
+}
     }
 
     /**

@@ -101,12 +101,15 @@ final class ServiceOptions {
     /** Client for a service of that SwarmCluster. */
     static ServiceClient open(KubeApi api, KubeObject of, String service, @Nullable String agent) {
         var token = new Tokens(api, of).mint(agent, TOKEN);
-        return new ServiceClient(service, new Endpoints(api).route(of, service), token);
+        return new ServiceClient(service, new Endpoints(api).route(of, service), token, person(api, service, agent));
     }
 
     /** The same for reading events, which the hive-mind's leader has first. */
     static ServiceClient openAtLeader(KubeApi api, KubeObject of, String service, @Nullable String agent) {
         var token = new Tokens(api, of).mint(agent, TOKEN);
-        return new ServiceClient(service, new Endpoints(api).routeToLeader(of, service), token);
+        return new ServiceClient(service, new Endpoints(api).routeToLeader(of, service), token, person(api, service, agent));
     }
+
+/** Only the hive-mind records names. */
+private static String person(KubeApi api, String service, @Nullable String agent) { return agent == null && service.equals("hivemind") ? api.person() : ""; }
 }

@@ -36,6 +36,9 @@ public final class TaskListCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
     private CommonOptions common = new CommonOptions();
+
+@Mixin
+private PersonOptions by = new PersonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
     @Option(names = {"-w", "--watch"}, description = "Keep printing changes until Ctrl-C.")
@@ -66,13 +69,14 @@ public final class TaskListCommand implements Callable<Integer> {
             throw new SwarmException(ErrorCode.INVALID,
                     "--phase " + phase + " is none of " + String.join(", ", PHASES));
         }
-        if (watch && (since != null || phase != null)) {
+        if (watch && (since != null || phase != null || by.name != null)) {
             throw new SwarmException(ErrorCode.INVALID,
-                    "--watch does not go with --since and --phase; use: swarm events -f --type task");
+                    "--watch does not go with --by, --since and --phase; use: swarm events -f --type task");
         }
         var now = Instant.now();
-        Predicate<TaskRow> wanted = task -> task.matches(phase, since == null ? null : now.minus(since));
         try (var api = where.server.open(context)) {
+var person = by.of(api);
+Predicate<TaskRow> wanted = task -> task.matches(phase, since == null ? null : now.minus(since)) && (person == null || person.equals(task.submittedBy()));
             var namespace = allNamespaces ? null : where.of(api);
             if (!watch && (output == Output.TABLE || output == Output.WIDE)) {
                 return table(api, namespace, wanted, now);

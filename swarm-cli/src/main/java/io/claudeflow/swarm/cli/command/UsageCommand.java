@@ -11,13 +11,16 @@ import picocli.CommandLine.Option;
 
 /** {@code swarm usage}. */
 @Command(name = "usage", description = {
-    "Show the tokens and the cost of language models by model and by task, and what is left of the budget.",
+    "Show the tokens and the cost of language models by model, person and task, and what is left of the budget.",
     "It lists the 100 tasks that have used the most, of those that the hive-mind still keeps."})
 public final class UsageCommand implements Callable<Integer> {
     private final CommandContext context;
 
     @Mixin
     private CommonOptions common = new CommonOptions();
+
+@Mixin
+private PersonOptions by = new PersonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();
@@ -40,7 +43,7 @@ public final class UsageCommand implements Callable<Integer> {
         try (var api = where.api(context)) {
             var cluster = where.cluster(api);
             try (var hivemind = ServiceOptions.hivemind(api, cluster)) {
-                var report = UsageReport.of(hivemind.get(UsageReport.PATH), cluster, Instant.now());
+                var report = UsageReport.of(hivemind.get(UsageReport.path(by.of(api))), cluster, Instant.now());
                 if (output == Format.json) {
                     context.terminal().line(report.toPrettyString());
                 } else {

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.cli.history;
 
+import java.util.stream.IntStream;
+import java.util.Set;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.service.EventReader;
 import io.claudeflow.swarm.cli.service.HivemindClient;
@@ -17,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,16 +98,12 @@ public final class History {
     /** @param wide with the UIDs, and nothing is cut */
     public static void print(Terminal terminal, List<TaskRow> tasks, Instant now, boolean wide) {
         var rows = new ArrayList<List<String>>();
-        rows.add(List.of("NAME", "PHASE", "FROM", "AGO", "TOOK", "UID", "MESSAGE"));
+        rows.add(List.of("NAME", "PHASE", "FROM", "AGO", "TOOK", "UID", "BY", "MESSAGE"));
         tasks.forEach(task -> rows.add(List.of(task.name(), task.phase(), task.from(),
-                Age.of(Duration.between(task.time(), now)), task.duration(), task.uid(),
+                Age.of(Duration.between(task.time(), now)), task.duration(), task.uid(), task.submittedBy(),
                 task.message().equals("completed") ? "" : task.message())));
-        int uid = rows.getFirst().indexOf("UID");
-        Columns.printFitting(terminal, wide
-                ? rows
-                : rows.stream()
-                        .map(row -> Stream.concat(row.stream().limit(uid), row.stream().skip(uid + 1L)).toList())
-                        .toList(),
-                wide);
-    }
+        var header = rows.getFirst();
+// Names say nothing to a person who has the swarm alone.
+var omitted = wide ? Set.<String>of() : tasks.stream().map(TaskRow::submittedBy).filter(name -> !name.isEmpty()).distinct().count() > 1 ? Set.of("UID") : Set.of("UID", "BY");
+Columns.printFitting(terminal, rows.stream().map(row -> IntStream.range(0, row.size()).filter(column -> !omitted.contains(header.get(column))).mapToObj(row::get).toList()).toList(), wide); }
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.history;
 
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.llm.ModelCheck;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param schedule the name of the template whose run it is, or empty
  */
 public record TaskRow(String name, String uid, String from, String phase, Instant submitted, @Nullable Instant ended,
-        String duration, String message, String schedule, boolean inputRequired) {
+        String duration, String message, String schedule, boolean inputRequired, String submittedBy) {
     private static final String CLIENT = "client";
 
     /** @param prefix stands before its name */
@@ -28,7 +29,7 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
                 task.instant("metadata.creationTimestamp").orElse(Instant.EPOCH),
                 task.instant("status.finishedAt").orElse(null), task.text("status.duration"),
                 task.text("status.message"), task.json().at("/metadata/ownerReferences/0/name").asText(),
-                task.holds("InputRequired"));
+                task.holds("InputRequired"), PersonName.printable(task.json().at("/metadata/annotations").path(PersonName.ANNOTATION).asText()));
     }
 
     public static TaskRow ofLedger(JsonNode task, String prefix) {
@@ -37,7 +38,7 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
                 Instant.parse(task.path("submittedAt").asText()),
                 task.has("finishedAt") ? Instant.parse(task.path("finishedAt").asText()) : null,
                 task.path("duration").asText(), task.path("message").asText(), "",
-                task.path("inputRequired").asBoolean());
+                task.path("inputRequired").asBoolean(), task.path("submittedBy").asText());
     }
 
     /** From the event of its end, which has no duration. Only the UID of a SwarmTask has nothing after its UUID. */
@@ -46,7 +47,7 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
         var uid = event.at("/data/uid").asText();
         return new TaskRow(prefix + event.path("subject").asText(), uid, uid.contains(".") ? CLIENT : "kubectl",
                 Phrases.capitalized(event.path("type").asText().substring("swarm.task.".length())), time, time, "",
-                event.at("/data/message").asText(), "", false);
+                event.at("/data/message").asText(), "", false, event.at("/data/submittedBy").asText());
     }
 
     boolean isPassedModelCheck() {

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.cli.llm;
 
+import org.jspecify.annotations.Nullable;
+import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
@@ -18,9 +20,10 @@ import java.util.stream.Stream;
 
 /** The usage that the hive-mind has counted, beside the SwarmCluster's budget. */
 public final class UsageReport {
-    public static final String PATH = "/v1/usage";
-
     private UsageReport() {}
+
+/** @param person whose tasks are listed; null or empty: those of all */
+public static String path(@Nullable String person) { return "/v1/usage" + (person == null || person.isEmpty() ? "" : "?by=" + PercentEncoding.of(person)); }
 
     /** Adds {@code budget} and {@code summary} to the hive-mind's answer, whose period may have ended since its last call. */
     public static ObjectNode of(JsonNode counted, KubeObject cluster, Instant now) {
@@ -71,7 +74,8 @@ public final class UsageReport {
         terminal.line(report.path("summary").asText());
         table(terminal, "MODEL",
                 report.at("/usage/models").valueStream().map(model -> row(model.path("model"), model)));
-        table(terminal, "TASK",
+        table(terminal, "PERSON", report.path("people").valueStream().map(person -> row(person.path("name"), person.path("usage"))));
+table(terminal, "TASK",
                 report.path("tasks").valueStream().map(task -> row(task.path("name"), task.path("usage"))));
     }
 
@@ -85,7 +89,7 @@ public final class UsageReport {
     }
 
     private static List<String> row(JsonNode name, JsonNode usage) {
-        return List.of(name.asText(), grouped(usage.path("calls").asLong()),
+        return List.of(name.asText().isEmpty() ? "(unknown)" : name.asText(), grouped(usage.path("calls").asLong()),
                 grouped(usage.path("inputTokens").asLong()),
                 grouped(usage.path("cachedTokens").asLong()), grouped(usage.path("outputTokens").asLong()),
                 usage.has("cost") ? money(usage.path("cost").decimalValue()) : "-");

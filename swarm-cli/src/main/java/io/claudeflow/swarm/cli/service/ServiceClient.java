@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.cli.service;
 
+import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.http.Exchange;
 import io.claudeflow.swarm.cli.adapter.http.Exchange.Answer;
@@ -53,6 +55,7 @@ public final class ServiceClient implements AutoCloseable {
     private final String service;
     private final Route route;
     private final String token;
+private final String person;
 
     /** A successful response. */
     record Reply(int status, byte[] body) {}
@@ -62,8 +65,10 @@ public final class ServiceClient implements AutoCloseable {
      *
      * @param service name for messages
      * @param route closed with this client
+     * @param person the name to send; empty: none
      */
-    public ServiceClient(String service, Route route, String token) {
+    public ServiceClient(String service, Route route, String token, String person) {
+this.person = person;
         this.service = service;
         this.route = route;
         this.token = token;
@@ -83,6 +88,7 @@ public final class ServiceClient implements AutoCloseable {
             var headers = new LinkedHashMap<>(request.headers());
             headers.put("Host", url.getAuthority());
             headers.put("Authorization", "Bearer " + token);
+if (!person.isEmpty()) { headers.put(PersonName.HEADER, PercentEncoding.of(person)); }
             return Exchange.run(
                     new Request(request.method(), url.getRawPath() + request.path(), headers, request.body()),
                     socket.getInputStream(), socket.getOutputStream());

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.task;
 
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.Applier;
@@ -104,6 +105,7 @@ public final class Tasks {
     }
 
     KubeObject create(ObjectNode task) {
+task.withObject("/metadata/annotations").put(PersonName.ANNOTATION, api.person());
         labels.forEach((name, value) -> task.withObject("/metadata/labels").put(name, value));
         var query = KubeApi.query(Map.of("fieldManager", Applier.FIELD_MANAGER, "fieldValidation", "Strict"));
         try {

@@ -23,11 +23,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Passes {@code /SERVICE/PATH} on to the pods of that service, with a token of whoever has started it. */
+/** Passes {@code /SERVICE/PATH} on to the pods of that service, with a token and the name of whoever has started it. */
 public final class ProxyServer {
     private static final Pattern TARGET = Pattern.compile("/(hivemind|memory|neural|autoscaler)(/.*)");
     private static final Pattern OF_ONE_CONNECTION = Pattern.compile(
-            "(?i)host|authorization|connection|keep-alive|content-length|transfer-encoding|te|expect|upgrade|http2-settings|origin|cookie|proxy-.*");
+            "(?i)host|authorization|swarm-person|connection|keep-alive|content-length|transfer-encoding|te|expect|upgrade|http2-settings|origin|cookie|proxy-.*");
     private static final ProblemMapper PROBLEMS = new ProblemMapper("the proxy", Map.of());
     private static final int LONGEST_BODY = 64 << 20;
     private static final int MAX_CONNECTIONS = 1_024;

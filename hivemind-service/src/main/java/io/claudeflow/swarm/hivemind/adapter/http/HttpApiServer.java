@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
+import java.util.Set;
 import io.claudeflow.swarm.hivemind.decision.DecisionCodes;
 import io.claudeflow.swarm.hivemind.port.LeaderServices;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
@@ -264,12 +265,11 @@ public final class HttpApiServer {
                 services.decisions().caller(request.token());
                 yield Future.succeededFuture(HttpReply.json(200, TopologyResponse.of(services.formation().get())));
             }
-            case USAGE -> {
-                QueryParameters.none(said);
+            case USAGE -> { new QueryParameters(said, Set.of("by")).finish();
                 if (!services.tasks().caller(request.token()).person()) {
                     throw new SwarmException(ErrorCode.FORBIDDEN, "only people may read the usage of all tasks");
                 }
-                yield Future.succeededFuture(HttpReply.json(200, UsageResponse.of(services.usage().get())));
+                yield Future.succeededFuture(HttpReply.json(200, UsageResponse.of(services.usage().apply(said.get("by")))));
             }
             case MESSAGE -> MessageRoute.serve(services.messages(), request, said);
             case EVENTS, BUS_DESCRIPTION, DESCRIPTION -> throw new IllegalStateException("needs no leader");

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
+import io.claudeflow.swarm.mesh.llm.DecidedApproval;
 import io.claudeflow.swarm.hivemind.ledger.task.Results;
 import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Page;
@@ -31,7 +32,7 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
         @Nullable List<LlmState.Approval> approvals, String submitter, @Nullable List<String> warnings,
         @Nullable List<TaskOutput.Total> data, @Nullable String resultKey, @Nullable String resultWarning,
         long generation, @Nullable VoteSummary vote, @Nullable Boolean inputRequired,
-        TaskOutput.@Nullable Reuse reuse) {
+        TaskOutput.@Nullable Reuse reuse, @Nullable String submittedBy, @Nullable List<DecidedApproval> decidedApprovals) {
 
     /** The strategy that {@code adaptive} has chosen. */
     record Strategy(String chosen, String reason) {
@@ -94,7 +95,7 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
                 whole ? Results.key(state.result(), state.resultTruncated()) : null,
                 output.warnings().contains(ResultFlaws.RESULT_CUT) ? ResultFlaws.RESULT_CUT : null,
                 state.generation(), whole ? task.vote() : null, llm == null || llm.approvals().isEmpty() ? null : true,
-                output.reuse());
+                output.reuse(), task.submittedBy().isEmpty() ? null : task.submittedBy(), whole && llm != null && !llm.decided().isEmpty() ? llm.decided() : null);
     }
 
     /** Null: the header is not valid. Parsing it would return a new random id each time. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param since the start of the period that {@code usage} counts; null: it counts all calls
  */
-record UsageResponse(Usage usage, @Nullable Instant since, List<TaskUsage> tasks) {
+record UsageResponse(Usage usage, @Nullable Instant since, List<TaskUsage> tasks, List<PersonUsage> people) {
     record Usage(long calls, long inputTokens, long cachedTokens, long outputTokens, @Nullable BigDecimal cost,
             List<Model> models) {
         static Usage of(TokenUsage usage, List<ModelUsage> models) {
@@ -32,16 +32,18 @@ record UsageResponse(Usage usage, @Nullable Instant since, List<TaskUsage> tasks
         }
     }
 
-    record TaskUsage(String uid, String name, Usage usage) {}
+    record TaskUsage(String uid, String name, String submittedBy, Usage usage) {}
+
+record PersonUsage(String name, Usage usage) {}
 
     static UsageResponse of(UsageView view) {
-        var swarm = Objects.requireNonNullElse(view.swarm(), new Account(Account.SWARM, TokenUsage.NONE, 0, List.of()));
+        var swarm = Objects.requireNonNullElse(view.swarm(), Account.empty(Account.SWARM));
         return new UsageResponse(Usage.of(swarm.usage(), swarm.models()),
                 swarm.period() == 0 ? null : Instant.ofEpochMilli(swarm.period()),
                 view.tasks()
                         .stream()
-                        .map(task -> new TaskUsage(task.account().id(), task.name(),
+                        .map(task -> new TaskUsage(task.account().id(), task.name(), task.submittedBy(),
                                 Usage.of(task.account().usage(), task.account().models())))
-                        .toList());
+                        .toList(), view.people().stream().map(sum -> new PersonUsage(sum.id(), Usage.of(sum.usage(), sum.models()))).toList());
     }
 }

@@ -117,7 +117,7 @@ public final class ScriptRequestHandler {
         var about = new Task.About(uid, TaskOrigin.CLIENT, parent.about().namespace(), submit.getName(),
                 TopologyPlacement.account(holder.agentName()), 1,
                 submissions.withFullName(plan.orThrow()),
-                parent.about().traceparent());
+                parent.about().traceparent(), parent.about().submittedBy());
         submissions.submit(about, Admission.Work.CONTINUED).onComplete(written -> {
             if (written.failed()) {
                 failed(agentUid, submit, written.cause());

@@ -1,5 +1,8 @@
 package io.claudeflow.swarm.hivemind.leader.llm;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
 import io.claudeflow.swarm.hivemind.leader.term.ReleaseCompatibility;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
@@ -140,15 +143,14 @@ public final class GatewayRequests {
         return now < limitedUntil;
     }
 
-    public UsageView usage() {
-        return new UsageView(view.llm().account(Account.SWARM), view.llm()
-                .accounts()
-                .sorted(Comparator.comparingLong(account -> -account.usage().tokens()))
-                .flatMap(account -> Stream.ofNullable(view.task(account.id()))
-                        .map(task -> new UsageView.TaskAccount(task.about().name(), account)))
-                .limit(LISTED_TASKS)
-                .toList());
-    }
+    /** @param person whose tasks count; null: those of all */
+public UsageView usage(@Nullable String person) {
+var tasks = view.llm().accounts().sorted(Comparator.comparingLong(account -> -account.usage().tokens()))
+.flatMap(account -> Stream.ofNullable(view.task(account.id())).map(task -> new UsageView.TaskAccount(task.about().name(), task.about().submittedBy(), account)))
+.filter(task -> person == null || person.equals(task.submittedBy())).toList();
+var people = new TreeMap<String, Account>();
+tasks.forEach(task -> people.put(task.submittedBy(), people.getOrDefault(task.submittedBy(), Account.empty(task.submittedBy())).plus(task.account().usage(), task.account().models())));
+return new UsageView(view.llm().account(Account.SWARM), tasks.stream().limit(LISTED_TASKS).toList(), List.copyOf(people.values())); }
 
     public Future<HivemindReply> admit(HivemindCommand.AdmitToolCall call) {
         return held(call.step(), call.agent()).compose(task -> {

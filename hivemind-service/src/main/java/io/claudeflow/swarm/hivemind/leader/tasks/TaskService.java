@@ -73,7 +73,7 @@ public final class TaskService implements TaskRequests {
 
         var uid = new ClientTask(draft.requestId(), 1).uid();
         var about = submissions.about(uid, draft.name(), caller.submitter(), submissions.withFullName(draft.spec()),
-                draft.traceparent());
+                draft.traceparent()).by(caller.name());
         return submissions.submit(about)
                 .recover(cause -> Future.failedFuture(unsure(cause, draft)))
                 .compose(result -> switch (result) {
@@ -240,7 +240,7 @@ public final class TaskService implements TaskRequests {
         return ofAnybody(caller, uid)
                 .compose(_ -> view.llm().isEmpty()
                         ? failed(ErrorCode.NOT_FOUND, "no call waits for approval")
-                        : written(new LedgerCommand.DecideApproval(uid, id, approved, caller.submitter(), reason)))
+                        : written(new LedgerCommand.DecideApproval(uid, id, approved, caller.name().isEmpty() ? caller.submitter() : caller.name(), reason, true)))
                 .compose(_ -> ofAnybody(caller, uid))
                 .map(this::seen);
     }
@@ -298,7 +298,7 @@ public final class TaskService implements TaskRequests {
         int left = task.spec().retries().limit() - task.root().charged();
         return new Seen(view.state(task), task.spec().priority(), Math.max(0, left), task.about().traceparent(),
                 task.about().submitter(),
-                task.spec().strategy() == Strategy.CONSENSUS ? VoteSummary.of(task, view.decision(task.uid())) : null);
+                task.spec().strategy() == Strategy.CONSENSUS ? VoteSummary.of(task, view.decision(task.uid())) : null, task.about().submittedBy());
     }
 
     private static String forgotten(String uid) {

@@ -1,22 +1,30 @@
 package io.claudeflow.swarm.hivemind.ledger.llm;
 
+import io.claudeflow.swarm.mesh.llm.DecidedApproval;
 import io.claudeflow.swarm.mesh.llm.ModelUsage;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import java.util.List;
 
 /**
- * What a task with all tasks that it has submitted, or the whole swarm, has used of language models.
+ * What a task with all tasks that it has submitted, or the whole swarm, has used of language models, and who has decided about their calls of tools.
  *
  * @param id the UID of the task, or {@link #SWARM}
  * @param period for the swarm, when the count began, in milliseconds since 1970
  */
-public record Account(String id, TokenUsage usage, long period, List<ModelUsage> models) {
+public record Account(String id, TokenUsage usage, long period, List<ModelUsage> models, List<DecidedApproval> decided) {
     public static final String SWARM = "";
 
-    /** A copy with a further call. The list has its model, unless that is unknown. */
-    public Account plus(TokenUsage call, List<ModelUsage> ofCall) {
-        return new Account(id, usage.plus(call), period, ofCall.isEmpty() ? models : ofCall.getFirst().addedTo(models));
-    }
+public Account(String id, TokenUsage usage, long period, List<ModelUsage> models) { this(id, usage, period, models, List.of()); }
+
+public static Account empty(String id) { return new Account(id, TokenUsage.NONE, 0, List.of()); }
+
+public Account with(DecidedApproval decision) { return new Account(id, usage, period, models, decision.addedTo(decided)); }
+
+    /** A copy with further calls. The list has their models, unless those are unknown. */
+public Account plus(TokenUsage calls, List<ModelUsage> ofCalls) {
+var sum = models;
+for (var model : ofCalls) { sum = model.addedTo(sum); }
+return new Account(id, usage.plus(calls), period, sum, decided); }
 
     /** The account that a task spends. The UID of a submitted task begins with that of its parent and a slash. */
     public static String of(String taskUid) {

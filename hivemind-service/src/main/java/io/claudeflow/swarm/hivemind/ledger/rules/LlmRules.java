@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
+import io.claudeflow.swarm.mesh.llm.DecidedApproval;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Done;
@@ -114,6 +115,10 @@ final class LlmRules {
         }
         var earlier = pause.decision();
         if (earlier == null) {
+if (command.recorded()) {
+var id = Account.of(command.taskUid());
+state.llm.put(Objects.requireNonNullElse(records.account(id), Account.empty(id)).with(new DecidedApproval(command.id(), pause.call().tool(), command.approved(), command.by(), state.wall(), 1)));
+}
             var kind = command.approved() ? "Approved" : "Rejected";
             resume(pause.with(new Pause.Decided(command.approved(), command.reason(), 0)), kind,
                     command.by() + " has " + kind.toLowerCase(Locale.ROOT) + " the call of " + pause.call().tool());

@@ -53,17 +53,24 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
     /**
      * What the submitter sent.
      *
-     * @param submitter the account that it counts for
+     * @param submitter the account that owns it
+     * @param submittedBy the name that the client gave for its person; empty: none
      */
     public record About(String uid, TaskOrigin origin, String namespace, String name, String submitter,
-            long generation, TaskSpec spec, String traceparent) {
+            long generation, TaskSpec spec, String traceparent, String submittedBy) {
+public About(String uid, TaskOrigin origin, String namespace, String name, String submitter, long generation, TaskSpec spec, String traceparent) {
+this(uid, origin, namespace, name, submitter, generation, spec, traceparent, "");
+}
+
+public About by(String person) { return new About(uid, origin, namespace, name, submitter, generation, spec, traceparent, person); }
+
         public About at(long next, int priority) {
-            return new About(uid, origin, namespace, name, submitter, next, spec.withPriority(priority), traceparent);
+            return new About(uid, origin, namespace, name, submitter, next, spec.withPriority(priority), traceparent, submittedBy);
         }
 
         /** A copy with another spec. */
         public About with(TaskSpec other) {
-            return new About(uid, origin, namespace, name, submitter, generation, other, traceparent);
+            return new About(uid, origin, namespace, name, submitter, generation, other, traceparent, submittedBy);
         }
 
         public About with(Strategy strategy) {

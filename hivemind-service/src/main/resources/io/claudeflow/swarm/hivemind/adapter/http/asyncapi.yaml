@@ -216,6 +216,7 @@ components:
           description: Texts are cut after 256 characters.
           properties:
             uid: {type: string, description: "Of the task, the agent or the decision."}
+            submittedBy: {type: string, description: "In the events of a task: the name that its client gave for the person."}
             reason: {type: string, description: Why a task has failed or was cancelled.}
             exitCode: {type: integer}
             message: {type: string}

@@ -24,6 +24,7 @@ paths:
       operationId: submit
       summary: Submits a task.
       parameters:
+        - $ref: '#/components/parameters/person'
         - $ref: '#/components/parameters/wait'
         - $ref: '#/components/parameters/traceparent'
       requestBody:
@@ -425,6 +426,8 @@ paths:
       operationId: decideApproval
       summary: Approves or rejects a call of a tool that waits for a person.
       description: Only for people, who may also name the UID of a SwarmTask. Repeating the same decision changes nothing.
+      parameters:
+        - $ref: '#/components/parameters/person'
       requestBody:
         required: true
         content:
@@ -753,7 +756,9 @@ paths:
   /v1/usage:
     get:
       operationId: usage
-      summary: The tokens and the cost of language models, by model and task. Only people may read it.
+      summary: The tokens and the cost of language models, by model, person and task. Only people may read it.
+      parameters:
+        - {name: by, in: query, description: "Limits people and tasks to the person with this name.", schema: {type: string}}
       responses:
         '200':
           description: The usage.
@@ -849,6 +854,11 @@ components:
       required: true
       schema: {type: string, format: uri-reference}
   parameters:
+    person:
+      name: Swarm-Person
+      in: header
+      description: The name of the person, of up to 253 characters, in percent-encoded UTF-8. It is recorded but not verified. An agent may not send it.
+      schema: {type: string}
     uid:
       name: uid
       in: path
@@ -1654,6 +1664,15 @@ components:
       properties:
         usage: {$ref: '#/components/schemas/Usage'}
         since: {type: string, format: date-time, description: "With budget.every, the start of the last period that had a call. Usage counts from then on."}
+        people:
+          type: array
+          description: The sums of all tasks in the ledger. The tasks without a person have the empty name.
+          items:
+            type: object
+            required: [name, usage]
+            properties:
+              name: {type: string}
+              usage: {$ref: '#/components/schemas/Usage'}
         tasks:
           type: array
           description: The 100 tasks in the ledger with the most tokens.
@@ -1663,6 +1682,7 @@ components:
             properties:
               uid: {type: string}
               name: {type: string}
+              submittedBy: {type: string}
               usage: {$ref: '#/components/schemas/Usage'}
     Conversations:
       type: object
@@ -1757,6 +1777,20 @@ components:
         lostWork: {$ref: '#/components/schemas/Duration', description: "Run time of attempts since their last checkpoint that had no result."}
         traceId: {type: string, pattern: '^[0-9a-f]{32}$'}
         submitter: {type: string, description: "The account that has submitted it."}
+        submittedBy: {type: string, description: "The name that the client gave for its person."}
+        decidedApprovals:
+          type: array
+          description: Who has approved or rejected its calls of tools, oldest first.
+          items:
+            type: object
+            required: [id, tool, approved, by, at, calls]
+            properties:
+              id: {type: string}
+              tool: {type: string}
+              approved: {type: boolean}
+              by: {type: string}
+              at: {type: string, format: date-time}
+              calls: {type: integer, description: "Beyond 200 entries, one also counts earlier ones with the same tool, decision and person."}
         strategy: {$ref: '#/components/schemas/ChosenStrategy'}
         subtasks:
           type: array

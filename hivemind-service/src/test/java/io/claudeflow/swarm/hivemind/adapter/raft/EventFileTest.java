@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class EventFileTest {
     private static final EventLog.Content CONTENT = new EventLog.Content(new EventId(4, 2), 7, 10, List.of(
-            event(1, EventType.TASK_FAILED, new EventData.OfTask("t", "ExitCode", 1, "failed")),
+            event(1, EventType.TASK_FAILED, new EventData.OfTask("t", "ExitCode", 1, "failed", null)),
             event(2, EventType.STEP_FAILED, new EventData.OfStep("t", "part (a)", 2, "coder-0", "failed", null)),
             event(3, EventType.AGENT_LOST, new EventData.OfAgent("a", "coder")),
             event(4, EventType.DECISION_CLOSED, new EventData.OfDecision("d", "Now?", 1, null, "Approved", "yes")),

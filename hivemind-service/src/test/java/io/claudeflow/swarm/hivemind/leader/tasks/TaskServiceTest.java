@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader.tasks;
 
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -271,4 +272,11 @@ class TaskServiceTest {
                 String.valueOf(get(service().placement(USER, "swt")).message()).split(";", 2)[0]);
         fails(ErrorCode.NOT_FOUND, service().placement(OTHER, "swt"));
     }
+
+@Test
+void onlyAPersonGivesANameAndItIsOneShortLine() {
+assertEquals("zoë+ci@example.com", USER.named(PersonName.ofHeader("zo%C3%AB+ci@example.com")).name());
+assertEquals(ErrorCode.FORBIDDEN, assertThrows(SwarmException.class, () -> OTHER.named("ada")).code());
+for (var header : List.of("a%0Ab", "100%", "a".repeat(254))) { assertEquals(ErrorCode.INVALID, assertThrows(SwarmException.class, () -> PersonName.ofHeader(header)).code()); }
+}
 }

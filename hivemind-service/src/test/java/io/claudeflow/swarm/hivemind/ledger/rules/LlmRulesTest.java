@@ -1,5 +1,8 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
+import java.util.stream.Collectors;
+import io.claudeflow.swarm.mesh.llm.DecidedApproval;
+import java.time.Instant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -105,7 +108,7 @@ class LlmRulesTest {
         // Suspending and resuming the task does not end the pause.
         ledger.apply(new LedgerCommand.Update("t", 2, true, 50), new LedgerCommand.Update("t", 3, false, 50));
         assertEquals(StepPhase.SUSPENDED, ledger.step("t").phase());
-        ledger.apply(new LedgerCommand.DecideApproval("t", "id", true, "ada", ""));
+        ledger.apply(new LedgerCommand.DecideApproval("t", "id", true, "ada", "", true));
         assign("t", 2);
         assertEquals(0, ledger.step("t").charged());
         assertEquals(List.of(false, true, true, false),
@@ -116,9 +119,9 @@ class LlmRulesTest {
     @Test
     void aRejectionIsFinal() {
         pause("t", DELETE);
-        ledger.apply(new LedgerCommand.DecideApproval("t", "id", false, "ada", "no"));
+        ledger.apply(new LedgerCommand.DecideApproval("t", "id", false, "ada", "no", true));
         assertInstanceOf(LedgerResult.Refused.class,
-                ledger.apply(new LedgerCommand.DecideApproval("t", "id", true, "bob", "")));
+                ledger.apply(new LedgerCommand.DecideApproval("t", "id", true, "bob", "", true)));
         assign("t", 2);
         assertFalse(mayCall(1, DELETE.arguments()));
     }
@@ -129,7 +132,7 @@ class LlmRulesTest {
         assign(CHILD, 1);
         pause(CHILD, DELETE);
         assertEquals(List.of(DELETE), Objects.requireNonNull(view().state(ledger.task("t")).llm()).approvals());
-        ledger.apply(new LedgerCommand.DecideApproval("t", "id", true, "ada", ""));
+        ledger.apply(new LedgerCommand.DecideApproval("t", "id", true, "ada", "", true));
         assign(CHILD, 2);
         ledger.apply(Samples.finished(CHILD, 2, "a", LedgerCommand.Ending.SUCCEEDED));
         assertEquals(StepPhase.WAITING, ledger.step("t").phase());
@@ -159,4 +162,12 @@ class LlmRulesTest {
                 .map(spec -> AnswerVote.rules(spec, DecisionSettings.NONE).settings().fields().get("voters.max"))
                 .toList());
     }
+
+@Test
+void thousandsOfApprovalsStaySmallAndLoseNoPerson() {
+var account = Account.empty("t");
+for (int call = 0; call < 2_000; call++) { account = account.with(new DecidedApproval("c" + call, "shell", true, call == 1 ? "bob" : "ada", Instant.EPOCH, 1)); }
+assertEquals(200, account.decided().size());
+assertEquals(Map.of("ada", 1_999, "bob", 1), account.decided().stream().collect(Collectors.toMap(DecidedApproval::by, DecidedApproval::calls, Integer::sum)));
+}
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.mesh.schedule;
 
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
@@ -47,7 +48,8 @@ final class ScheduledRun {
                 .addToAnnotations(DUE, due.toString())
                 .withOwnerReferences(Owner.controlledBy(template))
                 .build());
-        run.setSpec(KubernetesClients.JSON.convertValue(spec, SwarmTaskSpec.class));
+        run.getMetadata().getAnnotations().computeIfAbsent(PersonName.ANNOTATION, meta.getAnnotations()::get);
+run.setSpec(KubernetesClients.JSON.convertValue(spec, SwarmTaskSpec.class));
         return run;
     }
 

@@ -1,5 +1,11 @@
 package io.claudeflow.swarm.operator.mesh.task;
 
+import io.claudeflow.swarm.mesh.llm.DecidedApproval;
+import io.claudeflow.swarm.api.v1alpha1.task.DecidedApprovalStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.api.v1alpha1.task.ModelUsageStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.UsageStatus;
 import io.claudeflow.swarm.mesh.llm.LlmState;
@@ -7,7 +13,7 @@ import io.claudeflow.swarm.mesh.llm.ModelUsage;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
-/** Maps what a task has used of language models to its status. */
+/** Maps what a task has used of language models, and its approvals, to its status. */
 final class TaskUsage {
     private TaskUsage() {}
 
@@ -29,4 +35,12 @@ final class TaskUsage {
     private static @Nullable Double number(@Nullable BigDecimal cost) {
         return cost == null ? null : cost.doubleValue();
     }
+
+/** A task that is retried after the ledger has dropped it is submitted anew, and only its status has the earlier approvals. */
+static List<DecidedApprovalStatus> approvals(TaskState state, List<DecidedApprovalStatus> before) {
+var known = state.llm() == null ? List.<DecidedApproval>of() : state.llm().decided();
+boolean complete = !known.isEmpty() && known.getFirst().at().isBefore(state.submittedAt());
+return Stream.concat(before.stream().filter(one -> !complete && one.at() != null && Instant.parse(one.at()).isBefore(state.submittedAt())),
+known.stream().map(one -> new DecidedApprovalStatus(one.id(), one.tool(), one.approved(), one.by(), one.at().toString(), one.calls()))).toList();
+}
 }

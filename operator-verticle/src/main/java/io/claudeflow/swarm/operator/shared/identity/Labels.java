@@ -32,7 +32,7 @@ public final class Labels {
 
     /** On pods of agents and Jobs that must share a node, because they share a ReadWriteOnce volume: the SwarmCluster's name. */
     public static final String VOLUMES = "swarm.claudeflow.io/volumes";
-    /** On a SwarmTask: who submitted it. All tasks without the label count as one submitter. */
+    /** On a SwarmTask: whose turns it takes in the scheduler, instead of those of its person. */
     public static final String SUBMITTER = "swarm.claudeflow.io/submitter";
 
     /** On the Jobs of tasks and their pods: the SwarmTask's UID. */

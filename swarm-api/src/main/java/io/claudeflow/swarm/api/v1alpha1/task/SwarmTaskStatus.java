@@ -81,7 +81,9 @@ public record SwarmTaskStatus(
         @JsonPropertyDescription("The scripts and prompts that a retry has put in the place of those in the spec.") //
         Map<String, String> corrections,
         @JsonPropertyDescription("Of a task with spec.reuse that has ended: how many items were reused, and how many ran.") //
-        @Nullable ReuseStatus reuse) {
+        @Nullable ReuseStatus reuse,
+@JsonPropertyDescription("Who has approved or rejected its calls of tools, oldest first.") //
+List<DecidedApprovalStatus> decidedApprovals) {
     public SwarmTaskStatus {
         assignedAgents = Absent.list(assignedAgents);
         subtasks = Absent.list(subtasks);
@@ -89,6 +91,7 @@ public record SwarmTaskStatus(
         warnings = Absent.list(warnings);
         data = Absent.list(data);
         corrections = Absent.map(corrections);
+decidedApprovals = Absent.list(decidedApprovals);
     }
 
     /** @deprecated leaves the fields after {@code data} unset; use {@link #builder()} */
@@ -106,7 +109,7 @@ public record SwarmTaskStatus(
         this(phase, observedGeneration, clusterUid, attempts, assignedAgents, placedBy, progress, message, exitCode,
                 result, resultTruncated, startedAt, finishedAt, duration, resumeCount, checkpoint, lostWork, decisionId,
                 decision, strategy, traceId, jobName, subtasks, conditions, usage, rerun, schedule, ledgerUid, warnings,
-                data, Map.of(), null);
+                data, Map.of(), null, List.of());
     }
 
     /** @deprecated leaves the fields after {@code schedule} unset; use {@link #builder()} */
@@ -283,6 +286,7 @@ public record SwarmTaskStatus(
         private List<DataStatus> data = List.of();
         private Map<String, String> corrections = Map.of();
         private @Nullable ReuseStatus reuse;
+private List<DecidedApprovalStatus> decidedApprovals = List.of();
 
         private Builder() {}
 
@@ -319,6 +323,7 @@ public record SwarmTaskStatus(
             data = from.data;
             corrections = from.corrections;
             reuse = from.reuse;
+decidedApprovals = from.decidedApprovals;
         }
 
         public Builder phase(@Nullable Phase value) {
@@ -481,12 +486,14 @@ public record SwarmTaskStatus(
             return this;
         }
 
-        public SwarmTaskStatus build() {
+        public Builder decidedApprovals(List<DecidedApprovalStatus> value) { decidedApprovals = value; return this; }
+
+public SwarmTaskStatus build() {
             return new SwarmTaskStatus(phase, observedGeneration, clusterUid, attempts, assignedAgents, placedBy,
                     progress,
                     message, exitCode, result, resultTruncated, startedAt, finishedAt, duration, resumeCount,
                     checkpoint, lostWork, decisionId, decision, strategy, traceId, jobName, subtasks, conditions,
-                    usage, rerun, schedule, ledgerUid, warnings, data, corrections, reuse);
+                    usage, rerun, schedule, ledgerUid, warnings, data, corrections, reuse, decidedApprovals);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.cli.adapter.kube;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -38,7 +40,8 @@ public final class Applier {
         var path = type.path(target, manifest.name());
         try {
             var before = api.find(path).map(KubeObject::json);
-            var query = new LinkedHashMap<>(QUERY);
+            if (manifest.kind().equals("SwarmTask")) { addPerson(manifest.json(), before); }
+var query = new LinkedHashMap<>(QUERY);
             if (dryRun) {
                 query.put("dryRun", "All");
             }
@@ -50,7 +53,15 @@ public final class Applier {
         }
     }
 
-    private static Verb verb(Optional<JsonNode> before, JsonNode after) {
+    /** A task that is applied again keeps the name of the person who has created it. */
+private void addPerson(ObjectNode task, Optional<JsonNode> before) {
+var name = before.map(known -> known.at("/metadata/annotations").path(PersonName.ANNOTATION).asText()).orElseGet(api::person);
+var given = task.at("/metadata/annotations");
+if (!name.isEmpty() && !given.has(PersonName.ANNOTATION) && (given.isObject() || given.isMissingNode() || given.isNull())) {
+task.withObject("/metadata/annotations").put(PersonName.ANNOTATION, name);
+}}
+
+private static Verb verb(Optional<JsonNode> before, JsonNode after) {
         if (before.isEmpty()) {
             return Verb.CREATED;
         }

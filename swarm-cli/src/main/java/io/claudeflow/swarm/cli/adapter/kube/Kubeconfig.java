@@ -121,7 +121,9 @@ final class Kubeconfig {
         return entry("clusters", context.path("cluster").asText(), "cluster");
     }
 
-    String namespace() {
+    String user() { return context.path("user").asText(""); }
+
+String namespace() {
         var namespace = context.path("namespace").asText("");
         return namespace.isBlank() ? "default" : namespace;
     }

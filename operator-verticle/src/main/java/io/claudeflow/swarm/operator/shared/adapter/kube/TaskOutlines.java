@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The form in which the operators cache SwarmTasks, so that a task takes a few kilobytes whatever its size. An outline lacks the result and
+ * The form in which the operators cache SwarmTasks, so that a task takes a few kilobytes whatever its size. An outline lacks the result, the approvals and
  * the subtasks' status of a task that has ended, and the {@link #CONTENT} of a long spec. Whoever needs these, or writes a final status back,
  * calls {@link #whole}. Managed fields and long annotations are never cached, because the operators do not read them.
  */
@@ -73,7 +73,7 @@ public final class TaskOutlines {
         if (!ended(task)) {
             return false;
         }
-        task.setStatus(task.getStatus().toBuilder().result(null).subtasks(List.of()).build());
+        task.setStatus(task.getStatus().toBuilder().result(null).subtasks(List.of()).decidedApprovals(List.of()).build());
         return true;
     }
 
