@@ -102,10 +102,11 @@ public final class MemoryGatewayVerticle extends ServiceVerticle {
         var codec = new FindingJson();
         var findings = new Findings(memory, codec, new BusVotes(vertx, hivemind), clock);
         var knowledge = new KnowledgeRequests(findings, new Recall(memory, findings, codec, embeddings, clock));
-        var data = TaskStores.of(store, memory, new BusTaskDirectory(bus, config.clusterUid(), hivemind),
+        var tasks = new BusTaskDirectory(bus, config.clusterUid(), hivemind);
+var data = TaskStores.of(store, memory, tasks,
                 config.s3() == null ? null : new S3Bucket(vertx, config.s3(), config.artifacts(), folders::list),
                 clock);
-        var artifacts = new ArtifactRequests(data.artifacts(), data.recorded(), config.store().backend(),
+        var artifacts = new ArtifactRequests(data.artifacts(), data.recorded(), tasks, config.store().backend(),
                 config.persistent());
         var draining = new Draining(vertx, config.host());
         var http = new HttpApiServer(vertx, new MemoryApi(vertx, memory,

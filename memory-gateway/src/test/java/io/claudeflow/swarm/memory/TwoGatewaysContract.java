@@ -118,6 +118,9 @@ abstract class TwoGatewaysContract {
 
     private Gateway gateway(OpenMemory open) {
         return new Gateway(open, TaskStores.of(open.cache, open.memory, new TaskDirectory() {
+@Override
+public Future<Void> requireHolder(String taskUid, String agent) { return Future.succeededFuture(); }
+
             @Override
             public Future<Set<String>> deleted(Set<String> taskUids) {
                 questions.incrementAndGet();

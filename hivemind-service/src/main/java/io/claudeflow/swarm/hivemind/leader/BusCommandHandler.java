@@ -104,7 +104,8 @@ final class BusCommandHandler {
                 read(uid, task -> new HivemindReply.Placement(placements.of(task)));
             case HivemindCommand.ReadArtifacts(var uid, var subtasks) ->
                 read(uid, task -> new TaskOutputs(task).artifacts(subtasks));
-            case HivemindCommand.FindTasks(var uids) -> present(() -> Future.succeededFuture(found(uids)));
+            case HivemindCommand.CheckHolder(var uid, var agent) -> present(() -> checkHolder(uid, agent));
+case HivemindCommand.FindTasks(var uids) -> present(() -> Future.succeededFuture(found(uids)));
             case HivemindCommand.ReadRegister(var name) -> present(() -> registers.read(name));
             case HivemindCommand.WriteRegister(var name, var expected, var value) ->
                 registers.write(new LedgerCommand.WriteRegister(name, expected, value));
@@ -138,7 +139,14 @@ final class BusCommandHandler {
                 : Future.succeededFuture(query.apply(task)));
     }
 
-    private HivemindReply found(Set<String> taskUids) {
+    private Future<HivemindReply> checkHolder(String uid, String agent) {
+var prefix = uid + "/";
+return Stream.concat(Stream.ofNullable(view.task(uid)), view.tasks().stream().filter(task -> task.uid().startsWith(prefix))).anyMatch(task -> task.holders().contains(agent))
+? Future.succeededFuture(new HivemindReply.Committed(view.seq()))
+: Future.failedFuture(new SwarmException(ErrorCode.FORBIDDEN, "the agent " + agent + " may not store data for the task " + uid + ", because it runs none of its steps"));
+}
+
+private HivemindReply found(Set<String> taskUids) {
         return new HivemindReply.FoundTasks(view.tasks()
                 .stream()
                 .flatMap(task -> Stream.concat(Stream.of(task.uid().split("/", 2)[0]),

@@ -331,7 +331,7 @@ public final class Artifacts implements DataKind {
     }
 
     /** Deletes the parts of an attempt, unless its archive is complete. */
-    private Future<Long> discard(Run run) {
+    Future<Long> discard(Run run) {
         return isComplete(run).compose(complete -> complete
                 ? Future.succeededFuture(0L)
                 : parts(run).compose(parts -> deleteParts(run.taskUid(), parts)));

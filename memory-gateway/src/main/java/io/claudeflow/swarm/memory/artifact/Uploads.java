@@ -1,5 +1,8 @@
 package io.claudeflow.swarm.memory.artifact;
 
+import java.util.HexFormat;
+import java.security.MessageDigest;
+import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.entry.Listed;
@@ -8,7 +11,7 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Users' archives, named by their digests, which readers verify. One stays as long as a task names it. Used on the memory's context. */
+/** Users' archives, named by their digests, which readers verify too. One stays as long as a task names it. Used on the memory's context. */
 public record Uploads(Artifacts artifacts) {
     /** The time from an upload, or from the question whether it exists, to the task that names it. */
     private static final Duration GRACE = Duration.ofMinutes(15);
@@ -36,4 +39,17 @@ public record Uploads(Artifacts artifacts) {
                             : artifacts.delete(name).compose(_ -> Future.failedFuture(missing)));
         });
     }
+
+/** Makes an upload visible. Fails with Invalid if it has another digest than its name says, and with NotFound if a part is missing. */
+public Future<Void> complete(String name, int parts, long bytes) {
+var run = run(name);
+return digest(run, 0, parts, Sha256.digest()).compose(found -> name.equals(found) ? artifacts.complete(run, parts, bytes)
+: artifacts.discard(run).compose(_ -> Future.failedFuture(new SwarmException(ErrorCode.INVALID, "upload: the parts have the digest " + found + "; upload them under that name"))));
+}
+
+/** Holds one part at a time. */
+private Future<String> digest(Artifacts.Run run, int next, int parts, MessageDigest seen) {
+if (next == parts) { return Future.succeededFuture(StoredArchive.UPLOAD + HexFormat.of().formatHex(seen.digest())); }
+return artifacts.get(run, next).compose(part -> { seen.update(part); return digest(run, next + 1, parts, seen); });
+}
 }

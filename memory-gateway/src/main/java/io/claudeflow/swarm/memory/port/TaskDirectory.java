@@ -16,4 +16,7 @@ public interface TaskDirectory {
      * @param subtasks only those of these subtasks; empty: all
      */
     Future<Optional<HivemindReply.Artifacts>> artifacts(String taskUid, Set<String> subtasks);
+
+/** Fails with Forbidden unless the agent runs a step of that task now, or with Unavailable. */
+Future<Void> requireHolder(String taskUid, String agent);
 }

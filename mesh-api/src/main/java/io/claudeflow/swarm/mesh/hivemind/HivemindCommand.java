@@ -183,6 +183,9 @@ this(taskUid, origin, namespace, name, submitter, generation, spec, traceparent,
      */
     record ReadArtifacts(String taskUid, Set<String> subtasks) implements HivemindCommand {}
 
+/** Asks whether the agent with that name runs a step of a task, or of a task that it has submitted. Answer: Committed; else it fails as Forbidden. */
+record CheckHolder(String taskUid, String agent) implements HivemindCommand {}
+
     /** Acknowledges states that are stored elsewhere. A newer seq stays unacknowledged. Answer: Committed. */
     record AckTasks(List<Ack> acks) implements HivemindCommand {
         public AckTasks {

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.memory.adapter.http;
 
+import io.claudeflow.swarm.mesh.token.Caller;
+import io.claudeflow.swarm.memory.port.TaskDirectory;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
@@ -36,13 +38,15 @@ public final class ArtifactRequests {
 
     private final Artifacts artifacts;
     private final RecordedArtifacts recorded;
-    private final HttpReply completed;
+    private final TaskDirectory tasks;
+private final HttpReply completed;
 
     /** @param persistent whether the memory has volumes */
-    public ArtifactRequests(Artifacts artifacts, RecordedArtifacts recorded, MemoryBackend backend,
+    public ArtifactRequests(Artifacts artifacts, RecordedArtifacts recorded, TaskDirectory tasks, MemoryBackend backend,
             boolean persistent) {
         this.artifacts = artifacts;
         this.recorded = recorded;
+this.tasks = tasks;
         completed = persistent
                 ? DONE
                 : DONE.with(TaskData.WARNING_HEADER,
@@ -60,15 +64,20 @@ public final class ArtifactRequests {
                 .map(DONE);
         Endpoint complete = (routing, _, body) -> complete(run(routing), JsonFields.of(body));
         return Map.of("GET " + TASK, (routing, _, _) -> list(routing), //
-                "GET " + PART, readPart, "PUT " + PART, writePart, "PUT " + ARCHIVE, complete, //
+                "GET " + PART, readPart, "PUT " + PART, forHolder(writePart), "PUT " + ARCHIVE, forHolder(complete), //
                 "GET " + UPLOAD + "/{part}", readPart, "PUT " + UPLOAD + "/{part}", writePart, "PUT " + UPLOAD,
                 complete, //
                 "GET " + UPLOAD,
                 (routing, _, _) -> new Uploads(artifacts).find(run(routing).taskUid())
                         .map(found -> HttpReply.json(200, found)), //
                 "GET " + PIN, (routing, _, _) -> pin(routing, null), //
-                "PUT " + PIN, (routing, _, body) -> pin(routing, body.getBytes()));
-    }
+                "PUT " + PIN, forHolder((routing, _, body) -> pin(routing, body.getBytes()))); }
+
+/** An agent writes only for the tasks that it runs. */
+private Endpoint forHolder(Endpoint write) {
+return (routing, caller, body) -> (caller instanceof Caller.Agent agent ? tasks.requireHolder(segment(routing, "task", NAME), agent.name()) : Future.<Void>succeededFuture())
+.compose(_ -> write.answer(routing, caller, body));
+}
 
     private Future<HttpReply> list(RoutingContext routing) {
         boolean changes = "true".equals(QueryParameters.of(routing).get("changes"));
@@ -100,7 +109,8 @@ public final class ArtifactRequests {
         if (parts == 0 && run.step().startsWith(StoredArchive.CHECKPOINT)) {
             return artifacts.remove(run).map(DONE);
         }
-        return artifacts.complete(run, parts, (parts - 1L) * StoredArchive.PART_BYTES + last)
+        long bytes = (parts - 1L) * StoredArchive.PART_BYTES + last;
+return (run.taskUid().startsWith(StoredArchive.UPLOAD) ? new Uploads(artifacts).complete(run.taskUid(), parts, bytes) : artifacts.complete(run, parts, bytes))
                 .map(parts == 0 ? DONE : completed);
     }
 
