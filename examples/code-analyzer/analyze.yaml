@@ -3,6 +3,7 @@ kind: SwarmTask
 metadata: {name: analyze}
 spec:
   budget: {tokens: 50000}
+  sandbox: true
   inputs: []
   subtasks:
   - name: announce

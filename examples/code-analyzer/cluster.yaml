@@ -4,6 +4,7 @@ metadata: {name: code-analyzer}
 spec:
   topology: hierarchical
   hiveMind: {enabled: true, replicas: 1}
+  sandbox: true
   agentTemplate:
     llm: {}
   autoscaling:

@@ -108,7 +108,8 @@ class Access(OnSwarm):
     def test_a_sandbox_never_has_the_token(self):
         script = "ls /var/run/secrets"
         self.assertEqual("swarm", self.swarmtask("sandbox", script, execution="job", sandbox=True))
-        with self.assertRaisesRegex(TaskFailed, "spec.kubernetesAccess.jobs"):
+        self.assertIn("ran without a sandbox", get("swarmtask", "sandbox")["status"]["warnings"][0])
+        with self.assertRaisesRegex(TaskFailed, "spec.sandbox: true in the SwarmCluster"):
             self.swarm.run(script, sandbox=True, retries={"limit": 0})
 
     def test_all_agents_increment_an_entry_that_is_shared_with_a_star(self):

@@ -207,7 +207,7 @@ public final class ClientSessionHandler {
         }
         var task = ClientFrames.task(submit.getWork(), client.caller.agentUid() == null);
         return submissions.about(uid, name.isEmpty() ? task.name() : name, client.caller.submitter(),
-                submissions.withFullName(task.spec()), submit.getTraceparent());
+                submissions.withFullName(task.spec()), submit.getTraceparent(), "");
     }
 
     private void submitted(ConnectedClient client, long request, String uid, AsyncResult<LedgerResult> written) {

@@ -73,7 +73,7 @@ public final class TaskService implements TaskRequests {
 
         var uid = new ClientTask(draft.requestId(), 1).uid();
         var about = submissions.about(uid, draft.name(), caller.submitter(), submissions.withFullName(draft.spec()),
-                draft.traceparent()).by(caller.name());
+                draft.traceparent(), caller.name());
         return submissions.submit(about)
                 .recover(cause -> Future.failedFuture(unsure(cause, draft)))
                 .compose(result -> switch (result) {

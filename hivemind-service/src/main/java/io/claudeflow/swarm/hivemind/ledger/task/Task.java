@@ -50,19 +50,14 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         transitions = List.copyOf(transitions);
     }
 
-    /**
-     * What the submitter sent.
-     *
-     * @param submitter the account that owns it
-     * @param submittedBy the name that the client gave for its person; empty: none
-     */
+    /** What was submitted. {@code submitter} is the account that owns it, and {@code submittedBy} the name of a person, or empty. */
     public record About(String uid, TaskOrigin origin, String namespace, String name, String submitter,
             long generation, TaskSpec spec, String traceparent, String submittedBy) {
 public About(String uid, TaskOrigin origin, String namespace, String name, String submitter, long generation, TaskSpec spec, String traceparent) {
 this(uid, origin, namespace, name, submitter, generation, spec, traceparent, "");
 }
 
-public About by(String person) { return new About(uid, origin, namespace, name, submitter, generation, spec, traceparent, person); }
+
 
         public About at(long next, int priority) {
             return new About(uid, origin, namespace, name, submitter, next, spec.withPriority(priority), traceparent, submittedBy);
