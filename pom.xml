@@ -76,6 +76,8 @@
     <awaitility.version>4.3.0</awaitility.version>
     <!-- The tags of tests are explained in CONTRIBUTING.md. -->
     <excludedGroups>thorough,fault</excludedGroups>
+    <!-- One short run of each main path. The profiles below run the other integration tests. -->
+    <integration.tests>WalkingSkeletonIT,FirstJobsIT,ConsoleAccessIT,KnowledgeIT,MemoryGatewayIT,ModelsIT,AutoscalerIT,HivemindVerticleIT</integration.tests>
     <sim.seeds>6</sim.seeds>
     <!-- A test is interrupted after the first time. If that does not end it, its module's JVM is killed after the second. -->
     <tests.timeout>5m</tests.timeout>
@@ -258,7 +260,7 @@
             <additionalClasspathDependencies>
               <additionalClasspathDependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-checks</artifactId><version>${project.version}</version></additionalClasspathDependency>
             </additionalClasspathDependencies>
-            <includes><include>**/*IT.java</include></includes>
+            <includes><include>${integration.tests}</include></includes>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
@@ -267,6 +269,16 @@
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version></plugin>
         <plugin><groupId>io.fabric8</groupId><artifactId>crd-generator-maven-plugin</artifactId><version>${fabric8.version}</version></plugin>
         <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>3.10.2</version></plugin>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
+          <configuration>
+            <java>
+              <eclipse><version>4.41</version><file>${maven.multiModuleProjectDirectory}/config/eclipse-java.xml</file></eclipse>
+              <importOrder><order>\#,</order></importOrder>
+              <endWithNewline/>
+            </java>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -278,7 +290,6 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
         <configuration>
-          <fork>true</fork>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
           <compilerArgs>
@@ -289,84 +300,111 @@
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
             <arg>-J-XX:-BytecodeVerificationRemote</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <!-- A check that matters fails the build; what only warns is read by nobody, and takes a quarter of the time. -->
-            <arg>-Xplugin:ErrorProne
-              -XepDisableAllWarnings
-              -Xep:NullAway:ERROR
-              -Xep:RequireExplicitNullMarking:ERROR
-              -XepOpt:NullAway:OnlyNullMarked=true
-              -XepOpt:NullAway:JSpecifyMode=true
-              -Xep:FutureReturnValueIgnored:ERROR
-              -Xep:RemoveUnusedImports:ERROR
-              -XepExcludedPaths:.*/target/.*generated-.*
-              ${errorprone.mode}</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-            <path><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-checks</artifactId><version>${project.version}</version></path>
-          </annotationProcessorPaths>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
-        <configuration>
-          <java>
-            <eclipse><version>4.41</version><file>${maven.multiModuleProjectDirectory}/config/eclipse-java.xml</file></eclipse>
-            <importOrder><order>\#,</order></importOrder>
-            <endWithNewline/>
-          </java>
-        </configuration>
-        <executions><execution><phase>validate</phase><goals><goal>check</goal></goals></execution></executions>
       </plugin>
       <plugin><artifactId>maven-surefire-plugin</artifactId></plugin>
       <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution><id>analyze</id><phase>verify</phase><goals><goal>analyze-only</goal><goal>analyze-duplicate</goal></goals></execution>
-        </executions>
-        <configuration><failOnWarning>true</failOnWarning></configuration>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
+      <!-- Checks the format, null safety and the declared dependencies. The compiler checks only what it compiles, so use it with "clean". -->
+      <id>gates</id>
+      <activation><property><name>gates</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>true</fork>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <!-- A check that matters fails the build; what only warns is read by nobody, and takes a quarter of the time. -->
+                <arg>-Xplugin:ErrorProne
+                  -XepDisableAllWarnings
+                  -Xep:NullAway:ERROR
+                  -Xep:RequireExplicitNullMarking:ERROR
+                  -XepOpt:NullAway:OnlyNullMarked=true
+                  -XepOpt:NullAway:JSpecifyMode=true
+                  -Xep:FutureReturnValueIgnored:ERROR
+                  -Xep:RemoveUnusedImports:ERROR
+                  -XepExcludedPaths:.*/target/.*generated-.*
+                  ${errorprone.mode}</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+                <path><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-checks</artifactId><version>${project.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
+            <executions><execution><phase>validate</phase><goals><goal>check</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution><id>analyze</id><phase>verify</phase><goals><goal>analyze-only</goal><goal>analyze-duplicate</goal></goals></execution>
+            </executions>
+            <configuration><failOnWarning>true</failOnWarning></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>integration</id>
+      <activation><property><name>integration</name></property></activation>
+      <properties><integration.tests>*IT</integration.tests></properties>
+    </profile>
+    <profile>
+      <!-- Maven downloads the libraries of tests even for a goal that is skipped, so the launcher's build does not have these goals at all. -->
+      <id>without-tests</id>
+      <activation><property><name>maven.test.skip</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions><execution><id>default-testCompile</id><phase>none</phase></execution></executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions><execution><id>default-test</id><phase>none</phase></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Only the tests that kill or freeze processes. -->
       <id>faults</id>
       <activation><property><name>faults</name></property></activation>
-      <properties><groups>fault</groups><excludedGroups>thorough</excludedGroups><tests.timeout>10m</tests.timeout></properties>
+      <properties><groups>fault</groups>
+        <integration.tests>*IT</integration.tests><excludedGroups>thorough</excludedGroups><tests.timeout>10m</tests.timeout></properties>
     </profile>
     <profile>
       <!-- All tests, also those that take minutes or download something, and all seeds of the simulations. -->
       <id>thorough</id>
       <activation><property><name>thorough</name></property></activation>
-      <properties><excludedGroups/><sim.seeds>100</sim.seeds><tests.timeout>1h</tests.timeout><tests.jvm.seconds>14400</tests.jvm.seconds></properties>
+      <properties><excludedGroups/>
+        <integration.tests>*IT</integration.tests><sim.seeds>100</sim.seeds><tests.timeout>1h</tests.timeout><tests.jvm.seconds>14400</tests.jvm.seconds></properties>
     </profile>
     <profile>
-      <!-- Skips the gates and writes to an output folder of its own, so that a plain build after it checks everything. -->
+      <!-- Writes no package, and uses the output folder from which the launcher runs. -->
       <id>quick</id>
       <activation><property><name>quick</name></property></activation>
-      <properties>
-        <spotless.check.skip>true</spotless.check.skip>
-        <mdep.analyze.skip>true</mdep.analyze.skip>
-        <errorprone.mode>-XepDisableAllChecks</errorprone.mode>
-        <assembly.skipAssembly>true</assembly.skipAssembly>
-        <cyclonedx.skip>true</cyclonedx.skip>
-      </properties>
       <build><directory>${project.basedir}/target/quick</directory></build>
     </profile>
   </profiles>

@@ -50,7 +50,7 @@ prepare_context() {
   local lib=$root/lib jar
   if [ ! -r "$lib/jvm.args" ]; then
     echo "Building the package, which takes a few minutes the first time"
-    maven "$root" package -DskipTests -Dspotless.check.skip -pl qa/checks,swarm-cli -am
+    maven "$root" package -Dmaven.test.skip -pl swarm-cli -am
     tar -xzf "$root/target/swarm-$release.tar.gz" -C "$work"
     lib=$work/swarm-$release/lib
   fi

@@ -57,10 +57,6 @@
     <plugins>
       <!-- Says that the compiler's checks come first: their place on its processor path does not. -->
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <dependencies><dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-checks</artifactId><version>${project.version}</version></dependency></dependencies>
-      </plugin>
-      <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
           <!-- Found at run time by ServiceLoader. -->
@@ -71,4 +67,18 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <id>with-checks</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <dependencies><dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-checks</artifactId><version>${project.version}</version></dependency></dependencies>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

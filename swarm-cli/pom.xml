@@ -80,34 +80,42 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.1</version>
-        <executions>
-          <execution>
-            <id>bill-of-materials</id><phase>prepare-package</phase><goals><goal>makeBom</goal></goals>
-            <configuration><outputFormat>json</outputFormat><skipAttach>true</skipAttach><skipNotDeployed>false</skipNotDeployed></configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>package</phase><goals><goal>single</goal></goals>
-            <configuration>
-              <descriptors><descriptor>src/assembly/package.xml</descriptor></descriptors>
-              <outputDirectory>${maven.multiModuleProjectDirectory}/target</outputDirectory>
-              <finalName>swarm-${project.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <tarLongFileMode>posix</tarLongFileMode>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <id>package</id>
+      <activation><property><name>!quick</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.1</version>
+            <executions>
+              <execution>
+                <id>bill-of-materials</id><phase>prepare-package</phase><goals><goal>makeBom</goal></goals>
+                <configuration><outputFormat>json</outputFormat><skipAttach>true</skipAttach><skipNotDeployed>false</skipNotDeployed></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>package</phase><goals><goal>single</goal></goals>
+                <configuration>
+                  <descriptors><descriptor>src/assembly/package.xml</descriptor></descriptors>
+                  <outputDirectory>${maven.multiModuleProjectDirectory}/target</outputDirectory>
+                  <finalName>swarm-${project.version}</finalName>
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <attach>false</attach>
+                  <tarLongFileMode>posix</tarLongFileMode>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- What the launcher runs: jars, because Java's AOT cache takes no folders of classes. -->
       <id>launcher</id>

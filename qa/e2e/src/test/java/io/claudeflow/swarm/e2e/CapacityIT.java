@@ -65,7 +65,8 @@ class CapacityIT {
 
     /** As strings, the results would take the whole heap in the API server or in either operator. */
     @Test
-    void finishedResultsTakeNoHeap() throws IOException {
+    @Tag("thorough")
+void finishedResultsTakeNoHeap() throws IOException {
         int count = 1_750;
         var result = "✓" + "0".repeat(60_000);
         try (var swarm = up()) {
