@@ -17,9 +17,5 @@ class EtcdGatewaysIT extends TwoGatewaysContract {
         return EtcdProcess.start(folder, "--quota-backend-bytes=" + SIZE);
     }
 
-    /** etcd counts freed pages as used until a later commit. */
-    @Override
-    boolean reportsFreedRoomLate() {
-        return true;
-    }
+    
 }

@@ -216,11 +216,11 @@ public Future<Void> requireHolder(String taskUid, String agent) { return Future.
         while (left.stream().anyMatch(this::hasResult)) {
             other.upload("t" + uploads++, 1);
         }
-        assertTrue(reportsFreedRoomLate() || logs("live").size() == 8);
+        assertEquals(8, logs("live").size());
         while (logs("live").size() == 8) {
             other.upload("t" + uploads++, 1);
         }
-        assertTrue((logs("live").contains(1) || reportsFreedRoomLate() && logs("live").isEmpty())
+        assertTrue(logs("live").contains(1)
                 && !logs("live").contains(8), () -> logs("live").toString());
         other.fill("rest");
 
@@ -269,8 +269,5 @@ public Future<Void> requireHolder(String taskUid, String agent) { return Future.
         assertEquals(List.of(), logs("live"));
     }
 
-    /** Whether a sweep may delete more logs than it has to. */
-    boolean reportsFreedRoomLate() {
-        return false;
-    }
+    
 }

@@ -114,10 +114,9 @@ public final class EtcdStore implements EntryStore {
                 .map(status -> new MemoryReply.Usage(status.getDbSizeInUse(), status.getDbSizeQuota()));
     }
 
-    @Override
-    public Future<Void> compact() {
-        return maintenance.status().compose(maintenance::compact);
-    }
+    /** etcd counts the pages that a commit has freed as used until it has committed again. Each compaction commits, even one that it rejects. */
+@Override
+public Future<Void> compact() { return maintenance.status().compose(status -> maintenance.compact(status).compose(_ -> maintenance.compact(status))); }
 
     /** A deletion, which works even when etcd is full. */
     @Override
