@@ -46,10 +46,17 @@ final class PdfText {
         }
         List<String> pages;
         int count;
+String undrawn = "";
         PARSERS.acquireUninterruptibly();
         try (var pdf = Loader.loadPDF(content)) {
             count = pdf.getNumberOfPages();
-            pages = extract ? pages(pdf) : List.of();
+            var form = extract ? pdf.getDocumentCatalog().getAcroForm(null) : null;
+if (form != null) {
+// What was filled into a form is otherwise not part of its pages.
+undrawn = undrawnValues(form);
+form.flatten();
+}
+pages = extract ? pages(pdf) : List.of();
         } catch (InvalidPasswordException e) {
             throw new IOException(name + " is encrypted; save a copy without its password", e);
         } catch (IOException | RuntimeException | StackOverflowError e) {
@@ -60,17 +67,11 @@ final class PdfText {
         if (count == 0) {
             throw new IOException(name + " is empty: it has no pages");
         }
-        return extract ? joined(name, pages, count, warnings) : "";
+        return extract ? joined(name, pages, count, undrawn, warnings) : "";
     }
 
     /** It stops once the text is too long. */
     private static List<String> pages(PDDocument pdf) throws IOException {
-        var form = pdf.getDocumentCatalog().getAcroForm(null);
-        // What was filled into a form is otherwise not part of its pages.
-        var undrawn = form == null ? "" : undrawnValues(form);
-        if (form != null) {
-            form.flatten();
-        }
         var stripper = new PDFTextStripper();
         var pages = new ArrayList<String>();
         for (long chars = 0; pages.size() < pdf.getNumberOfPages()
@@ -79,9 +80,7 @@ final class PdfText {
             stripper.setEndPage(pages.size() + 1);
             pages.add(stripper.getText(pdf).replace("\0", "").strip());
         }
-        if (!pages.isEmpty()) {
-            pages.add(pages.removeLast() + undrawn);
-        }
+        
         return pages;
     }
 
@@ -97,13 +96,13 @@ final class PdfText {
         return lines.toString();
     }
 
-    private static String joined(String name, List<String> pages, int count, Consumer<String> warnings)
+    private static String joined(String name, List<String> pages, int count, String undrawn, Consumer<String> warnings)
             throws IOException {
         long blank = pages.stream().filter(String::isEmpty).count();
         if (pages.size() < count) {
             throw new IOException(name + " has more than 1 MiB of text, which is too long for a prompt; split it");
         }
-        if (blank == count) {
+        if (blank == count && undrawn.isEmpty()) {
             throw new IOException(name
                     + " has no text, as with a scan, and this model gets only the text of a PDF; set llm.takesPdf if its server takes PDFs, or run OCR first");
         }
@@ -111,8 +110,7 @@ final class PdfText {
             warnings.accept(
                     "the model got only the text of the PDF, and " + blank + " of its " + count + " pages have none");
         }
-        return String.join("\n\n", pages);
-    }
+        return String.join("\n\n", pages) + undrawn; }
 
     /** Text needs no shapes. The usual mapper would search all fonts of the system, and write a cache into the user's home folder. */
     private static final class BundledFont implements FontMapper {
