@@ -55,7 +55,6 @@
   </dependencies>
   <build>
     <plugins>
-      <!-- Says that the compiler's checks come first: their place on its processor path does not. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
@@ -69,6 +68,7 @@
   </build>
   <profiles>
     <profile>
+      <!-- Makes Maven build qa/checks before all other modules, whose compiler and tests use it. -->
       <id>with-checks</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <build>

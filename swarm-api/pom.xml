@@ -33,7 +33,6 @@
       <resource><directory>../k8s/crds</directory><targetPath>META-INF/swarm/crds</targetPath></resource>
     </resources>
     <plugins>
-      <!-- Says that the compiler's checks come first: their place on its processor path does not. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration><systemPropertyVariables><crds.generated>${project.build.directory}/crds</crds.generated></systemPropertyVariables></configuration>
@@ -60,6 +59,7 @@
   </build>
   <profiles>
     <profile>
+      <!-- Makes Maven build qa/checks before all other modules, whose compiler and tests use it. -->
       <id>with-checks</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <build>

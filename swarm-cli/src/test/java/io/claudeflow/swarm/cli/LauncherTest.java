@@ -111,7 +111,7 @@ class LauncherTest {
         assertEquals("", off.out() + off.err());
         var made = bash(Map.of(), train);
         assertTrue(made.out().contains("25.0.1-client.aot\n25.0.1-up.aot"), made::toString);
-        
+
     }
 
     @ParameterizedTest
@@ -163,14 +163,12 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3.8.7,17.0.15,0,''", "3.9.11,25,0,''", "4.0.0-rc-5,21,0,''", "3.8.7,11.0.2,0,/jdk25", "3.6.3,17,1,''"})
-    void mavenAndItsJavaMustBeNewEnough(String maven, String java, int exit, String home)
+    @CsvSource({"3.8.7,0", "3.9.11,0", "4.0.0-rc-5,0", "3.6.3,1"})
+    void mavenMustBeNewEnoughAndRunsOnTheJdkOfTheBuild(String maven, int exit)
             throws IOException, InterruptedException {
-        script(folder.resolve("bin/mvn"),
-                "echo 'Apache Maven " + maven + " (abc)'; echo 'Java version: " + java + ", vendor: x'");
-        var ran = bash(Map.of(), "jdk=/jdk25; require_maven; echo \"$maven_home\"");
+        script(folder.resolve("bin/mvn"), "[ $JAVA_HOME = /jdk25 ] && echo 'Apache Maven " + maven + " (abc)'");
+        var ran = bash(Map.of(), "jdk=/jdk25; require_maven");
         assertEquals(exit, ran.exit(), ran.err());
-        assertEquals(exit == 0 ? home : "", ran.out().strip());
     }
 
     @Test

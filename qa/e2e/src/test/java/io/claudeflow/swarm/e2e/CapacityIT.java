@@ -66,7 +66,7 @@ class CapacityIT {
     /** As strings, the results would take the whole heap in the API server or in either operator. */
     @Test
     @Tag("thorough")
-void finishedResultsTakeNoHeap() throws IOException {
+    void finishedResultsTakeNoHeap() throws IOException {
         int count = 1_750;
         var result = "✓" + "0".repeat(60_000);
         try (var swarm = up()) {

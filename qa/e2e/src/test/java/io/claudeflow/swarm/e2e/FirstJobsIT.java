@@ -1,38 +1,61 @@
 package io.claudeflow.swarm.e2e;
 
-import org.junit.jupiter.api.Assumptions;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+
 /** One short run of the README's job and of the Python client. */
 @OnSharedSwarm
 class FirstJobsIT {
     private static void assumeWorks(LocalSwarm swarm, String command, String needed) {
         boolean works = swarm.bash(command + " && echo works").out().contains("works");
-        if (!works) { System.out.println("A test of FirstJobsIT is skipped, because it needs " + needed); }
+        if (!works) {
+            System.out.println("A test of FirstJobsIT is skipped, because it needs " + needed);
+        }
         Assumptions.assumeTrue(works, needed);
     }
 
     @Test
     void theReadmesJobGivesACheckedPatch(LocalSwarm swarm) throws IOException {
-        assumeWorks(swarm, "type python3 && { type sandbox-exec || bwrap --unshare-pid --ro-bind / / --proc /proc true; }", "python3 and a working bubblewrap");
-        var job = ShellBlock.of("README.md").stream().map(ShellBlock::text).filter(text -> text.contains("--name shop")).findFirst().orElseThrow();
+        assumeWorks(swarm,
+                "type python3 && { type sandbox-exec || bwrap --unshare-pid --ro-bind / / --proc /proc true; }",
+                "python3 and a working bubblewrap");
+        var job = ShellBlock.of("README.md")
+                .stream()
+                .map(ShellBlock::text)
+                .filter(text -> text.contains("--name shop"))
+                .findFirst()
+                .orElseThrow();
         try (var provider = new ScriptedProvider(); var llm = new LlmSwarm(swarm, "first")) {
-            provider.model = turn -> turn.outputs().isEmpty() ? UserFilesScenarios.shell("cd examples/shop; fixed=$(tr + '*' <cart.py); echo \"$fixed\" >cart.py") : "SAY Fixed.";
-            llm.apply("topology: mesh\nreplicas: 1\nhiveMind: {replicas: 1}\nmemory: {replication: 1}\nneural: {enabled: false}\nagentTemplate: {llm: " + provider.llm() + "}").ready();
-            swarm.bash(job.substring(job.indexOf("./swarm task")).replaceAll("\\./(swarm task \\w+)", "$1 -n first")).ok().inOrder("+    return price * quantity");
-            assertTrue(llm.command("usage --by me").matches("(?s).*PERSON.*\n" + Pattern.quote(System.getProperty("user.name")) + " .*shop.*"));
+            provider.model = turn -> turn.outputs().isEmpty()
+                    ? UserFilesScenarios.shell("cd examples/shop; fixed=$(tr + '*' <cart.py); echo \"$fixed\" >cart.py")
+                    : "SAY Fixed.";
+            llm.apply(
+                    "topology: mesh\nreplicas: 1\nhiveMind: {replicas: 1}\nmemory: {replication: 1}\nneural: {enabled: false}\nagentTemplate: {llm: "
+                            + provider.llm() + "}")
+                    .ready();
+            swarm.bash(job.substring(job.indexOf("./swarm task")).replaceAll("\\./(swarm task \\w+)", "$1 -n first"))
+                    .ok()
+                    .inOrder("+    return price * quantity");
+            assertTrue(llm.command("usage --by me")
+                    .matches("(?s).*PERSON.*\n" + Pattern.quote(System.getProperty("user.name")) + " .*shop.*"));
         }
     }
 
     @Test
     void pythonMapsAScript(LocalSwarm swarm) {
-        assumeWorks(swarm, "python3 -c 'import httpx, pathspec'", "python3 with httpx and pathspec: pip install ./clients/python");
-        swarm.bash("""
-                exec 3< <(exec "${java[@]}" proxy); trap "kill $!" EXIT
-                read -ru 3 line; eval "$line"
-                PYTHONPATH=clients/python python3 -Bc 'import swarm_client; print(swarm_client.Swarm().map(["a", "b"], script="tr a-z A-Z"))'
-                """).ok().inOrder("['A', 'B']");
+        assumeWorks(swarm, "python3 -c 'import httpx, pathspec'",
+                "python3 with httpx and pathspec: pip install ./clients/python");
+        swarm.bash(
+                """
+                        exec 3< <(exec "${java[@]}" proxy); trap "kill $!" EXIT
+                        read -ru 3 line; eval "$line"
+                        PYTHONPATH=clients/python python3 -Bc 'import swarm_client; print(swarm_client.Swarm().map(["a", "b"], script="tr a-z A-Z"))'
+                        """)
+                .ok()
+                .inOrder("['A', 'B']");
     }
 }

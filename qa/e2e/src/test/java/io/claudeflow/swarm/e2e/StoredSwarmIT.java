@@ -25,7 +25,7 @@ class StoredSwarmIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /** Its Sentinels have once chosen another primary, so that Redis too has written paths into its configuration. */
-    @Tag("fault")
+    @Tag("thorough")
     @Test
     void decisionsOf7bfbc09StayOpenWhileThePodsOfTheirVotersAreReplaced(@TempDir Path folder)
             throws URISyntaxException {
@@ -40,7 +40,7 @@ class StoredSwarmIT {
      * It has a pushed and a trained model, and a running task whose 256 items have ended with 64 KiB each: one record of its snapshot is
      * larger than that release could read.
      */
-    @Tag("fault")
+    @Tag("thorough")
     @Test
     void aSwarmOfDd4c9ebKeepsItsModelsAndFinishesItsWideTask(@TempDir Path folder) throws URISyntaxException {
         try (var swarm = start("swarm-dd4c9eb.zip", folder)) {

@@ -107,9 +107,12 @@ final class ServiceOptions {
     /** The same for reading events, which the hive-mind's leader has first. */
     static ServiceClient openAtLeader(KubeApi api, KubeObject of, String service, @Nullable String agent) {
         var token = new Tokens(api, of).mint(agent, TOKEN);
-        return new ServiceClient(service, new Endpoints(api).routeToLeader(of, service), token, person(api, service, agent));
+        return new ServiceClient(service, new Endpoints(api).routeToLeader(of, service), token,
+                person(api, service, agent));
     }
 
-/** Only the hive-mind records names. */
-private static String person(KubeApi api, String service, @Nullable String agent) { return agent == null && service.equals("hivemind") ? api.person() : ""; }
+    /** Only the hive-mind records names. */
+    private static String person(KubeApi api, String service, @Nullable String agent) {
+        return agent == null && service.equals("hivemind") ? api.person() : "";
+    }
 }

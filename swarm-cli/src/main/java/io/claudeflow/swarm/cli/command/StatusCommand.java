@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.cli.command;
 
-import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.cli.history.History;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.status.Overview;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Clock;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -38,11 +38,16 @@ public final class StatusCommand implements Callable<Integer> {
         }
     }
 
-/** A person whose rights are limited to some namespaces sees that of their kubeconfig. */
-private Overview read(KubeApi api) {
-try { return Overview.read(api, where.namespace, Clock.systemUTC()); } catch (SwarmException e) {
-if (where.namespace != null || !e.code().equals(ErrorCode.FORBIDDEN)) { throw e; }
-context.terminal().line("Namespace " + api.namespace());
-return Overview.read(api, api.namespace(), Clock.systemUTC());
-}}
+    /** A person whose rights are limited to some namespaces sees that of their kubeconfig. */
+    private Overview read(KubeApi api) {
+        try {
+            return Overview.read(api, where.namespace, Clock.systemUTC());
+        } catch (SwarmException e) {
+            if (where.namespace != null || !e.code().equals(ErrorCode.FORBIDDEN)) {
+                throw e;
+            }
+            context.terminal().line("Namespace " + api.namespace());
+            return Overview.read(api, api.namespace(), Clock.systemUTC());
+        }
+    }
 }

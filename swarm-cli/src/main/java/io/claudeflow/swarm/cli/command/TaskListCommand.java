@@ -37,8 +37,8 @@ public final class TaskListCommand implements Callable<Integer> {
     @Mixin
     private CommonOptions common = new CommonOptions();
 
-@Mixin
-private PersonOptions by = new PersonOptions();
+    @Mixin
+    private PersonOptions by = new PersonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
     @Option(names = {"-w", "--watch"}, description = "Keep printing changes until Ctrl-C.")
@@ -75,8 +75,9 @@ private PersonOptions by = new PersonOptions();
         }
         var now = Instant.now();
         try (var api = where.server.open(context)) {
-var person = by.of(api);
-Predicate<TaskRow> wanted = task -> task.matches(phase, since == null ? null : now.minus(since)) && (person == null || person.equals(task.submittedBy()));
+            var person = by.of(api);
+            Predicate<TaskRow> wanted = task -> task.matches(phase, since == null ? null : now.minus(since))
+                    && (person == null || person.equals(task.submittedBy()));
             var namespace = allNamespaces ? null : where.of(api);
             if (!watch && (output == Output.TABLE || output == Output.WIDE)) {
                 return table(api, namespace, wanted, now);

@@ -161,7 +161,8 @@ public final class TaskSubmitCommand implements Callable<Integer> {
                     : onlySubtask(original == null ? fields : original.json().path("spec"));
             items.addTo(fields, step, listed, api, swarm, context.terminal());
             if (schema != null) {
-                (original != null && original.text("spec.executor").equals("llm") && !original.text("spec.task").isEmpty() ? fields : step).set("answer", schema);
+                (original != null && original.text("spec.executor").equals("llm")
+                        && !original.text("spec.task").isEmpty() ? fields : step).set("answer", schema);
             }
             if (original != null) {
                 dropReplaced(original.json().withObject("/spec"));

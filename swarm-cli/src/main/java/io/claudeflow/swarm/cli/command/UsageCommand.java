@@ -19,8 +19,8 @@ public final class UsageCommand implements Callable<Integer> {
     @Mixin
     private CommonOptions common = new CommonOptions();
 
-@Mixin
-private PersonOptions by = new PersonOptions();
+    @Mixin
+    private PersonOptions by = new PersonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

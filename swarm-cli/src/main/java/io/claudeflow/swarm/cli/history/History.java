@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.cli.history;
 
-import java.util.stream.IntStream;
-import java.util.Set;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.service.EventReader;
 import io.claudeflow.swarm.cli.service.HivemindClient;
@@ -18,7 +16,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,7 +103,19 @@ public final class History {
                 Age.of(Duration.between(task.time(), now)), task.duration(), task.uid(), task.submittedBy(),
                 task.message().equals("completed") ? "" : task.message())));
         var header = rows.getFirst();
-// Names say nothing to a person who has the swarm alone.
-var omitted = wide ? Set.<String>of() : tasks.stream().map(TaskRow::submittedBy).filter(name -> !name.isEmpty()).distinct().count() > 1 ? Set.of("UID") : Set.of("UID", "BY");
-Columns.printFitting(terminal, rows.stream().map(row -> IntStream.range(0, row.size()).filter(column -> !omitted.contains(header.get(column))).mapToObj(row::get).toList()).toList(), wide); }
+        // Names say nothing to a person who has the swarm alone.
+        var omitted = wide
+                ? Set.<String>of()
+                : tasks.stream().map(TaskRow::submittedBy).filter(name -> !name.isEmpty()).distinct().count() > 1
+                        ? Set.of("UID")
+                        : Set.of("UID", "BY");
+        Columns.printFitting(terminal,
+                rows.stream()
+                        .map(row -> IntStream.range(0, row.size())
+                                .filter(column -> !omitted.contains(header.get(column)))
+                                .mapToObj(row::get)
+                                .toList())
+                        .toList(),
+                wide);
+    }
 }

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.history;
 
-import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.llm.ModelCheck;
 import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,8 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
                 task.instant("metadata.creationTimestamp").orElse(Instant.EPOCH),
                 task.instant("status.finishedAt").orElse(null), task.text("status.duration"),
                 task.text("status.message"), task.json().at("/metadata/ownerReferences/0/name").asText(),
-                task.holds("InputRequired"), PersonName.printable(task.json().at("/metadata/annotations").path(PersonName.ANNOTATION).asText()));
+                task.holds("InputRequired"),
+                PersonName.printable(task.json().at("/metadata/annotations").path(PersonName.ANNOTATION).asText()));
     }
 
     public static TaskRow ofLedger(JsonNode task, String prefix) {

@@ -55,7 +55,9 @@ public final class ItemCsv {
                 .flatMap(row -> row.answer().keySet().stream())
                 .distinct()
                 .forEach(field -> add(columns,
-                        (table ? field.equals("error") || field.equals("warning") : OWN_COLUMNS.contains(field)) ? "result." + field : field,
+                        (table ? field.equals("error") || field.equals("warning") : OWN_COLUMNS.contains(field))
+                                ? "result." + field
+                                : field,
                         row -> row.answer().getOrDefault(field, "")));
         if (rows.stream().anyMatch(row -> !row.plainResult().isEmpty())) {
             add(columns, "result", Row::plainResult);

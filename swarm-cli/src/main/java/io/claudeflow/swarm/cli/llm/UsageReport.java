@@ -1,9 +1,8 @@
 package io.claudeflow.swarm.cli.llm;
 
-import org.jspecify.annotations.Nullable;
-import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Phrases;
@@ -17,13 +16,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The usage that the hive-mind has counted, beside the SwarmCluster's budget. */
 public final class UsageReport {
     private UsageReport() {}
 
-/** @param person whose tasks are listed; null or empty: those of all */
-public static String path(@Nullable String person) { return "/v1/usage" + (person == null || person.isEmpty() ? "" : "?by=" + PercentEncoding.of(person)); }
+    /** @param person whose tasks are listed; null or empty: those of all */
+    public static String path(@Nullable String person) {
+        return "/v1/usage" + (person == null || person.isEmpty() ? "" : "?by=" + PercentEncoding.of(person));
+    }
 
     /** Adds {@code budget} and {@code summary} to the hive-mind's answer, whose period may have ended since its last call. */
     public static ObjectNode of(JsonNode counted, KubeObject cluster, Instant now) {
@@ -74,8 +76,9 @@ public static String path(@Nullable String person) { return "/v1/usage" + (perso
         terminal.line(report.path("summary").asText());
         table(terminal, "MODEL",
                 report.at("/usage/models").valueStream().map(model -> row(model.path("model"), model)));
-        table(terminal, "PERSON", report.path("people").valueStream().map(person -> row(person.path("name"), person.path("usage"))));
-table(terminal, "TASK",
+        table(terminal, "PERSON",
+                report.path("people").valueStream().map(person -> row(person.path("name"), person.path("usage"))));
+        table(terminal, "TASK",
                 report.path("tasks").valueStream().map(task -> row(task.path("name"), task.path("usage"))));
     }
 

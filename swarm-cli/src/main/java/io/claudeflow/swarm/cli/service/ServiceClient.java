@@ -1,15 +1,15 @@
 package io.claudeflow.swarm.cli.service;
 
-import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
-import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.http.Exchange;
 import io.claudeflow.swarm.cli.adapter.http.Exchange.Answer;
 import io.claudeflow.swarm.cli.adapter.http.Exchange.Request;
 import io.claudeflow.swarm.cli.adapter.http.Json;
+import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.ErrorCode.Blame;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
@@ -55,7 +55,7 @@ public final class ServiceClient implements AutoCloseable {
     private final String service;
     private final Route route;
     private final String token;
-private final String person;
+    private final String person;
 
     /** A successful response. */
     record Reply(int status, byte[] body) {}
@@ -68,7 +68,7 @@ private final String person;
      * @param person the name to send; empty: none
      */
     public ServiceClient(String service, Route route, String token, String person) {
-this.person = person;
+        this.person = person;
         this.service = service;
         this.route = route;
         this.token = token;
@@ -88,7 +88,9 @@ this.person = person;
             var headers = new LinkedHashMap<>(request.headers());
             headers.put("Host", url.getAuthority());
             headers.put("Authorization", "Bearer " + token);
-if (!person.isEmpty()) { headers.put(PersonName.HEADER, PercentEncoding.of(person)); }
+            if (!person.isEmpty()) {
+                headers.put(PersonName.HEADER, PercentEncoding.of(person));
+            }
             return Exchange.run(
                     new Request(request.method(), url.getRawPath() + request.path(), headers, request.body()),
                     socket.getInputStream(), socket.getOutputStream());

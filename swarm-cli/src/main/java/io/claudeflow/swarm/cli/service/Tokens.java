@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli.service;
 
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +30,19 @@ public final class Tokens {
         if (agent != null) {
             bind(agent, spec);
         }
-        try { return new KubeObject(api.send("POST",
-                "api/v1/namespaces/" + cluster.namespace() + "/serviceaccounts/" + account + "/token", null, request))
-                .text("status.token"); } catch (SwarmException e) {
-throw e.code().equals(ErrorCode.FORBIDDEN) ? new SwarmException(e.code(), "the swarm's own APIs need the role edit in the namespace " + cluster.namespace() + " (" + e.getMessage() + ")", e) : e;
-}
+        try {
+            return new KubeObject(api.send("POST",
+                    "api/v1/namespaces/" + cluster.namespace() + "/serviceaccounts/" + account + "/token", null,
+                    request))
+                    .text("status.token");
+        } catch (SwarmException e) {
+            throw e.code().equals(ErrorCode.FORBIDDEN)
+                    ? new SwarmException(e.code(),
+                            "the swarm's own APIs need the role edit in the namespace " + cluster.namespace() + " ("
+                                    + e.getMessage() + ")",
+                            e)
+                    : e;
+        }
     }
 
     private void bind(String pod, ObjectNode spec) {

@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.cli.status;
 
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.kube.PagedList;
@@ -10,6 +8,8 @@ import io.claudeflow.swarm.cli.terminal.Age;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Paint;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,14 +33,20 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
     /** Reads the data; {@code namespace} null: all namespaces. */
     public static Overview read(KubeApi api, @Nullable String namespace, Clock clock) {
         return new Overview(list(api, namespace, "swarmclusters"), list(api, namespace, "swarmagents"),
-                list(api, namespace, "swarmtasks"), memories(api, namespace), clock); }
+                list(api, namespace, "swarmtasks"), memories(api, namespace), clock);
+    }
 
-/** The role {@code view} does not include them. */
-private static List<KubeObject> memories(KubeApi api, @Nullable String namespace) {
-try { return list(api, namespace, "swarmmemories"); } catch (SwarmException e) {
-if (e.code().equals(ErrorCode.FORBIDDEN)) { return List.of(); }
-throw e;
-}}
+    /** The role {@code view} does not include them. */
+    private static List<KubeObject> memories(KubeApi api, @Nullable String namespace) {
+        try {
+            return list(api, namespace, "swarmmemories");
+        } catch (SwarmException e) {
+            if (e.code().equals(ErrorCode.FORBIDDEN)) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
 
     /** Outlines of all objects of one of the swarm's kinds; {@code namespace} null: in all namespaces. */
     public static List<KubeObject> list(KubeApi api, @Nullable String namespace, String plural) {

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.task;
 
-import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.Applier;
@@ -10,6 +9,7 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeRefusal;
 import io.claudeflow.swarm.cli.adapter.kube.PagedList;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.taskjson.SpecScripts;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +105,7 @@ public final class Tasks {
     }
 
     KubeObject create(ObjectNode task) {
-task.withObject("/metadata/annotations").put(PersonName.ANNOTATION, api.person());
+        task.withObject("/metadata/annotations").put(PersonName.ANNOTATION, api.person());
         labels.forEach((name, value) -> task.withObject("/metadata/labels").put(name, value));
         var query = KubeApi.query(Map.of("fieldManager", Applier.FIELD_MANAGER, "fieldValidation", "Strict"));
         try {

@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.cli.web;
 
 import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
-import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.cli.service.Endpoints;
 import io.claudeflow.swarm.cli.service.Route;
 import io.claudeflow.swarm.cli.service.Tokens;
 import io.claudeflow.swarm.kit.replica.RecentLookup;
 import io.claudeflow.swarm.kit.replica.ReplicaClient;
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -42,7 +42,8 @@ final class ServicePods implements ReplicaClient.Pods {
     private volatile Instant renewedAt = Instant.MIN;
     private String token = "";
 
-    private record Found(List<SocketAddress> addresses, String url, @Nullable ClientSSLOptions trust, String token, String person) {}
+    private record Found(List<SocketAddress> addresses, String url, @Nullable ClientSSLOptions trust, String token,
+            String person) {}
 
     ServicePods(Vertx vertx, SwarmConnection swarm, String service) {
         this.swarm = swarm;
@@ -56,7 +57,8 @@ final class ServicePods implements ReplicaClient.Pods {
                 .map(found -> new RequestOptions().setAbsoluteURI(found.url())
                         .setURI(URI.create(found.url()).getRawPath() + uri)
                         .setSslOptions(found.trust())
-                        .putHeader("Authorization", "Bearer " + found.token()).putHeader(PersonName.HEADER, PercentEncoding.of(found.person())));
+                        .putHeader("Authorization", "Bearer " + found.token())
+                        .putHeader(PersonName.HEADER, PercentEncoding.of(found.person())));
     }
 
     @Override
@@ -113,7 +115,8 @@ final class ServicePods implements ReplicaClient.Pods {
                 ? null
                 : new ClientSSLOptions().setHostnameVerificationAlgorithm("HTTPS")
                         .setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(first.authorities())));
-        return new Found(present.stream().map(ServicePods::address).distinct().toList(), first.url(), trust, token, swarm.api().person());
+        return new Found(present.stream().map(ServicePods::address).distinct().toList(), first.url(), trust, token,
+                swarm.api().person());
     }
 
     private static SocketAddress address(Route route) {

@@ -55,7 +55,8 @@ final class SwarmEndpoints {
         all.put("GET /api/replicas", _ -> replicas());
         all.put("GET /api/scaling", _ -> swarm.get("autoscaler", "/v1/decisions"));
         all.put("GET /api/usage",
-                call -> UsageReport.of(swarm.get("hivemind", UsageReport.path(call.get("by"))), swarm.cluster(), Instant.now()));
+                call -> UsageReport.of(swarm.get("hivemind", UsageReport.path(call.get("by"))), swarm.cluster(),
+                        Instant.now()));
         return all;
     }
 

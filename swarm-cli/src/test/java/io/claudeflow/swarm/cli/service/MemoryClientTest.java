@@ -31,7 +31,8 @@ class MemoryClientTest {
     MemoryClientTest() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         memory = new MemoryClient(
-                new ServiceClient("memory", Route.to("http://127.0.0.1:" + server.getAddress().getPort()), "secret", ""));
+                new ServiceClient("memory", Route.to("http://127.0.0.1:" + server.getAddress().getPort()), "secret",
+                        ""));
     }
 
     @BeforeEach

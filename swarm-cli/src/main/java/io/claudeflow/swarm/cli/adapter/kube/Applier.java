@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli.adapter.kube;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +40,10 @@ public final class Applier {
         var path = type.path(target, manifest.name());
         try {
             var before = api.find(path).map(KubeObject::json);
-            if (manifest.kind().equals("SwarmTask")) { addPerson(manifest.json(), before); }
-var query = new LinkedHashMap<>(QUERY);
+            if (manifest.kind().equals("SwarmTask")) {
+                addPerson(manifest.json(), before);
+            }
+            var query = new LinkedHashMap<>(QUERY);
             if (dryRun) {
                 query.put("dryRun", "All");
             }
@@ -54,14 +56,17 @@ var query = new LinkedHashMap<>(QUERY);
     }
 
     /** A task that is applied again keeps the name of the person who has created it. */
-private void addPerson(ObjectNode task, Optional<JsonNode> before) {
-var name = before.map(known -> known.at("/metadata/annotations").path(PersonName.ANNOTATION).asText()).orElseGet(api::person);
-var given = task.at("/metadata/annotations");
-if (!name.isEmpty() && !given.has(PersonName.ANNOTATION) && (given.isObject() || given.isMissingNode() || given.isNull())) {
-task.withObject("/metadata/annotations").put(PersonName.ANNOTATION, name);
-}}
+    private void addPerson(ObjectNode task, Optional<JsonNode> before) {
+        var name = before.map(known -> known.at("/metadata/annotations").path(PersonName.ANNOTATION).asText())
+                .orElseGet(api::person);
+        var given = task.at("/metadata/annotations");
+        if (!name.isEmpty() && !given.has(PersonName.ANNOTATION)
+                && (given.isObject() || given.isMissingNode() || given.isNull())) {
+            task.withObject("/metadata/annotations").put(PersonName.ANNOTATION, name);
+        }
+    }
 
-private static Verb verb(Optional<JsonNode> before, JsonNode after) {
+    private static Verb verb(Optional<JsonNode> before, JsonNode after) {
         if (before.isEmpty()) {
             return Verb.CREATED;
         }

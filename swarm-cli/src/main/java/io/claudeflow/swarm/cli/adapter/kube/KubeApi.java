@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.cli.adapter.kube;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.http.Json;
 import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,7 +41,7 @@ public final class KubeApi implements AutoCloseable {
     private final String base;
     private final String unreachable;
     private final String option;
-private @Nullable String person;
+    private @Nullable String person;
 
     private KubeApi(Kubeconfig kubeconfig, KubeTarget target) {
         this.kubeconfig = kubeconfig;
@@ -67,25 +67,33 @@ private @Nullable String person;
     }
 
     /** The name of the person who uses it. The kubeconfig of a local swarm is the same for everybody, so there it is the login. */
-public synchronized String person() {
-if (person == null) {
-var name = transport instanceof UnixSocketTransport ? "" : authenticated("v1").or(() -> authenticated("v1beta1")).orElse(kubeconfig.user());
-person = PersonName.printable(name.isEmpty() ? System.getProperty("user.name", "") : name);
-}
-return person;
-}
+    public synchronized String person() {
+        if (person == null) {
+            var name = transport instanceof UnixSocketTransport
+                    ? ""
+                    : authenticated("v1").or(() -> authenticated("v1beta1")).orElse(kubeconfig.user());
+            person = PersonName.printable(name.isEmpty() ? System.getProperty("user.name", "") : name);
+        }
+        return person;
+    }
 
-/** Kubernetes serves SelfSubjectReviews as v1beta1 from 1.27, and as v1 from 1.28. */
-private Optional<String> authenticated(String version) {
-var group = "authentication.k8s.io/" + version;
-try {
-return Optional.ofNullable(send("POST", "apis/" + group + "/selfsubjectreviews", null, JsonNodeFactory.instance.objectNode().put("apiVersion", group).put("kind", "SelfSubjectReview")).at("/status/userInfo/username").textValue());
-} catch (SwarmException e) {
-if (KubeRefusal.behind(e).isEmpty()) { throw e; }
-return Optional.empty();
-}}
+    /** Kubernetes serves SelfSubjectReviews as v1beta1 from 1.27, and as v1 from 1.28. */
+    private Optional<String> authenticated(String version) {
+        var group = "authentication.k8s.io/" + version;
+        try {
+            return Optional.ofNullable(send("POST", "apis/" + group + "/selfsubjectreviews", null,
+                    JsonNodeFactory.instance.objectNode().put("apiVersion", group).put("kind", "SelfSubjectReview"))
+                    .at("/status/userInfo/username")
+                    .textValue());
+        } catch (SwarmException e) {
+            if (KubeRefusal.behind(e).isEmpty()) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
 
-/** URL of the server, ending with a slash. */
+    /** URL of the server, ending with a slash. */
     public String address() {
         return base;
     }

@@ -121,9 +121,11 @@ final class Kubeconfig {
         return entry("clusters", context.path("cluster").asText(), "cluster");
     }
 
-    String user() { return context.path("user").asText(""); }
+    String user() {
+        return context.path("user").asText("");
+    }
 
-String namespace() {
+    String namespace() {
         var namespace = context.path("namespace").asText("");
         return namespace.isBlank() ? "default" : namespace;
     }
