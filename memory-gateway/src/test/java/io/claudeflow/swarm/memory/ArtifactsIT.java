@@ -177,7 +177,7 @@ class ArtifactsIT {
     }
 
 @Test
-void anAgentWritesNeitherForAnotherTaskNorUnderAWrongDigest(@TempDir Path folder) {
+void anAgentWritesNeitherForAnotherTaskNorUnderAWrongDigest(@TempDir Path folder) throws IOException {
 try (var gateway = new TestGateway(folder)) {
 var token = gateway.agent("demo-coder-0");
 gateway.awaitReady();

@@ -111,7 +111,7 @@ public final class ModelJudges {
         }
         var texts = shown.stream().map(jury::text).toList();
         var spec = JudgePrompt.of(task.spec(), texts, voter.name(), decision.rules().deadline());
-        return submissions.submit(submissions.about(uid, "judge", "ballots", spec, task.about().traceparent()),
+        return submissions.submit(submissions.about(uid, "judge", "ballots", spec, task.about().traceparent(), ""),
                 Admission.Work.CONTINUED);
     }
 
