@@ -40,7 +40,9 @@
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <errorprone.mode/>
-    <vertx.version>5.0.7</vertx.version>
+    <vertx.version>5.2.3</vertx.version>
+    <!-- It generates only the clients, because its servers do not compile with this Vert.x. -->
+    <vertx-grpc-generator.version>5.0.7</vertx-grpc-generator.version>
     <netty.version>4.2.21.Final</netty.version>
     <hazelcast.version>5.5.0</hazelcast.version>
     <jackson.version>2.21.8</jackson.version>

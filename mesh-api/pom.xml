@@ -31,9 +31,9 @@
           <protocVersion>${protobuf.version}</protocVersion>
           <jvmMavenPlugins>
             <jvmMavenPlugin>
-              <groupId>io.vertx</groupId><artifactId>vertx-grpc-protoc-plugin2</artifactId><version>${vertx.version}</version>
+              <groupId>io.vertx</groupId><artifactId>vertx-grpc-protoc-plugin2</artifactId><version>${vertx-grpc-generator.version}</version>
               <mainClass>io.vertx.grpc.plugin.VertxGrpcGenerator</mainClass>
-              <jvmArgs><jvmArg>--grpc-client</jvmArg><jvmArg>--grpc-service</jvmArg></jvmArgs>
+              <jvmArgs><jvmArg>--grpc-client</jvmArg></jvmArgs>
             </jvmMavenPlugin>
           </jvmMavenPlugins>
         </configuration>

@@ -10,7 +10,7 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.ServerSSLOptions;
 
-/** Vert.x (5.0.7) has no API for the server and the client of its event bus. So this class, and no other, gets them by reflection. */
+/** Vert.x (5.2) has no API for the server and the client of its event bus. So this class, and no other, gets them by reflection. */
 final class BusInternals {
     private BusInternals() {}
 

@@ -76,8 +76,8 @@ public final class MeshVertx {
     }
 
     /**
-     * When a message is written to a member whose connection has just closed, Vert.x 5.0 throws "Promise already completed", because
-     * {@code OutboundDeliveryContext.tryFail} always returns false. The bus may lose messages, and the next one opens a new connection.
+     * When a message is written to a member whose connection has just closed, Vert.x 5.2 throws "Promise already completed", because
+     * {@code SendContext.tryFail} always returns false. The bus may lose messages, and the next one opens a new connection.
      */
     private static void unhandled(Throwable cause) {
         var frames = cause.getStackTrace();
