@@ -7,6 +7,7 @@
   <dependencies>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-micrometer-metrics</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId></dependency>
@@ -58,9 +59,10 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
-          <!-- Found at run time by ServiceLoader. -->
+          <!-- Found at run time. -->
           <ignoredUnusedDeclaredDependencies>
             <dependency>io.opentelemetry:opentelemetry-exporter-sender-jdk</dependency>
+            <dependency>io.netty:netty-tcnative-boringssl-static</dependency>
           </ignoredUnusedDeclaredDependencies>
         </configuration>
       </plugin>

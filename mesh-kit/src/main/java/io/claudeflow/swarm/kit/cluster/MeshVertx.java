@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.kit.cluster;
 
+import io.claudeflow.swarm.kit.tls.Certificates;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
@@ -124,7 +125,7 @@ public final class MeshVertx {
                 .setReconnectAttempts(0);
         var certificates = config.certificates();
         return certificates.present()
-                ? options.setSsl(true)
+                ? options.setSsl(true).setSslEngineOptions(Certificates.engine())
                         .setSslHandshakeTimeout(MemberConfig.PATIENCE.toSeconds())
                         .setKeyCertOptions(certificates.files())
                         .setTrustOptions(certificates.trust())

@@ -1,5 +1,8 @@
 package io.claudeflow.swarm.kit.tls;
 
+import io.vertx.core.net.SSLEngineOptions;
+import io.vertx.core.net.OpenSSLEngineOptions;
+import io.vertx.core.net.JdkSSLEngineOptions;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.text.Sha256;
@@ -116,7 +119,7 @@ public record Certificates(@Nullable Path own, @Nullable Path authorities) {
 
     /** Adds TLS to a server, without client certificates. */
     public HttpServerOptions shownOn(HttpServerOptions port) {
-        return present() ? port.setSsl(true).setUseAlpn(true).setKeyCertOptions(identity()) : port;
+        return present() ? port.setSsl(true).setSslEngineOptions(engine()).setUseAlpn(true).setKeyCertOptions(identity()) : port;
     }
 
     /** Adds mutual TLS to a server: clients need a certificate of the same authorities. */
@@ -130,11 +133,14 @@ public record Certificates(@Nullable Path own, @Nullable Path authorities) {
      */
     public HttpClientOptions usedBy(HttpClientOptions client) {
         if (authorities != null) {
-            client.setSsl(true).setUseAlpn(true).setVerifyHost(false).setTrustOptions(trust());
+            client.setSsl(true).setSslEngineOptions(engine()).setUseAlpn(true).setVerifyHost(false).setTrustOptions(trust());
         }
         if (present()) {
             client.setKeyCertOptions(identity());
         }
         return client;
     }
+
+/** BoringSSL, whose handshakes need no JVM that has warmed up. The JDK's engine is used where that library cannot be loaded. */
+public static SSLEngineOptions engine() { return OpenSSLEngineOptions.isAvailable() ? new OpenSSLEngineOptions() : new JdkSSLEngineOptions(); }
 }
