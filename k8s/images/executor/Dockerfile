@@ -2,7 +2,7 @@
 # its alpha and beta commands, aws, az, and docker as a client of DOCKER_HOST. For linux/amd64, on a base with the C library of Ubuntu 24.04.
 #   SWARM_BASE_IMAGE=ubuntu:24.04 deploy/build-images.sh agent
 #   docker build --build-arg AGENT=registry.example.com/swarm-agent:1 -t claudeflow/swarm-executor k8s/images/executor
-ARG AGENT=claudeflow/swarm-agent:0.2.0
+ARG AGENT=claudeflow/swarm-agent:0.3.0
 
 # hadolint ignore=DL3006
 FROM ${AGENT} AS tools
