@@ -2828,6 +2828,11 @@ spec:
                   type: string
                 maxItems: 64
                 type: array
+              sandbox:
+                description: Whether steps that ask for a sandbox get one in their
+                  pod, which hides its tokens and other steps. The nodes need Linux
+                  5.19 with Landlock. Default false; a local swarm always has a sandbox.
+                type: boolean
               strategy:
                 default: parallel
                 description: 'How the parts of one task are done, where the task does

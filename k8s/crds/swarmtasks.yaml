@@ -859,9 +859,9 @@ spec:
                 pattern: ^[A-Za-z0-9][A-Za-z0-9._-]*$
                 type: string
               sandbox:
-                description: 'Whether scripts and a model''s shell are kept from your
-                  files on a local swarm. Default: only a model''s shell and its checks,
-                  in a task with inputs.'
+                description: 'Whether scripts and a model''s shell run in a sandbox.
+                  On a cluster, the SwarmCluster needs spec.sandbox too. Default:
+                  only a model''s shell and its checks, in a task with inputs.'
                 type: boolean
               schedule:
                 description: Makes this a template, which does not run itself but
@@ -1206,6 +1206,32 @@ spec:
                       description: 'How many there are: one for each step, and for
                         logs one for each attempt.'
                       type: integer
+                  type: object
+                type: array
+              decidedApprovals:
+                description: Who has approved or rejected its calls of tools, oldest
+                  first.
+                items:
+                  properties:
+                    approved:
+                      description: False if it was rejected.
+                      type: boolean
+                    at:
+                      description: When it was decided (RFC 3339).
+                      type: string
+                    by:
+                      description: The name that the client gave for its person.
+                      type: string
+                    calls:
+                      description: Usually 1. Beyond 200 entries, one also counts
+                        earlier ones with the same tool, decision and person.
+                      type: integer
+                    id:
+                      description: The ID of the call.
+                      type: string
+                    tool:
+                      description: The name of the tool.
+                      type: string
                   type: object
                 type: array
               decision:

@@ -1,11 +1,9 @@
 package io.claudeflow.swarm.hivemind.codec;
 
-import io.claudeflow.swarm.mesh.llm.DecidedApproval;
-import java.time.Instant;
-import io.claudeflow.swarm.hivemind.codec.v1.DecidedApprovalRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.AccountRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.CountUsageRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.DecideApprovalRecord;
+import io.claudeflow.swarm.hivemind.codec.v1.DecidedApprovalRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.LlmSettingsRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.PauseRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.PauseStepRecord;
@@ -14,12 +12,14 @@ import io.claudeflow.swarm.hivemind.codec.v1.UseApprovalRecord;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.llm.Account;
 import io.claudeflow.swarm.hivemind.ledger.llm.Pause;
+import io.claudeflow.swarm.mesh.llm.DecidedApproval;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import io.claudeflow.swarm.mesh.llm.LlmState;
 import io.claudeflow.swarm.mesh.llm.ModelUsage;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,7 +50,8 @@ final class LlmCodec {
                 .setInput(usage.input())
                 .setCached(usage.cached())
                 .setOutput(usage.output())
-                .setPeriod(account.period()).addAllDecided(account.decided().stream().map(LlmCodec::write).toList())
+                .setPeriod(account.period())
+                .addAllDecided(account.decided().stream().map(LlmCodec::write).toList())
                 .addAllModels(account.models().stream().map(LlmCodec::write).toList())
                 .build();
     }
@@ -58,15 +59,25 @@ final class LlmCodec {
     static Account read(AccountRecord record) {
         return new Account(record.getId(),
                 new TokenUsage(record.getCalls(), record.getInput(), record.getCached(), record.getOutput()),
-                record.getPeriod(), record.getModelsList().stream().map(LlmCodec::model).toList(), record.getDecidedList().stream().map(LlmCodec::read).toList()); }
+                record.getPeriod(), record.getModelsList().stream().map(LlmCodec::model).toList(),
+                record.getDecidedList().stream().map(LlmCodec::read).toList());
+    }
 
-private static DecidedApprovalRecord write(DecidedApproval one) {
-return DecidedApprovalRecord.newBuilder().setId(one.id()).setTool(one.tool()).setApproved(one.approved()).setBy(one.by()).setAt(one.at().toEpochMilli()).setCalls(one.calls()).build();
-}
+    private static DecidedApprovalRecord write(DecidedApproval one) {
+        return DecidedApprovalRecord.newBuilder()
+                .setId(one.id())
+                .setTool(one.tool())
+                .setApproved(one.approved())
+                .setBy(one.by())
+                .setAt(one.at().toEpochMilli())
+                .setCalls(one.calls())
+                .build();
+    }
 
-private static DecidedApproval read(DecidedApprovalRecord record) {
-return new DecidedApproval(record.getId(), record.getTool(), record.getApproved(), record.getBy(), Instant.ofEpochMilli(record.getAt()), record.getCalls());
-}
+    private static DecidedApproval read(DecidedApprovalRecord record) {
+        return new DecidedApproval(record.getId(), record.getTool(), record.getApproved(), record.getBy(),
+                Instant.ofEpochMilli(record.getAt()), record.getCalls());
+    }
 
     private static AccountRecord write(ModelUsage model) {
         return write(new Account(model.model(), model.usage(), 0, List.of())).toBuilder()
@@ -145,7 +156,8 @@ return new DecidedApproval(record.getId(), record.getTool(), record.getApproved(
                 .setTaskUid(decide.taskUid())
                 .setId(decide.id())
                 .setApproved(decide.approved())
-                .setBy(decide.by()).setRecorded(decide.recorded())
+                .setBy(decide.by())
+                .setRecorded(decide.recorded())
                 .setReason(decide.reason())
                 .build();
     }

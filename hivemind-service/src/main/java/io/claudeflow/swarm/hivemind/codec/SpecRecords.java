@@ -29,7 +29,8 @@ final class SpecRecords {
                 .setGeneration(about.generation())
                 .setSpec(write(about.spec()))
                 .setTraceparent(about.traceparent())
-                .setSubmitter(about.submitter()).setSubmittedBy(about.submittedBy())
+                .setSubmitter(about.submitter())
+                .setSubmittedBy(about.submittedBy())
                 .build();
     }
 

@@ -8,7 +8,8 @@ public sealed interface EventData {
     String uid();
 
     /** Of a task. */
-    record OfTask(String uid, @Nullable String reason, @Nullable Integer exitCode, @Nullable String message, @Nullable String submittedBy) implements EventData {}
+    record OfTask(String uid, @Nullable String reason, @Nullable Integer exitCode, @Nullable String message,
+            @Nullable String submittedBy) implements EventData {}
 
     /**
      * Of an attempt at a step.

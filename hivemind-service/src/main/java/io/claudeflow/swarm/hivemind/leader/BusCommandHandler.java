@@ -105,7 +105,7 @@ final class BusCommandHandler {
             case HivemindCommand.ReadArtifacts(var uid, var subtasks) ->
                 read(uid, task -> new TaskOutputs(task).artifacts(subtasks));
             case HivemindCommand.CheckHolder(var uid, var agent) -> present(() -> checkHolder(uid, agent));
-case HivemindCommand.FindTasks(var uids) -> present(() -> Future.succeededFuture(found(uids)));
+            case HivemindCommand.FindTasks(var uids) -> present(() -> Future.succeededFuture(found(uids)));
             case HivemindCommand.ReadRegister(var name) -> present(() -> registers.read(name));
             case HivemindCommand.WriteRegister(var name, var expected, var value) ->
                 registers.write(new LedgerCommand.WriteRegister(name, expected, value));
@@ -140,13 +140,17 @@ case HivemindCommand.FindTasks(var uids) -> present(() -> Future.succeededFuture
     }
 
     private Future<HivemindReply> checkHolder(String uid, String agent) {
-var prefix = uid + "/";
-return Stream.concat(Stream.ofNullable(view.task(uid)), view.tasks().stream().filter(task -> task.uid().startsWith(prefix))).anyMatch(task -> task.holders().contains(agent))
-? Future.succeededFuture(new HivemindReply.Committed(view.seq()))
-: Future.failedFuture(new SwarmException(ErrorCode.FORBIDDEN, "the agent " + agent + " may not store data for the task " + uid + ", because it runs none of its steps"));
-}
+        var prefix = uid + "/";
+        return Stream
+                .concat(Stream.ofNullable(view.task(uid)),
+                        view.tasks().stream().filter(task -> task.uid().startsWith(prefix)))
+                .anyMatch(task -> task.holders().contains(agent))
+                        ? Future.succeededFuture(new HivemindReply.Committed(view.seq()))
+                        : Future.failedFuture(new SwarmException(ErrorCode.FORBIDDEN, "the agent " + agent
+                                + " may not store data for the task " + uid + ", because it runs none of its steps"));
+    }
 
-private HivemindReply found(Set<String> taskUids) {
+    private HivemindReply found(Set<String> taskUids) {
         return new HivemindReply.FoundTasks(view.tasks()
                 .stream()
                 .flatMap(task -> Stream.concat(Stream.of(task.uid().split("/", 2)[0]),
@@ -205,7 +209,8 @@ private HivemindReply found(Set<String> taskUids) {
             return Future.failedFuture(refused.error());
         }
         return reply(submissions.submit(new Task.About(submit.taskUid(), submit.origin(), submit.namespace(),
-                submit.name(), submit.submitter(), submit.generation(), plan.orThrow(), submit.traceparent(), submit.submittedBy())));
+                submit.name(), submit.submitter(), submit.generation(), plan.orThrow(), submit.traceparent(),
+                submit.submittedBy())));
     }
 
     private Future<HivemindReply> commit(LedgerCommand command) {

@@ -304,11 +304,12 @@ public sealed interface LedgerCommand {
     }
 
     /**
- * A person decides about a call of that task, or of a task that it has submitted. Result: Done, or Refused.
- *
- * @param recorded whether the task's account keeps the decision; false in the logs of releases before 0.3.0
- */
-record DecideApproval(String taskUid, String id, boolean approved, String by, String reason, boolean recorded) implements LedgerCommand {}
+    * A person decides about a call of that task, or of a task that it has submitted. Result: Done, or Refused.
+    *
+    * @param recorded whether the task's account keeps the decision; false in the logs of releases before 0.3.0
+    */
+    record DecideApproval(String taskUid, String id, boolean approved, String by, String reason,
+            boolean recorded) implements LedgerCommand {}
 
     /** The gateway is about to make an approved call. Result: Done, or Refused. */
     record UseApproval(long id, StepKey step, String tool, String arguments) implements LedgerCommand {}

@@ -157,9 +157,12 @@ public final class LedgerEvents {
     }
 
     private void add(EventType type, Task task) {
-        add(type, task, new EventData.OfTask(task.uid(), null, null, null, submittedBy(task))); }
+        add(type, task, new EventData.OfTask(task.uid(), null, null, null, submittedBy(task)));
+    }
 
-private static @Nullable String submittedBy(Task task) { return task.about().submittedBy().isEmpty() ? null : task.about().submittedBy(); }
+    private static @Nullable String submittedBy(Task task) {
+        return task.about().submittedBy().isEmpty() ? null : task.about().submittedBy();
+    }
 
     /** As in the HTTP API, a client's task is visible only to its submitter. */
     private void add(EventType type, Task task, EventData data) {

@@ -67,6 +67,7 @@ public final class LlmRecords {
         return account == null && approvals.isEmpty()
                 ? null
                 : new LlmState(account == null ? TokenUsage.NONE : account.usage(), approvals,
-                        account == null ? List.of() : account.models(), account == null ? List.of() : account.decided());
+                        account == null ? List.of() : account.models(),
+                        account == null ? List.of() : account.decided());
     }
 }

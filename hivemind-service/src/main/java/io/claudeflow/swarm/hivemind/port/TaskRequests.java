@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.hivemind.port;
 
-import io.claudeflow.swarm.mesh.hivemind.PersonName;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
 import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.ErrorCode.Blame;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
@@ -133,13 +133,19 @@ public interface TaskRequests {
      * @param name that the client gives for its person; empty: none
      */
     record Caller(String submitter, boolean person, String name) {
-public Caller(String submitter, boolean person) { this(submitter, person, ""); }
+        public Caller(String submitter, boolean person) {
+            this(submitter, person, "");
+        }
 
-/** Throws Forbidden if an agent gives a name. */
-public Caller named(String claimed) {
-if (!person && !claimed.isEmpty()) { throw new SwarmException(ErrorCode.FORBIDDEN, PersonName.HEADER + ": an agent cannot give the name of a person; leave the header out"); }
-return new Caller(submitter, person, claimed);
-}}
+        /** Throws Forbidden if an agent gives a name. */
+        public Caller named(String claimed) {
+            if (!person && !claimed.isEmpty()) {
+                throw new SwarmException(ErrorCode.FORBIDDEN,
+                        PersonName.HEADER + ": an agent cannot give the name of a person; leave the header out");
+            }
+            return new Caller(submitter, person, claimed);
+        }
+    }
 
     /**
      * A task to submit.

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.hivemind.scheduler;
 
-import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Objects;
@@ -54,10 +54,12 @@ final class SubmitterQueue {
             this.passes = passes;
         }
 
-/** Whose turns a task takes: those that its label names, else those of its person, else those of its account. */
-static String nameOf(Task.About task) {
-return task.submittedBy().isEmpty() || task.submitter().startsWith(HivemindCommand.SubmitTask.LABELLED) ? task.submitter() : HivemindCommand.SubmitTask.LABELLED + task.submittedBy();
-}
+        /** Whose turns a task takes: those that its label names, else those of its person, else those of its account. */
+        static String nameOf(Task.About task) {
+            return task.submittedBy().isEmpty() || task.submitter().startsWith(HivemindCommand.SubmitTask.LABELLED)
+                    ? task.submitter()
+                    : HivemindCommand.SubmitTask.LABELLED + task.submittedBy();
+        }
 
         /**
          * Counts a placement. Returns whether to add the owed passes now: a submitter that waits in many queues is re-sorted less often, so

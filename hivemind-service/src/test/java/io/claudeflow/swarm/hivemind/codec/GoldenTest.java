@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.hivemind.codec;
 
-import io.claudeflow.swarm.mesh.llm.DecidedApproval;
-import java.time.Instant;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -25,6 +23,7 @@ import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
 import io.claudeflow.swarm.mesh.hivemind.Workspace;
+import io.claudeflow.swarm.mesh.llm.DecidedApproval;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import io.claudeflow.swarm.mesh.llm.LlmState;
 import io.claudeflow.swarm.mesh.llm.ModelUsage;
@@ -37,6 +36,7 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -89,20 +89,22 @@ class GoldenTest {
     }
 
     @Test
-void namesOfPeopleNeedNoNewLevel() throws IOException {
-var commands = new ArrayList<>(LLM_ENTRY.commands().subList(0, 6));
-commands.add(new LedgerCommand.DecideApproval("t", "id", true, "ada", "fine", true));
-commands.add(new LedgerCommand.Submit(new Task.About("v", TaskOrigin.CLIENT, "ns", "v", "user", 1, Samples.SPEC, "", "bob"), null));
-var entry = new LedgerEntry(5, 1, 1, 1, 1, commands);
-assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-5-people.bin", EntryCodec.write(entry)))));
-var ledger = new Ledger(LedgerImage.empty(1));
-ledger.apply(entry);
-var read = SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-5-people.bin", bytes(ledger.image()))));
-assertEquals(ledger.image(), read);
-assertEquals(List.of(new DecidedApproval("id", "docs.delete", true, "ada", Instant.ofEpochMilli(1), 1)), read.llm().accounts().getLast().decided());
-}
+    void namesOfPeopleNeedNoNewLevel() throws IOException {
+        var commands = new ArrayList<>(LLM_ENTRY.commands().subList(0, 6));
+        commands.add(new LedgerCommand.DecideApproval("t", "id", true, "ada", "fine", true));
+        commands.add(new LedgerCommand.Submit(
+                new Task.About("v", TaskOrigin.CLIENT, "ns", "v", "user", 1, Samples.SPEC, "", "bob"), null));
+        var entry = new LedgerEntry(5, 1, 1, 1, 1, commands);
+        assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-5-people.bin", EntryCodec.write(entry)))));
+        var ledger = new Ledger(LedgerImage.empty(1));
+        ledger.apply(entry);
+        var read = SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-5-people.bin", bytes(ledger.image()))));
+        assertEquals(ledger.image(), read);
+        assertEquals(List.of(new DecidedApproval("id", "docs.delete", true, "ada", Instant.ofEpochMilli(1), 1)),
+                read.llm().accounts().getLast().decided());
+    }
 
-private static final LedgerEntry RERUN_ENTRY = new LedgerEntry(6, 1, 1, 1, 1, List.of(
+    private static final LedgerEntry RERUN_ENTRY = new LedgerEntry(6, 1, 1, 1, 1, List.of(
             new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 1)), null),
             Samples.submit("t", TaskOrigin.KUBERNETES, TaskSpec.builder()
                     .artifacts(List.of("out"))

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
-import java.util.Set;
 import io.claudeflow.swarm.hivemind.decision.DecisionCodes;
 import io.claudeflow.swarm.hivemind.port.LeaderServices;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
@@ -28,6 +27,7 @@ import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -265,11 +265,13 @@ public final class HttpApiServer {
                 services.decisions().caller(request.token());
                 yield Future.succeededFuture(HttpReply.json(200, TopologyResponse.of(services.formation().get())));
             }
-            case USAGE -> { new QueryParameters(said, Set.of("by")).finish();
+            case USAGE -> {
+                new QueryParameters(said, Set.of("by")).finish();
                 if (!services.tasks().caller(request.token()).person()) {
                     throw new SwarmException(ErrorCode.FORBIDDEN, "only people may read the usage of all tasks");
                 }
-                yield Future.succeededFuture(HttpReply.json(200, UsageResponse.of(services.usage().apply(said.get("by")))));
+                yield Future
+                        .succeededFuture(HttpReply.json(200, UsageResponse.of(services.usage().apply(said.get("by")))));
             }
             case MESSAGE -> MessageRoute.serve(services.messages(), request, said);
             case EVENTS, BUS_DESCRIPTION, DESCRIPTION -> throw new IllegalStateException("needs no leader");

@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
-import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.TraceContext;
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -30,7 +30,8 @@ final class LeaderProxy {
     /** Marks a forwarded request. The value is the request id for a body without one. */
     static final String PASSED_ON = "Swarm-Passed-On";
 
-    private static final List<String> ASKED = List.of("Authorization", HttpReply.CONTENT_TYPE, TraceContext.HEADER, PersonName.HEADER);
+    private static final List<String> ASKED = List.of("Authorization", HttpReply.CONTENT_TYPE, TraceContext.HEADER,
+            PersonName.HEADER);
     private static final List<String> ANSWERED = List.of(HttpReply.CONTENT_TYPE, "Location", HttpReply.RETRY_AFTER,
             "WWW-Authenticate");
     private static final int CONNECT = 1_000;

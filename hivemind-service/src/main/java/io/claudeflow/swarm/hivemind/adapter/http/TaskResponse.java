@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
-import io.claudeflow.swarm.mesh.llm.DecidedApproval;
 import io.claudeflow.swarm.hivemind.ledger.task.Results;
 import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Page;
@@ -14,6 +13,7 @@ import io.claudeflow.swarm.mesh.hivemind.ChosenStrategy;
 import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
 import io.claudeflow.swarm.mesh.hivemind.TaskOutput;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
+import io.claudeflow.swarm.mesh.llm.DecidedApproval;
 import io.claudeflow.swarm.mesh.llm.LlmState;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +32,8 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
         @Nullable List<LlmState.Approval> approvals, String submitter, @Nullable List<String> warnings,
         @Nullable List<TaskOutput.Total> data, @Nullable String resultKey, @Nullable String resultWarning,
         long generation, @Nullable VoteSummary vote, @Nullable Boolean inputRequired,
-        TaskOutput.@Nullable Reuse reuse, @Nullable String submittedBy, @Nullable List<DecidedApproval> decidedApprovals) {
+        TaskOutput.@Nullable Reuse reuse, @Nullable String submittedBy,
+        @Nullable List<DecidedApproval> decidedApprovals) {
 
     /** The strategy that {@code adaptive} has chosen. */
     record Strategy(String chosen, String reason) {
@@ -95,7 +96,8 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
                 whole ? Results.key(state.result(), state.resultTruncated()) : null,
                 output.warnings().contains(ResultFlaws.RESULT_CUT) ? ResultFlaws.RESULT_CUT : null,
                 state.generation(), whole ? task.vote() : null, llm == null || llm.approvals().isEmpty() ? null : true,
-                output.reuse(), task.submittedBy().isEmpty() ? null : task.submittedBy(), whole && llm != null && !llm.decided().isEmpty() ? llm.decided() : null);
+                output.reuse(), task.submittedBy().isEmpty() ? null : task.submittedBy(),
+                whole && llm != null && !llm.decided().isEmpty() ? llm.decided() : null);
     }
 
     /** Null: the header is not valid. Parsing it would return a new random id each time. */

@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
-import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Submitted;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.QueryParameters;
 import io.claudeflow.swarm.kit.trace.TraceContext;
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import java.util.Map;
@@ -15,7 +15,8 @@ final class TaskRoutes {
     private TaskRoutes() {}
 
     static Future<HttpReply> serve(TaskRequests leader, ApiRequest request, MultiMap said) {
-        var caller = leader.caller(request.token()).named(PersonName.ofHeader(request.routing().request().getHeader(PersonName.HEADER)));
+        var caller = leader.caller(request.token())
+                .named(PersonName.ofHeader(request.routing().request().getHeader(PersonName.HEADER)));
         var body = request.body();
         return switch (request.route()) {
             case SUBMIT -> {

@@ -34,7 +34,7 @@ record UsageResponse(Usage usage, @Nullable Instant since, List<TaskUsage> tasks
 
     record TaskUsage(String uid, String name, String submittedBy, Usage usage) {}
 
-record PersonUsage(String name, Usage usage) {}
+    record PersonUsage(String name, Usage usage) {}
 
     static UsageResponse of(UsageView view) {
         var swarm = Objects.requireNonNullElse(view.swarm(), Account.empty(Account.SWARM));
@@ -44,6 +44,10 @@ record PersonUsage(String name, Usage usage) {}
                         .stream()
                         .map(task -> new TaskUsage(task.account().id(), task.name(), task.submittedBy(),
                                 Usage.of(task.account().usage(), task.account().models())))
-                        .toList(), view.people().stream().map(sum -> new PersonUsage(sum.id(), Usage.of(sum.usage(), sum.models()))).toList());
+                        .toList(),
+                view.people()
+                        .stream()
+                        .map(sum -> new PersonUsage(sum.id(), Usage.of(sum.usage(), sum.models())))
+                        .toList());
     }
 }

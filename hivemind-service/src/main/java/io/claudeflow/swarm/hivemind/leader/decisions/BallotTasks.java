@@ -176,7 +176,8 @@ public final class BallotTasks {
                 .timeouts(Timeouts.of(null, deadline.dividedBy(PATIENCE), null, null, deadline, StepPlace.AGENT))
                 .build();
         submissions
-                .submit(submissions.about(uid(decision, voter), "ballot", ACCOUNT, spec, "", ""), Admission.Work.CONTINUED)
+                .submit(submissions.about(uid(decision, voter), "ballot", ACCOUNT, spec, "", ""),
+                        Admission.Work.CONTINUED)
                 .onFailure(_ -> again.add(decision.id()));
     }
 }

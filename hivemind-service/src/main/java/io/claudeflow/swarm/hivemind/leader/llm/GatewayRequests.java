@@ -1,8 +1,5 @@
 package io.claudeflow.swarm.hivemind.leader.llm;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.TreeMap;
 import io.claudeflow.swarm.hivemind.leader.term.ReleaseCompatibility;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
@@ -27,10 +24,13 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the model gateway, whose replicas share no state: whether a call may be made, and when. */
 public final class GatewayRequests {
@@ -144,13 +144,22 @@ public final class GatewayRequests {
     }
 
     /** @param person whose tasks count; null: those of all */
-public UsageView usage(@Nullable String person) {
-var tasks = view.llm().accounts().sorted(Comparator.comparingLong(account -> -account.usage().tokens()))
-.flatMap(account -> Stream.ofNullable(view.task(account.id())).map(task -> new UsageView.TaskAccount(task.about().name(), task.about().submittedBy(), account)))
-.filter(task -> person == null || person.equals(task.submittedBy())).toList();
-var people = new TreeMap<String, Account>();
-tasks.forEach(task -> people.put(task.submittedBy(), people.getOrDefault(task.submittedBy(), Account.empty(task.submittedBy())).plus(task.account().usage(), task.account().models())));
-return new UsageView(view.llm().account(Account.SWARM), tasks.stream().limit(LISTED_TASKS).toList(), List.copyOf(people.values())); }
+    public UsageView usage(@Nullable String person) {
+        var tasks = view.llm()
+                .accounts()
+                .sorted(Comparator.comparingLong(account -> -account.usage().tokens()))
+                .flatMap(account -> Stream.ofNullable(view.task(account.id()))
+                        .map(task -> new UsageView.TaskAccount(task.about().name(), task.about().submittedBy(),
+                                account)))
+                .filter(task -> person == null || person.equals(task.submittedBy()))
+                .toList();
+        var people = new TreeMap<String, Account>();
+        tasks.forEach(task -> people.put(task.submittedBy(),
+                people.getOrDefault(task.submittedBy(), Account.empty(task.submittedBy()))
+                        .plus(task.account().usage(), task.account().models())));
+        return new UsageView(view.llm().account(Account.SWARM), tasks.stream().limit(LISTED_TASKS).toList(),
+                List.copyOf(people.values()));
+    }
 
     public Future<HivemindReply> admit(HivemindCommand.AdmitToolCall call) {
         return held(call.step(), call.agent()).compose(task -> {

@@ -240,7 +240,8 @@ public final class TaskService implements TaskRequests {
         return ofAnybody(caller, uid)
                 .compose(_ -> view.llm().isEmpty()
                         ? failed(ErrorCode.NOT_FOUND, "no call waits for approval")
-                        : written(new LedgerCommand.DecideApproval(uid, id, approved, caller.name().isEmpty() ? caller.submitter() : caller.name(), reason, true)))
+                        : written(new LedgerCommand.DecideApproval(uid, id, approved,
+                                caller.name().isEmpty() ? caller.submitter() : caller.name(), reason, true)))
                 .compose(_ -> ofAnybody(caller, uid))
                 .map(this::seen);
     }
@@ -298,7 +299,8 @@ public final class TaskService implements TaskRequests {
         int left = task.spec().retries().limit() - task.root().charged();
         return new Seen(view.state(task), task.spec().priority(), Math.max(0, left), task.about().traceparent(),
                 task.about().submitter(),
-                task.spec().strategy() == Strategy.CONSENSUS ? VoteSummary.of(task, view.decision(task.uid())) : null, task.about().submittedBy());
+                task.spec().strategy() == Strategy.CONSENSUS ? VoteSummary.of(task, view.decision(task.uid())) : null,
+                task.about().submittedBy());
     }
 
     private static String forgotten(String uid) {

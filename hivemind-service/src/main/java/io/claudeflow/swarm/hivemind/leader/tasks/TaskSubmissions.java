@@ -63,7 +63,8 @@ public final class TaskSubmissions {
     }
 
     /** A client's task that counts for the given account. */
-    public Task.About about(String uid, String name, String submitter, TaskSpec spec, String traceparent, String person) {
+    public Task.About about(String uid, String name, String submitter, TaskSpec spec, String traceparent,
+            String person) {
         var trust = view.trust();
         return new Task.About(uid, TaskOrigin.CLIENT, trust == null ? "" : trust.namespace(),
                 name.isEmpty() ? NAMELESS : name, submitter, 1, spec, traceparent, person);

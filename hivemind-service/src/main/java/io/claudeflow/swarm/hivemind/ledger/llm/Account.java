@@ -11,20 +11,30 @@ import java.util.List;
  * @param id the UID of the task, or {@link #SWARM}
  * @param period for the swarm, when the count began, in milliseconds since 1970
  */
-public record Account(String id, TokenUsage usage, long period, List<ModelUsage> models, List<DecidedApproval> decided) {
+public record Account(String id, TokenUsage usage, long period, List<ModelUsage> models,
+        List<DecidedApproval> decided) {
     public static final String SWARM = "";
 
-public Account(String id, TokenUsage usage, long period, List<ModelUsage> models) { this(id, usage, period, models, List.of()); }
+    public Account(String id, TokenUsage usage, long period, List<ModelUsage> models) {
+        this(id, usage, period, models, List.of());
+    }
 
-public static Account empty(String id) { return new Account(id, TokenUsage.NONE, 0, List.of()); }
+    public static Account empty(String id) {
+        return new Account(id, TokenUsage.NONE, 0, List.of());
+    }
 
-public Account with(DecidedApproval decision) { return new Account(id, usage, period, models, decision.addedTo(decided)); }
+    public Account with(DecidedApproval decision) {
+        return new Account(id, usage, period, models, decision.addedTo(decided));
+    }
 
     /** A copy with further calls. The list has their models, unless those are unknown. */
-public Account plus(TokenUsage calls, List<ModelUsage> ofCalls) {
-var sum = models;
-for (var model : ofCalls) { sum = model.addedTo(sum); }
-return new Account(id, usage.plus(calls), period, sum, decided); }
+    public Account plus(TokenUsage calls, List<ModelUsage> ofCalls) {
+        var sum = models;
+        for (var model : ofCalls) {
+            sum = model.addedTo(sum);
+        }
+        return new Account(id, usage.plus(calls), period, sum, decided);
+    }
 
     /** The account that a task spends. The UID of a submitted task begins with that of its parent and a slash. */
     public static String of(String taskUid) {

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
-import io.claudeflow.swarm.mesh.llm.DecidedApproval;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Done;
@@ -14,6 +13,7 @@ import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import io.claudeflow.swarm.mesh.llm.DecidedApproval;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import java.util.List;
 import java.util.Locale;
@@ -115,10 +115,12 @@ final class LlmRules {
         }
         var earlier = pause.decision();
         if (earlier == null) {
-if (command.recorded()) {
-var id = Account.of(command.taskUid());
-state.llm.put(Objects.requireNonNullElse(records.account(id), Account.empty(id)).with(new DecidedApproval(command.id(), pause.call().tool(), command.approved(), command.by(), state.wall(), 1)));
-}
+            if (command.recorded()) {
+                var id = Account.of(command.taskUid());
+                state.llm.put(Objects.requireNonNullElse(records.account(id), Account.empty(id))
+                        .with(new DecidedApproval(command.id(), pause.call().tool(), command.approved(), command.by(),
+                                state.wall(), 1)));
+            }
             var kind = command.approved() ? "Approved" : "Rejected";
             resume(pause.with(new Pause.Decided(command.approved(), command.reason(), 0)), kind,
                     command.by() + " has " + kind.toLowerCase(Locale.ROOT) + " the call of " + pause.call().tool());

@@ -53,14 +53,14 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
     /** What was submitted. {@code submitter} is the account that owns it, and {@code submittedBy} the name of a person, or empty. */
     public record About(String uid, TaskOrigin origin, String namespace, String name, String submitter,
             long generation, TaskSpec spec, String traceparent, String submittedBy) {
-public About(String uid, TaskOrigin origin, String namespace, String name, String submitter, long generation, TaskSpec spec, String traceparent) {
-this(uid, origin, namespace, name, submitter, generation, spec, traceparent, "");
-}
-
-
+        public About(String uid, TaskOrigin origin, String namespace, String name, String submitter, long generation,
+                TaskSpec spec, String traceparent) {
+            this(uid, origin, namespace, name, submitter, generation, spec, traceparent, "");
+        }
 
         public About at(long next, int priority) {
-            return new About(uid, origin, namespace, name, submitter, next, spec.withPriority(priority), traceparent, submittedBy);
+            return new About(uid, origin, namespace, name, submitter, next, spec.withPriority(priority), traceparent,
+                    submittedBy);
         }
 
         /** A copy with another spec. */

@@ -161,7 +161,7 @@ class HttpApiServerIT {
         var services = replica == 0
                 ? null
                 : new LeaderServices(service, new NoDecisions(), (_, _, _) -> Future.failedFuture("unused"),
-                        () -> new UsageView(null, List.of()), () -> {
+                        _ -> new UsageView(null, List.of(), List.of()), () -> {
                             throw new AssertionError("nobody asks");
                         });
         door.leader(() -> leader == replica ? services : null, () -> leader);

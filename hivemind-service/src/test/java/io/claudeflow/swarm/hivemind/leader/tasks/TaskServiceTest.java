@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.leader.tasks;
 
-import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -20,6 +19,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
@@ -273,10 +273,13 @@ class TaskServiceTest {
         fails(ErrorCode.NOT_FOUND, service().placement(OTHER, "swt"));
     }
 
-@Test
-void onlyAPersonGivesANameAndItIsOneShortLine() {
-assertEquals("zoë+ci@example.com", USER.named(PersonName.ofHeader("zo%C3%AB+ci@example.com")).name());
-assertEquals(ErrorCode.FORBIDDEN, assertThrows(SwarmException.class, () -> OTHER.named("ada")).code());
-for (var header : List.of("a%0Ab", "100%", "a".repeat(254))) { assertEquals(ErrorCode.INVALID, assertThrows(SwarmException.class, () -> PersonName.ofHeader(header)).code()); }
-}
+    @Test
+    void onlyAPersonGivesANameAndItIsOneShortLine() {
+        assertEquals("zoë+ci@example.com", USER.named(PersonName.ofHeader("zo%C3%AB+ci@example.com")).name());
+        assertEquals(ErrorCode.FORBIDDEN, assertThrows(SwarmException.class, () -> OTHER.named("ada")).code());
+        for (var header : List.of("a%0Ab", "100%", "a".repeat(254))) {
+            assertEquals(ErrorCode.INVALID,
+                    assertThrows(SwarmException.class, () -> PersonName.ofHeader(header)).code());
+        }
+    }
 }

@@ -1,8 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
-import java.util.stream.Collectors;
-import io.claudeflow.swarm.mesh.llm.DecidedApproval;
-import java.time.Instant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -21,14 +18,17 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.mesh.llm.DecidedApproval;
 import io.claudeflow.swarm.mesh.llm.LlmState;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -163,11 +163,17 @@ class LlmRulesTest {
                 .toList());
     }
 
-@Test
-void thousandsOfApprovalsStaySmallAndLoseNoPerson() {
-var account = Account.empty("t");
-for (int call = 0; call < 2_000; call++) { account = account.with(new DecidedApproval("c" + call, "shell", true, call == 1 ? "bob" : "ada", Instant.EPOCH, 1)); }
-assertEquals(200, account.decided().size());
-assertEquals(Map.of("ada", 1_999, "bob", 1), account.decided().stream().collect(Collectors.toMap(DecidedApproval::by, DecidedApproval::calls, Integer::sum)));
-}
+    @Test
+    void thousandsOfApprovalsStaySmallAndLoseNoPerson() {
+        var account = Account.empty("t");
+        for (int call = 0; call < 2_000; call++) {
+            account = account
+                    .with(new DecidedApproval("c" + call, "shell", true, call == 1 ? "bob" : "ada", Instant.EPOCH, 1));
+        }
+        assertEquals(200, account.decided().size());
+        assertEquals(Map.of("ada", 1_999, "bob", 1),
+                account.decided()
+                        .stream()
+                        .collect(Collectors.toMap(DecidedApproval::by, DecidedApproval::calls, Integer::sum)));
+    }
 }
