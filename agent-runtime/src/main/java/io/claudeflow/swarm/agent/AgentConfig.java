@@ -94,7 +94,7 @@ public record AgentConfig(HostAndPort gateway, SessionConfig session, ShellConfi
         authorities.addTo(inherited);
         var kubernetes = KubernetesAccess.from(settings, environment);
         boolean sandbox = settings.flag(AgentVariables.SANDBOX, false);
-settings.check();
+        settings.check();
         return new AgentConfig(gateway, new SessionConfig(tokenFile, version(), once),
                 new ShellConfig(workspace, path, language, type, shared, passedOn, volumes, model.isPresent(),
                         privateFolders, inherited, kubernetes, sandbox),

@@ -103,7 +103,7 @@ public final class MemoryGatewayVerticle extends ServiceVerticle {
         var findings = new Findings(memory, codec, new BusVotes(vertx, hivemind), clock);
         var knowledge = new KnowledgeRequests(findings, new Recall(memory, findings, codec, embeddings, clock));
         var tasks = new BusTaskDirectory(bus, config.clusterUid(), hivemind);
-var data = TaskStores.of(store, memory, tasks,
+        var data = TaskStores.of(store, memory, tasks,
                 config.s3() == null ? null : new S3Bucket(vertx, config.s3(), config.artifacts(), folders::list),
                 clock);
         var artifacts = new ArtifactRequests(data.artifacts(), data.recorded(), tasks, config.store().backend(),

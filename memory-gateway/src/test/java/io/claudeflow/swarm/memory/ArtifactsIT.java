@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.memory;
 
-import io.claudeflow.swarm.kit.text.Sha256;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
@@ -176,19 +176,23 @@ class ArtifactsIT {
         }
     }
 
-@Test
-void anAgentWritesNeitherForAnotherTaskNorUnderAWrongDigest(@TempDir Path folder) throws IOException {
-try (var gateway = new TestGateway(folder)) {
-var token = gateway.agent("demo-coder-0");
-gateway.awaitReady();
-var onePart = "{\"parts\": 1, \"lastPartBytes\": 3}";
-for (var path : List.of("/v1/pins/%s/0", "/v1/artifacts/%s/task/1/0", "/v1/artifacts/%s/task/1")) {
-assertEquals(403, gateway.send("PUT", path.formatted("foreign"), token, onePart).statusCode());
-assertEquals(2, gateway.send("PUT", path.formatted("own"), token, onePart).statusCode() / 100);
-}
-var upload = "/v1/uploads/sha256:" + Sha256.hex("zip");
-for (var content : List.of("bad", "zip")) {
-gateway.send("PUT", upload + "/0", token, content);
-assertEquals(content.equals("zip") ? List.of(204, 200) : List.of(400, 404), List.of(gateway.send("PUT", upload, token, onePart).statusCode(), gateway.send("GET", upload, token, "").statusCode()));
-}}}
+    @Test
+    void anAgentWritesNeitherForAnotherTaskNorUnderAWrongDigest(@TempDir Path folder) throws IOException {
+        try (var gateway = new TestGateway(folder)) {
+            var token = gateway.agent("demo-coder-0");
+            gateway.awaitReady();
+            var onePart = "{\"parts\": 1, \"lastPartBytes\": 3}";
+            for (var path : List.of("/v1/pins/%s/0", "/v1/artifacts/%s/task/1/0", "/v1/artifacts/%s/task/1")) {
+                assertEquals(403, gateway.send("PUT", path.formatted("foreign"), token, onePart).statusCode());
+                assertEquals(2, gateway.send("PUT", path.formatted("own"), token, onePart).statusCode() / 100);
+            }
+            var upload = "/v1/uploads/sha256:" + Sha256.hex("zip");
+            for (var content : List.of("bad", "zip")) {
+                gateway.send("PUT", upload + "/0", token, content);
+                assertEquals(content.equals("zip") ? List.of(204, 200) : List.of(400, 404),
+                        List.of(gateway.send("PUT", upload, token, onePart).statusCode(),
+                                gateway.send("GET", upload, token, "").statusCode()));
+            }
+        }
+    }
 }

@@ -17,5 +17,4 @@ class EtcdGatewaysIT extends TwoGatewaysContract {
         return EtcdProcess.start(folder, "--quota-backend-bytes=" + SIZE);
     }
 
-    
 }

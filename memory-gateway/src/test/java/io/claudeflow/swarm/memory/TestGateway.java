@@ -84,10 +84,12 @@ final class TestGateway implements AutoCloseable {
 
     private HivemindReply answer(HivemindCommand.Request request) {
         if (request.command() instanceof HivemindCommand.CheckHolder check) {
-if (check.taskUid().equals("foreign")) { throw new SwarmException(ErrorCode.FORBIDDEN, "the agent runs none of its steps"); }
-return new HivemindReply.Committed(1);
-}
-if (request.command() instanceof HivemindCommand.ReadArtifacts read) {
+            if (check.taskUid().equals("foreign")) {
+                throw new SwarmException(ErrorCode.FORBIDDEN, "the agent runs none of its steps");
+            }
+            return new HivemindReply.Committed(1);
+        }
+        if (request.command() instanceof HivemindCommand.ReadArtifacts read) {
             return Optional.ofNullable(artifacts.get(read.taskUid()))
                     .orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND, "there is no such task"));
         }

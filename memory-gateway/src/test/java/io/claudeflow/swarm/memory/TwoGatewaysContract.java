@@ -118,8 +118,10 @@ abstract class TwoGatewaysContract {
 
     private Gateway gateway(OpenMemory open) {
         return new Gateway(open, TaskStores.of(open.cache, open.memory, new TaskDirectory() {
-@Override
-public Future<Void> requireHolder(String taskUid, String agent) { return Future.succeededFuture(); }
+            @Override
+            public Future<Void> requireHolder(String taskUid, String agent) {
+                return Future.succeededFuture();
+            }
 
             @Override
             public Future<Set<String>> deleted(Set<String> taskUids) {
@@ -269,5 +271,4 @@ public Future<Void> requireHolder(String taskUid, String agent) { return Future.
         assertEquals(List.of(), logs("live"));
     }
 
-    
 }

@@ -94,9 +94,10 @@ final class UnusedFields {
         if (!spec.workspace().hasFiles() && !TaskReader.agentFields(spec).path("protect").isEmpty()) {
             warnings.add("protect has no effect without inputs");
         }
-if (spec.workspace().sandbox() == null && scriptGetsFilesOfModel(spec)) {
-warnings.add("a script gets files that a model may have changed, and runs outside the sandbox; set sandbox: true, or accept this with sandbox: false");
-}
+        if (spec.workspace().sandbox() == null && scriptGetsFilesOfModel(spec)) {
+            warnings.add(
+                    "a script gets files that a model may have changed, and runs outside the sandbox; set sandbox: true, or accept this with sandbox: false");
+        }
         return warnings;
     }
 
@@ -105,12 +106,14 @@ warnings.add("a script gets files that a model may have changed, and runs outsid
                 && !spec.place().job() && spec.artifacts().isEmpty() && !spec.workspace().hasFiles();
     }
 
-private static boolean scriptGetsFilesOfModel(TaskSpec spec) {
-var workflow = spec.workflow();
-return (spec.workspace().hasFiles() || !spec.artifacts().isEmpty())
- && Stream.concat(workflow.subtasks().stream().map(subtask -> StepKey.SUB + subtask.name()), spec.script().isEmpty() ? Stream.empty() : Stream.of(""))
- .filter(path -> !spec.prompts(path))
- .flatMap(path -> workflow.ancestors(path).stream())
- .anyMatch(earlier -> spec.prompts(StepKey.SUB + earlier));
-}
+    private static boolean scriptGetsFilesOfModel(TaskSpec spec) {
+        var workflow = spec.workflow();
+        return (spec.workspace().hasFiles() || !spec.artifacts().isEmpty())
+                && Stream
+                        .concat(workflow.subtasks().stream().map(subtask -> StepKey.SUB + subtask.name()),
+                                spec.script().isEmpty() ? Stream.empty() : Stream.of(""))
+                        .filter(path -> !spec.prompts(path))
+                        .flatMap(path -> workflow.ancestors(path).stream())
+                        .anyMatch(earlier -> spec.prompts(StepKey.SUB + earlier));
+    }
 }

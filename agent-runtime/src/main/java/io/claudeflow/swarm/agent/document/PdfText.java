@@ -46,17 +46,17 @@ final class PdfText {
         }
         List<String> pages;
         int count;
-String undrawn = "";
+        String undrawn = "";
         PARSERS.acquireUninterruptibly();
         try (var pdf = Loader.loadPDF(content)) {
             count = pdf.getNumberOfPages();
             var form = extract ? pdf.getDocumentCatalog().getAcroForm(null) : null;
-if (form != null) {
-// What was filled into a form is otherwise not part of its pages.
-undrawn = undrawnValues(form);
-form.flatten();
-}
-pages = extract ? pages(pdf) : List.of();
+            if (form != null) {
+                // What was filled into a form is otherwise not part of its pages.
+                undrawn = undrawnValues(form);
+                form.flatten();
+            }
+            pages = extract ? pages(pdf) : List.of();
         } catch (InvalidPasswordException e) {
             throw new IOException(name + " is encrypted; save a copy without its password", e);
         } catch (IOException | RuntimeException | StackOverflowError e) {
@@ -80,7 +80,7 @@ pages = extract ? pages(pdf) : List.of();
             stripper.setEndPage(pages.size() + 1);
             pages.add(stripper.getText(pdf).replace("\0", "").strip());
         }
-        
+
         return pages;
     }
 
@@ -110,7 +110,8 @@ pages = extract ? pages(pdf) : List.of();
             warnings.accept(
                     "the model got only the text of the PDF, and " + blank + " of its " + count + " pages have none");
         }
-        return String.join("\n\n", pages) + undrawn; }
+        return String.join("\n\n", pages) + undrawn;
+    }
 
     /** Text needs no shapes. The usual mapper would search all fonts of the system, and write a cache into the user's home folder. */
     private static final class BundledFont implements FontMapper {

@@ -1,15 +1,15 @@
 package io.claudeflow.swarm.memory.artifact;
 
-import java.util.HexFormat;
-import java.security.MessageDigest;
-import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.memory.entry.Listed;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.vertx.core.Future;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 
 /** Users' archives, named by their digests, which readers verify too. One stays as long as a task names it. Used on the memory's context. */
 public record Uploads(Artifacts artifacts) {
@@ -40,16 +40,24 @@ public record Uploads(Artifacts artifacts) {
         });
     }
 
-/** Makes an upload visible. Fails with Invalid if it has another digest than its name says, and with NotFound if a part is missing. */
-public Future<Void> complete(String name, int parts, long bytes) {
-var run = run(name);
-return digest(run, 0, parts, Sha256.digest()).compose(found -> name.equals(found) ? artifacts.complete(run, parts, bytes)
-: artifacts.discard(run).compose(_ -> Future.failedFuture(new SwarmException(ErrorCode.INVALID, "upload: the parts have the digest " + found + "; upload them under that name"))));
-}
+    /** Makes an upload visible. Fails with Invalid if it has another digest than its name says, and with NotFound if a part is missing. */
+    public Future<Void> complete(String name, int parts, long bytes) {
+        var run = run(name);
+        return digest(run, 0, parts, Sha256.digest()).compose(found -> name.equals(found)
+                ? artifacts.complete(run, parts, bytes)
+                : artifacts.discard(run)
+                        .compose(_ -> Future.failedFuture(new SwarmException(ErrorCode.INVALID,
+                                "upload: the parts have the digest " + found + "; upload them under that name"))));
+    }
 
-/** Holds one part at a time. */
-private Future<String> digest(Artifacts.Run run, int next, int parts, MessageDigest seen) {
-if (next == parts) { return Future.succeededFuture(StoredArchive.UPLOAD + HexFormat.of().formatHex(seen.digest())); }
-return artifacts.get(run, next).compose(part -> { seen.update(part); return digest(run, next + 1, parts, seen); });
-}
+    /** Holds one part at a time. */
+    private Future<String> digest(Artifacts.Run run, int next, int parts, MessageDigest seen) {
+        if (next == parts) {
+            return Future.succeededFuture(StoredArchive.UPLOAD + HexFormat.of().formatHex(seen.digest()));
+        }
+        return artifacts.get(run, next).compose(part -> {
+            seen.update(part);
+            return digest(run, next + 1, parts, seen);
+        });
+    }
 }

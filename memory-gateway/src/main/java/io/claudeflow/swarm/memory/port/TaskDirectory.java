@@ -17,6 +17,6 @@ public interface TaskDirectory {
      */
     Future<Optional<HivemindReply.Artifacts>> artifacts(String taskUid, Set<String> subtasks);
 
-/** Fails with Forbidden unless the agent runs a step of that task now, or with Unavailable. */
-Future<Void> requireHolder(String taskUid, String agent);
+    /** Fails with Forbidden unless the agent runs a step of that task now, or with Unavailable. */
+    Future<Void> requireHolder(String taskUid, String agent);
 }

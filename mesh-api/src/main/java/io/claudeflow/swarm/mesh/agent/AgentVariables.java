@@ -88,9 +88,9 @@ public final class AgentVariables {
     public static final String KUBERNETES_ACCOUNT = "SWARM_KUBERNETES_ACCOUNT";
 
     /** In an agent's pod: {@code true} if steps that ask for a sandbox get one. An agent of an earlier release refuses to start with it. */
-public static final String SANDBOX = "AGENT_SANDBOX";
+    public static final String SANDBOX = "AGENT_SANDBOX";
 
-private AgentVariables() {}
+    private AgentVariables() {}
 
     /**
      * The variable of a parameter: {@code inputFile} and {@code input-file} become {@code SWARM_PARAM_INPUTFILE} and

@@ -75,15 +75,16 @@ public sealed interface HivemindCommand {
         /** The prefix of a submitter that the label of a SwarmTask names. Nobody can sign in as such a submitter. */
         public static final String LABELLED = "swarmtasks/";
 
-public SubmitTask {
-// Earlier releases send none.
-submittedBy = submittedBy == null ? "" : submittedBy;
-}
+        public SubmitTask {
+            // Earlier releases send none.
+            submittedBy = submittedBy == null ? "" : submittedBy;
+        }
 
-/** Without the name of a person. */
-public SubmitTask(String taskUid, TaskOrigin origin, String namespace, String name, String submitter, long generation, TaskSpec spec, String traceparent) {
-this(taskUid, origin, namespace, name, submitter, generation, spec, traceparent, "");
-}
+        /** Without the name of a person. */
+        public SubmitTask(String taskUid, TaskOrigin origin, String namespace, String name, String submitter,
+                long generation, TaskSpec spec, String traceparent) {
+            this(taskUid, origin, namespace, name, submitter, generation, spec, traceparent, "");
+        }
     }
 
     /**
@@ -183,8 +184,8 @@ this(taskUid, origin, namespace, name, submitter, generation, spec, traceparent,
      */
     record ReadArtifacts(String taskUid, Set<String> subtasks) implements HivemindCommand {}
 
-/** Asks whether the agent with that name runs a step of a task, or of a task that it has submitted. Answer: Committed; else it fails as Forbidden. */
-record CheckHolder(String taskUid, String agent) implements HivemindCommand {}
+    /** Asks whether the agent with that name runs a step of a task, or of a task that it has submitted. Answer: Committed; else it fails as Forbidden. */
+    record CheckHolder(String taskUid, String agent) implements HivemindCommand {}
 
     /** Acknowledges states that are stored elsewhere. A newer seq stays unacknowledged. Answer: Committed. */
     record AckTasks(List<Ack> acks) implements HivemindCommand {

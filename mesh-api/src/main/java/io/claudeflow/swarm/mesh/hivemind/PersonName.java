@@ -1,11 +1,12 @@
 package io.claudeflow.swarm.mesh.hivemind;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
-import org.jspecify.annotations.Nullable;
-import java.nio.charset.StandardCharsets;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import java.util.regex.Pattern;
 import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /** The name that a client gives for the person who uses it. Nobody verifies it, and it grants no rights. */
 public final class PersonName {
     /** The header of a request to the hive-mind, in percent-encoded UTF-8. */
@@ -22,15 +23,19 @@ public final class PersonName {
         try {
             // A plus sign, which is common in e-mail addresses, is no space.
             var name = header == null ? "" : URLDecoder.decode(header.replace("+", "%2B"), StandardCharsets.UTF_8);
-            if (name.equals(printable(name))) { return name; }
+            if (name.equals(printable(name))) {
+                return name;
+            }
         } catch (IllegalArgumentException e) {
             throw new SwarmException(ErrorCode.INVALID, HEADER + ": is not percent-encoded; write % as %25", e);
         }
-        throw new SwarmException(ErrorCode.INVALID, HEADER + ": has to be one line of at most " + MAX_CHARS + " characters");
+        throw new SwarmException(ErrorCode.INVALID,
+                HEADER + ": has to be one line of at most " + MAX_CHARS + " characters");
     }
 
     /** Any text as a name that is accepted, and that can be printed on a terminal. */
     public static String printable(String text) {
-        return CONTROL.matcher(text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS - 1) + "…").replaceAll(" ");
+        return CONTROL.matcher(text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS - 1) + "…")
+                .replaceAll(" ");
     }
 }

@@ -1,9 +1,10 @@
 package io.claudeflow.swarm.mesh.llm;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.time.Instant;
 import java.util.List;
+
 /**
  * Who has approved or rejected a call of a tool, and when.
  *
@@ -22,7 +23,8 @@ public record DecidedApproval(String id, String tool, boolean approved, String b
             var one = all.get(index);
             var first = firstOfKind.putIfAbsent(List.of(one.tool, one.approved, one.by), index);
             if (first != null) {
-                all.set(index, new DecidedApproval(one.id, one.tool, one.approved, one.by, one.at, one.calls + all.get(first).calls));
+                all.set(index, new DecidedApproval(one.id, one.tool, one.approved, one.by, one.at,
+                        one.calls + all.get(first).calls));
                 all.remove(first.intValue());
                 break;
             }

@@ -7,14 +7,19 @@ import java.util.List;
  *
  * @param approvals the first of the calls that wait for a person
  */
-public record LlmState(TokenUsage usage, List<Approval> approvals, List<ModelUsage> models, List<DecidedApproval> decided) { public LlmState {
+public record LlmState(TokenUsage usage, List<Approval> approvals, List<ModelUsage> models,
+        List<DecidedApproval> decided) {
+    public LlmState {
         approvals = List.copyOf(approvals);
         // Earlier releases send none.
         models = models == null ? List.of() : List.copyOf(models);
-decided = decided == null ? List.of() : List.copyOf(decided); }
+        decided = decided == null ? List.of() : List.copyOf(decided);
+    }
 
-/** Without the approvals that were decided. */
-public LlmState(TokenUsage usage, List<Approval> approvals, List<ModelUsage> models) { this(usage, approvals, models, List.of()); }
+    /** Without the approvals that were decided. */
+    public LlmState(TokenUsage usage, List<Approval> approvals, List<ModelUsage> models) {
+        this(usage, approvals, models, List.of());
+    }
 
     /** Without the usage of each model. */
     public LlmState(TokenUsage usage, List<Approval> approvals) {

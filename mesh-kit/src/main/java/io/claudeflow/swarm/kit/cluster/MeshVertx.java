@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.kit.cluster;
 
-import io.claudeflow.swarm.kit.tls.Certificates;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.metrics.ProcessMeters;
+import io.claudeflow.swarm.kit.tls.Certificates;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -125,7 +125,8 @@ public final class MeshVertx {
                 .setReconnectAttempts(0);
         var certificates = config.certificates();
         return certificates.present()
-                ? options.setSsl(true).setSslEngineOptions(Certificates.engine())
+                ? options.setSsl(true)
+                        .setSslEngineOptions(Certificates.engine())
                         .setSslHandshakeTimeout(MemberConfig.PATIENCE.toSeconds())
                         .setKeyCertOptions(certificates.files())
                         .setTrustOptions(certificates.trust())

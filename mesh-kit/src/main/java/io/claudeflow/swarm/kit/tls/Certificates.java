@@ -1,17 +1,17 @@
 package io.claudeflow.swarm.kit.tls;
 
-import io.vertx.core.net.SSLEngineOptions;
-import io.vertx.core.net.OpenSSLEngineOptions;
-import io.vertx.core.net.JdkSSLEngineOptions;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.net.KeyCertOptions;
+import io.vertx.core.net.OpenSSLEngineOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.SSLEngineOptions;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,7 +119,9 @@ public record Certificates(@Nullable Path own, @Nullable Path authorities) {
 
     /** Adds TLS to a server, without client certificates. */
     public HttpServerOptions shownOn(HttpServerOptions port) {
-        return present() ? port.setSsl(true).setSslEngineOptions(engine()).setUseAlpn(true).setKeyCertOptions(identity()) : port;
+        return present()
+                ? port.setSsl(true).setSslEngineOptions(engine()).setUseAlpn(true).setKeyCertOptions(identity())
+                : port;
     }
 
     /** Adds mutual TLS to a server: clients need a certificate of the same authorities. */
@@ -133,7 +135,11 @@ public record Certificates(@Nullable Path own, @Nullable Path authorities) {
      */
     public HttpClientOptions usedBy(HttpClientOptions client) {
         if (authorities != null) {
-            client.setSsl(true).setSslEngineOptions(engine()).setUseAlpn(true).setVerifyHost(false).setTrustOptions(trust());
+            client.setSsl(true)
+                    .setSslEngineOptions(engine())
+                    .setUseAlpn(true)
+                    .setVerifyHost(false)
+                    .setTrustOptions(trust());
         }
         if (present()) {
             client.setKeyCertOptions(identity());
@@ -141,6 +147,8 @@ public record Certificates(@Nullable Path own, @Nullable Path authorities) {
         return client;
     }
 
-/** BoringSSL, whose handshakes need no JVM that has warmed up. The JDK's engine is used where that library cannot be loaded. */
-public static SSLEngineOptions engine() { return OpenSSLEngineOptions.isAvailable() ? new OpenSSLEngineOptions() : new JdkSSLEngineOptions(); }
+    /** BoringSSL, whose handshakes need no JVM that has warmed up. The JDK's engine is used where that library cannot be loaded. */
+    public static SSLEngineOptions engine() {
+        return OpenSSLEngineOptions.isAvailable() ? new OpenSSLEngineOptions() : new JdkSSLEngineOptions();
+    }
 }

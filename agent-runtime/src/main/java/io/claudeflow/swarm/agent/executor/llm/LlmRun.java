@@ -218,7 +218,11 @@ final class LlmRun implements StepRun {
                 if (parts.shellConfig().offersSandbox() && !tool.approve() && !request.inputs().sandboxed()
                         && files.workspace().sandbox() == null) {
                     listener.output()
-                            .warn("the model's shell can " + (parts.shellConfig().local() ? "read and change all your files" : "read the agent's token and the files of other tasks") + "; choose with spec.sandbox, --sandbox or --no-sandbox");
+                            .warn("the model's shell can "
+                                    + (parts.shellConfig().local()
+                                            ? "read and change all your files"
+                                            : "read the agent's token and the files of other tasks")
+                                    + "; choose with spec.sandbox, --sandbox or --no-sandbox");
                 }
             }
         }

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** Runs a command in a sandbox, or in a mount namespace in which the pod's volumes are at their absolute paths. */
 interface Isolation {
@@ -18,6 +18,8 @@ interface Isolation {
      */
     List<String> wrap(List<String> command, Path work, Path folder) throws IOException;
 
-/** The variables with which that command line has to be started, so that the command gets the given ones. */
-default Map<String, String> variables(Map<String, String> ofCommand) { return ofCommand; }
+    /** The variables with which that command line has to be started, so that the command gets the given ones. */
+    default Map<String, String> variables(Map<String, String> ofCommand) {
+        return ofCommand;
+    }
 }

@@ -1,17 +1,19 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import java.lang.foreign.Arena;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.io.FileInputStream;
-import java.lang.foreign.FunctionDescriptor;
-import java.io.IOException;
-import java.lang.foreign.Linker;
-import java.util.List;
-import java.lang.invoke.MethodHandle;
-import java.nio.charset.StandardCharsets;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.invoke.MethodHandle;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
 /**
  * A program that restricts itself with Linux's Landlock, and then replaces itself with a command. It has to be a process of its own: the command of a
  * restricted thread of the agent could read the agent's memory through /proc. It uses nothing but the JDK, and no lambdas, so that it starts quickly.
@@ -50,8 +52,10 @@ final class Landlock {
     private static final long CAPABILITY_VERSION_3 = 0x20080522;
     private static final int CANNOT_EXECUTE = 126;
     /** Linking takes most of the program's time. One handle serves all functions, because they take integers and pointers in the same registers. */
-    private static final MethodHandle FUNCTION = Linker.nativeLinker().downcallHandle(
-            FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG), Linker.Option.firstVariadicArg(1));
+    private static final MethodHandle FUNCTION = Linker.nativeLinker()
+            .downcallHandle(
+                    FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
+                    Linker.Option.firstVariadicArg(1));
 
     private Landlock() {}
 
@@ -86,12 +90,14 @@ final class Landlock {
     private static int ruleset(List<String> rules) {
         int version = version();
         long handled = RIGHTS_OF_VERSION_2 | (version >= 3 ? TRUNCATE : 0) | (version >= 9 ? RESOLVE_UNIX : 0);
-        int ruleset = require("syscall", CREATE_RULESET, struct(handled, 0, version >= 6 ? SCOPE_SOCKETS_AND_SIGNALS : 0), 3 * Long.BYTES);
+        int ruleset = require("syscall", CREATE_RULESET,
+                struct(handled, 0, version >= 6 ? SCOPE_SOCKETS_AND_SIGNALS : 0), 3 * Long.BYTES);
         for (int at = 0; at < rules.size(); at += 2) {
             int file = call("open", string(rules.get(at + 1)), O_PATH);
             // A path that cannot be opened stays forbidden.
             if (file >= 0) {
-                require("syscall", ADD_RULE, ruleset, RULE_PATH_BENEATH, struct(Long.parseLong(rules.get(at)) & handled, file));
+                require("syscall", ADD_RULE, ruleset, RULE_PATH_BENEATH,
+                        struct(Long.parseLong(rules.get(at)) & handled, file));
                 require("close", file);
             }
         }
@@ -126,7 +132,8 @@ final class Landlock {
     private static int require(String function, long... arguments) {
         int result = call(function, arguments);
         if (result < 0) {
-            call("perror", string("no sandbox can be made, because the node refuses " + function + "(" + arguments[0] + ")"));
+            call("perror",
+                    string("no sandbox can be made, because the node refuses " + function + "(" + arguments[0] + ")"));
             call("_exit", CANNOT_EXECUTE);
         }
         return result;
@@ -135,7 +142,8 @@ final class Landlock {
     private static int call(String function, long... arguments) {
         var all = Arrays.copyOf(arguments, 5);
         try {
-            return (int) FUNCTION.invokeExact(Linker.nativeLinker().defaultLookup().findOrThrow(function), all[0], all[1], all[2], all[3], all[4]);
+            return (int) FUNCTION.invokeExact(Linker.nativeLinker().defaultLookup().findOrThrow(function), all[0],
+                    all[1], all[2], all[3], all[4]);
         } catch (Throwable e) {
             throw new IllegalStateException(function + " could not be called", e);
         }

@@ -1,27 +1,29 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.util.HashMap;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import java.net.URI;
-import java.util.regex.Pattern;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * The sandbox of one step in a pod, where no namespaces can be created. Its commands read the image, and write their own folders and the volumes of
  * tasks. Whatever else is mounted may be a secret, and is hidden.
  */
 record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation {
     /** What Kubernetes mounts into every pod, and the folders into which it mounts the drivers of GPUs. */
-    private static final List<String> HARMLESS_MOUNTS = List.of("/proc", "/sys", "/etc/hosts", "/etc/hostname", "/etc/resolv.conf", "/etc/passwd", "/etc/group", "/usr", "/lib", "/lib64", "/bin");
+    private static final List<String> HARMLESS_MOUNTS = List.of("/proc", "/sys", "/etc/hosts", "/etc/hostname",
+            "/etc/resolv.conf", "/etc/passwd", "/etc/group", "/usr", "/lib", "/lib64", "/bin");
     private static final List<String> SHARED_FOLDERS = List.of("/tmp", "/var/tmp", "/run", "/var/run", "/dev");
     private static final Pattern OCTAL_ESCAPE = Pattern.compile("\\\\([0-7]{3})");
 
@@ -30,32 +32,42 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
         requireVersion(Landlock.version());
         var machine = new HostFiles();
         var secrets = Stream.concat(Stream.of(config.workspace().toAbsolutePath()),
-                Stream.ofNullable(config.passedOn().get(AgentVariables.SCRIPT_TOKEN_FILE)).map(Path::of)).map(machine::real).toList();
+                Stream.ofNullable(config.passedOn().get(AgentVariables.SCRIPT_TOKEN_FILE)).map(Path::of))
+                .map(machine::real)
+                .toList();
         var hidden = new ArrayList<>(secrets);
         hidden.addAll(hiddenMounts(Files.readAllLines(Path.of("/proc/self/mounts"))));
         SHARED_FOLDERS.stream().map(Path::of).forEach(hidden::add);
 
         var rights = new LinkedHashMap<Path, Long>();
-        Stream.concat(allBut(hidden, Path.of("/")), Stream.of(CaBundle.file(config.workspace()), config.machineFolder().resolve("bin")))
-                .forEach(path -> rights.put(path, Files.isDirectory(path) ? Landlock.READ : Landlock.READ & ~Landlock.READ_DIR));
+        Stream.concat(allBut(hidden, Path.of("/")),
+                Stream.of(CaBundle.file(config.workspace()), config.machineFolder().resolve("bin")))
+                .forEach(path -> rights.put(path,
+                        Files.isDirectory(path) ? Landlock.READ : Landlock.READ & ~Landlock.READ_DIR));
         // Python's multiprocessing needs /dev/shm, where it uses random names.
         rights.put(Path.of("/dev"), ~Landlock.READ_DIR);
         for (var volume : config.volumes().paths()) {
             if (secrets.stream().anyMatch(secret -> secret.startsWith(machine.real(volume)))) {
-                throw new IOException("no sandbox can be made, because the volume at " + volume + " contains the agent's own files; choose another mountPath");
+                throw new IOException("no sandbox can be made, because the volume at " + volume
+                        + " contains the agent's own files; choose another mountPath");
             }
             rights.put(volume, Landlock.ALL);
         }
         // The agent reads the inner folders afterwards, so a command must not replace them with links.
         rights.put(folder.root(), ~Landlock.REMOVE_DIR);
-        machine.list(folder.root()).stream().filter(inner -> Files.isDirectory(inner, LinkOption.NOFOLLOW_LINKS)).forEach(inner -> rights.put(inner, Landlock.ALL));
+        machine.list(folder.root())
+                .stream()
+                .filter(inner -> Files.isDirectory(inner, LinkOption.NOFOLLOW_LINKS))
+                .forEach(inner -> rights.put(inner, Landlock.ALL));
         return new PodSandbox(launcher(rights), folder);
     }
 
     static void requireVersion(int version) throws IOException {
         if (version < Landlock.MIN_VERSION) {
-            throw new IOException("no sandbox can be made, because " + (version < 0 ? "the pod cannot use Landlock" : "the node's Landlock is too old")
-                    + " (Linux " + System.getProperty("os.version") + "); use nodes with Linux 5.19 or newer on which Landlock is enabled."
+            throw new IOException("no sandbox can be made, because "
+                    + (version < 0 ? "the pod cannot use Landlock" : "the node's Landlock is too old")
+                    + " (Linux " + System.getProperty("os.version")
+                    + "); use nodes with Linux 5.19 or newer on which Landlock is enabled."
                     + " To run the task without a sandbox, use --no-sandbox or spec.sandbox: false");
         }
     }
@@ -63,9 +75,12 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
     /** A Secret is hidden wherever it is mounted. Its folder has the link {@code ..data}. */
     static List<Path> hiddenMounts(List<String> mounts) {
         return mounts.stream()
-                .map(line -> OCTAL_ESCAPE.matcher(line.split(" ", -1)[1]).replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8)))))
+                .map(line -> OCTAL_ESCAPE.matcher(line.split(" ", -1)[1])
+                        .replaceAll(code -> Matcher
+                                .quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8)))))
                 .map(Path::of)
-                .filter(path -> path.getNameCount() > 0 && (HARMLESS_MOUNTS.stream().noneMatch(path::startsWith) || Files.exists(path.resolve("..data"))))
+                .filter(path -> path.getNameCount() > 0 && (HARMLESS_MOUNTS.stream().noneMatch(path::startsWith)
+                        || Files.exists(path.resolve("..data"))))
                 .toList();
     }
 
@@ -75,14 +90,17 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
             return Stream.empty();
         }
         return hidden.stream().anyMatch(inner -> inner.startsWith(path))
-                ? new HostFiles().list(path).stream().flatMap(child -> allBut(hidden, child)) : Stream.of(path);
+                ? new HostFiles().list(path).stream().flatMap(child -> allBut(hidden, child))
+                : Stream.of(path);
     }
 
     /** Without -Xrs, the command would begin with SIGQUIT blocked. */
     private static List<String> launcher(Map<Path, Long> rights) {
         var jar = Path.of(URI.create(Landlock.class.getProtectionDomain().getCodeSource().getLocation().toString()));
-        var words = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xint", "-Xrs", "-Xmx32m", "-XX:+UseSerialGC", "-XX:-UsePerfData",
-                "-XX:+DisableAttachMechanism", "-Xlog:disable", "--enable-native-access=ALL-UNNAMED", "-cp", jar.toString(), Landlock.class.getName()));
+        var words = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xint", "-Xrs", "-Xmx32m",
+                "-XX:+UseSerialGC", "-XX:-UsePerfData",
+                "-XX:+DisableAttachMechanism", "-Xlog:disable", "--enable-native-access=ALL-UNNAMED", "-cp",
+                jar.toString(), Landlock.class.getName()));
         rights.forEach((path, allowed) -> words.addAll(List.of(allowed.toString(), path.toString())));
         words.addAll(List.of("--", "/usr/bin/env"));
         return words;
@@ -98,6 +116,8 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
         var all = new HashMap<>(ofCommand);
         // Java ignores $TMPDIR, and /tmp is hidden.
         all.merge("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + folder.temporary(), (given, first) -> first + " " + given);
-        return all.entrySet().stream().collect(Collectors.toMap(variable -> Landlock.PREFIX + variable.getKey(), Map.Entry::getValue));
+        return all.entrySet()
+                .stream()
+                .collect(Collectors.toMap(variable -> Landlock.PREFIX + variable.getKey(), Map.Entry::getValue));
     }
 }

@@ -32,16 +32,18 @@ final class Sandbox {
     Isolation of(StepFolder folder, Map<String, String> variables, List<Path> hidden, List<Path> borrowed)
             throws IOException {
         variables.keySet().removeAll(Set.of(AgentVariables.SHARED_WORKSPACE, AgentVariables.SCRIPT_TOKEN_FILE));
-variables.putIfAbsent("CLAUDE_CODE_TMPDIR", folder.temporary().toString());
-if (!config.local()) { return PodSandbox.of(config, folder); }
-// The inner folders are mounts of their own, so that they cannot be replaced by links.
+        variables.putIfAbsent("CLAUDE_CODE_TMPDIR", folder.temporary().toString());
+        if (!config.local()) {
+            return PodSandbox.of(config, folder);
+        }
+        // The inner folders are mounts of their own, so that they cannot be replaced by links.
         var writable = new ArrayList<>(
                 List.of(folder.root(), folder.work(), Files.createDirectory(folder.sandboxTemporary())));
         config.volumes().paths().forEach(volume -> writable.add(config.volumes().real(volume.toString())));
         var plan = SandboxPlan.of(Stream.concat(config.privateFolders().stream(), hidden.stream()).toList(),
                 variables.getOrDefault("PATH", ""),
                 Stream.concat(Stream.of(CaBundle.file(config.workspace())), borrowed.stream()).toList(), writable);
-        
+
         if (Files.isExecutable(SEATBELT)) {
             var programs = Files.createDirectory(folder.root().resolve("bin"));
             ScriptRuntime.writeCommand("mktemp", programs, config.path());
@@ -74,20 +76,25 @@ if (!config.local()) { return PodSandbox.of(config, folder); }
     }
 
     private Path program(String name) throws IOException {
-        return Executables.find(name, config.path()).orElseThrow(() -> unavailable(name + " is not on the PATH", "install the package bubblewrap"));
+        return Executables.find(name, config.path())
+                .orElseThrow(() -> unavailable(name + " is not on the PATH", "install the package bubblewrap"));
     }
 
     /** What to do if the program for the sandbox is installed on the machine with that root folder, and fails. */
-static String advice(Path root) {
-if (Stream.of(".dockerenv", "run/.containerenv", "run/secrets/kubernetes.io").map(root::resolve).anyMatch(Files::exists)) {
- return "the swarm runs in a container, which forbids the namespaces that bubblewrap needs. Start the swarm outside it, or start the container with"
-  + " --security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined (runArgs in devcontainer.json)";
-}
-return Files.isExecutable(SEATBELT) ? "start the swarm from a terminal that is not in a sandbox itself"
- : "allow user namespaces for bubblewrap, on Ubuntu in AppArmor as docs/your-files.md shows";
-}
+    static String advice(Path root) {
+        if (Stream.of(".dockerenv", "run/.containerenv", "run/secrets/kubernetes.io")
+                .map(root::resolve)
+                .anyMatch(Files::exists)) {
+            return "the swarm runs in a container, which forbids the namespaces that bubblewrap needs. Start the swarm outside it, or start the container with"
+                    + " --security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined (runArgs in devcontainer.json)";
+        }
+        return Files.isExecutable(SEATBELT)
+                ? "start the swarm from a terminal that is not in a sandbox itself"
+                : "allow user namespaces for bubblewrap, on Ubuntu in AppArmor as docs/your-files.md shows";
+    }
 
-private static IOException unavailable(String problem, String advice) {
-return new IOException("no sandbox can be made (" + problem + "); " + advice + ". To let the task reach all your files instead, use --no-sandbox or spec.sandbox: false");
-}
+    private static IOException unavailable(String problem, String advice) {
+        return new IOException("no sandbox can be made (" + problem + "); " + advice
+                + ". To let the task reach all your files instead, use --no-sandbox or spec.sandbox: false");
+    }
 }

@@ -34,7 +34,8 @@ public record ShellConfig(Path workspace, String path, String language, String a
     /** For a swarm without a language model. */
     public ShellConfig(Path workspace, String path, String language, String agentType, Optional<Path> sharedWorkspace,
             Map<String, String> passedOn, Volumes volumes) {
-        this(workspace, path, language, agentType, sharedWorkspace, passedOn, volumes, false, List.of(), Map.of(), null, false);
+        this(workspace, path, language, agentType, sharedWorkspace, passedOn, volumes, false, List.of(), Map.of(), null,
+                false);
     }
 
     /** Whether commands run on the user's own machine. */
@@ -47,6 +48,8 @@ public record ShellConfig(Path workspace, String path, String language, String a
         return local() ? privateFolders.getLast() : workspace.toAbsolutePath().resolve(".swarm");
     }
 
-/** Whether the steps that ask for a sandbox get one. */
-public boolean offersSandbox() { return local() || podSandbox; }
+    /** Whether the steps that ask for a sandbox get one. */
+    public boolean offersSandbox() {
+        return local() || podSandbox;
+    }
 }

@@ -48,7 +48,8 @@ final class StepCommands {
     }
 
     /** @param path the agent's own PATH */
-    record Launch(StepFolder folder, Map<String, String> variables, Isolation isolation, boolean sandboxed, boolean landlock, String bash,
+    record Launch(StepFolder folder, Map<String, String> variables, Isolation isolation, boolean sandboxed,
+            boolean landlock, String bash,
             String path) {}
 
     StepCommands(StepRequest request, StepListener listener) {

@@ -93,14 +93,16 @@ final class StepEnvironment {
             createRepository(copy);
         }
         var variables = variables(resumes);
-if (request.inputs().sandboxed() && !sandboxed) {
-output.warn("its commands ran without a sandbox, and could read the agent's token; set spec.sandbox: true in the SwarmCluster, or accept this with --no-sandbox or spec.sandbox: false in the task");
-}
+        if (request.inputs().sandboxed() && !sandboxed) {
+            output.warn(
+                    "its commands ran without a sandbox, and could read the agent's token; set spec.sandbox: true in the SwarmCluster, or accept this with --no-sandbox or spec.sandbox: false in the task");
+        }
         var isolation = sandboxed
                 ? shared.sandbox().of(folder, variables, projects, readable)
                 : shared.runtime().isolation();
         notes(LongVariables.move(variables, folder.variables()));
-        var launch = new StepCommands.Launch(folder, isolation.variables(variables), isolation, sandboxed, isolation instanceof PodSandbox, shared.bash(),
+        var launch = new StepCommands.Launch(folder, isolation.variables(variables), isolation, sandboxed,
+                isolation instanceof PodSandbox, shared.bash(),
                 shared.config().path());
         var ready = setup == null ? launch : setUp(launch, setup);
         if (copy != null && setup != null) {
@@ -227,7 +229,8 @@ output.warn("its commands ran without a sandbox, and could read the agent's toke
         Isolation exported = (command, work, root) -> launch.isolation()
                 .wrap(Stream.concat(Stream.of(launch.bash(), "-p", "-c", LOAD_EXPORTS, file), command.stream())
                         .toList(), work, root);
-        return new StepCommands.Launch(folder, launch.variables(), exported, sandboxed, launch.landlock(), launch.bash(), launch.path());
+        return new StepCommands.Launch(folder, launch.variables(), exported, sandboxed, launch.landlock(),
+                launch.bash(), launch.path());
     }
 
     /** Without a set-up, it is the baseline that fills the caches of Go and Maven. */

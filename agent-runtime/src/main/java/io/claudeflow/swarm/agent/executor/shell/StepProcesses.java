@@ -34,7 +34,7 @@ final class StepProcesses {
     /** How often {@link #killAll} looks for processes that were started while others were killed. */
     private static final int ROUNDS = 20;
     private static final int THREADS = 17;
-private static final int VSIZE = 20;
+    private static final int VSIZE = 20;
     private static final int STARTCODE = 23;
     private static final int EXIT_SIGNAL = 35;
     /** Within this time after a step's start, the kernel cannot have used all process IDs again (there are 32,768 or more). */
@@ -42,7 +42,7 @@ private static final int VSIZE = 20;
 
     private final Process main;
     private final boolean ownGroup;
-private final boolean landlock;
+    private final boolean landlock;
     private final byte[] marker;
     private final long begin = System.nanoTime();
 
@@ -50,7 +50,7 @@ private final boolean landlock;
 
     /** @param ownGroup whether the main process leads its own process group */
     StepProcesses(Process main, boolean ownGroup, StepCommands.Launch launch) {
-landlock = launch.landlock();
+        landlock = launch.landlock();
         this.main = main;
         this.ownGroup = ownGroup;
         this.marker = (ScriptEnvironment.MARKER + "=" + launch.folder().marker()).getBytes(StandardCharsets.UTF_8);
@@ -64,8 +64,8 @@ landlock = launch.landlock();
      * @param input whether the agent writes to its standard input
      */
     static StepProcesses start(List<String> command, StepCommands.Launch launch, boolean input) throws IOException {
-var variables = launch.variables();
-var folder = launch.folder();
+        var variables = launch.variables();
+        var folder = launch.folder();
         var direct = input ? null : SessionProcess.start(command, variables, folder.work());
         if (direct != null) {
             return new StepProcesses(direct, true, launch);
@@ -130,10 +130,10 @@ var folder = launch.folder();
             Posix.signalGroup(main.pid(), Posix.SIGKILL);
         }
         if (landlock) {
-// Only then are the processes that it has adopted orphans.
-main.waitFor();
-}
-var ended = new HashSet<ProcessHandle>();
+            // Only then are the processes that it has adopted orphans.
+            main.waitFor();
+        }
+        var ended = new HashSet<ProcessHandle>();
         for (int round = 0; round < ROUNDS; round++) {
             var strays = strays();
             if (strays.isEmpty()) {
@@ -200,7 +200,8 @@ var ended = new HashSet<ProcessHandle>();
         try {
             var fields = stat(process);
             // A thread has a folder too, and no exit signal.
-            if (fields[0].equals("Z") && fields[THREADS].equals("1") || fields[0].equals("X") || fields[EXIT_SIGNAL].equals("-1")) {
+            if (fields[0].equals("Z") && fields[THREADS].equals("1") || fields[0].equals("X")
+                    || fields[EXIT_SIGNAL].equals("-1")) {
                 return false;
             }
             return ownGroup && Long.parseLong(fields[2]) == main.pid()
@@ -212,18 +213,24 @@ var ended = new HashSet<ProcessHandle>();
     }
 
     /**
- * A sandbox in a pod has no namespace that would end its processes, and these can drop the marker. But its main process adopts all that lose their
- * parent, so a sandboxed process without a main process above it is left over.
- */
-private static boolean isSandboxOrphan(Path process) throws IOException {
-if (Files.readAllLines(process.resolve("limits")).stream().noneMatch(line -> line.matches(Landlock.MARKING_LIMIT + " +0 +0 .*"))) { return false; }
-for (var parent = stat(process)[1]; !parent.equals("0"); parent = stat(PROC.resolve(parent))[1]) {
- if (MAINS.contains(Long.valueOf(parent))) { return false; }
-}
-return true;
-}
+    * A sandbox in a pod has no namespace that would end its processes, and these can drop the marker. But its main process adopts all that lose their
+    * parent, so a sandboxed process without a main process above it is left over.
+    */
+    private static boolean isSandboxOrphan(Path process) throws IOException {
+        if (Files.readAllLines(process.resolve("limits"))
+                .stream()
+                .noneMatch(line -> line.matches(Landlock.MARKING_LIMIT + " +0 +0 .*"))) {
+            return false;
+        }
+        for (var parent = stat(process)[1]; !parent.equals("0"); parent = stat(PROC.resolve(parent))[1]) {
+            if (MAINS.contains(Long.valueOf(parent))) {
+                return false;
+            }
+        }
+        return true;
+    }
 
-/** The format is "pid (name) state parent group ...". The name may contain any character, so these fields begin with the state. */
+    /** The format is "pid (name) state parent group ...". The name may contain any character, so these fields begin with the state. */
     private static String[] stat(Path process) throws IOException {
         var stat = Files.readString(process.resolve("stat"), StandardCharsets.ISO_8859_1);
         return stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);

@@ -1,36 +1,38 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import io.claudeflow.swarm.mesh.agent.AgentVariables;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.BeforeEach;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
-import java.time.Duration;
-import org.junit.jupiter.api.extension.ExtendWith;
-import java.nio.file.Files;
-import java.io.IOException;
 import io.claudeflow.swarm.agent.executor.LastActivity;
 import io.claudeflow.swarm.agent.executor.Limits;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.claudeflow.swarm.agent.output.RunOutput;
-import io.claudeflow.swarm.agent.script.ScriptApiAccess;
 import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
+import io.claudeflow.swarm.agent.output.RunOutput;
+import io.claudeflow.swarm.agent.script.ScriptApiAccess;
+import io.claudeflow.swarm.agent.volume.Volumes;
+import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
-import io.claudeflow.swarm.agent.volume.Volumes;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 @ExtendWith(VertxExtension.class)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has Landlock")
 class PodSandboxIT {
@@ -49,21 +51,31 @@ class PodSandboxIT {
     }
 
     private String run(boolean sandbox, Map<String, String> variables, String script) {
-        var executor = new ShellExecutor(vertx, new ShellConfig(root.resolve("workspace"), "/usr/bin:/bin", "C.UTF-8", "coder", Optional.empty(),
-                Map.of(AgentVariables.SCRIPT_TOKEN_FILE, root + "/token", "ROOT", root.toString()), new Volumes(Path.of("/"), List.of(root.resolve("volume"))), false, List.of(), Map.of(), null, sandbox));
+        var executor = new ShellExecutor(vertx,
+                new ShellConfig(root.resolve("workspace"), "/usr/bin:/bin", "C.UTF-8", "coder", Optional.empty(),
+                        Map.of(AgentVariables.SCRIPT_TOKEN_FILE, root + "/token", "ROOT", root.toString()),
+                        new Volumes(Path.of("/"), List.of(root.resolve("volume"))), false, List.of(), Map.of(), null,
+                        sandbox));
         executor.prepare().await();
         var inputs = new StepInputs() {
             @Override
-            public Optional<CheckpointData> prepare() { return Optional.empty(); }
+            public Optional<CheckpointData> prepare() {
+                return Optional.empty();
+            }
 
             @Override
-            public boolean sandboxed() { return true; }
+            public boolean sandboxed() {
+                return true;
+            }
         };
-        var request = new StepRequest("task", "default", "uid", 1, "coder-0", script, variables, variables, new Limits(null, LastActivity.of(null), Duration.ZERO), 0, "",
+        var request = new StepRequest("task", "default", "uid", 1, "coder-0", script, variables, variables,
+                new Limits(null, LastActivity.of(null), Duration.ZERO), 0, "",
                 new ScriptApiAccess("http://127.0.0.1:1", "token"), inputs);
         var outcome = executor.start(request, new StepListener() {
             @Override
-            public RunOutput output() { return output; }
+            public RunOutput output() {
+                return output;
+            }
 
             @Override
             public void lines(List<String> lines) {}
@@ -76,11 +88,13 @@ class PodSandboxIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cat $ROOT/token", "ln $ROOT/token link", "cat ../../other/file", "ls ../..", "touch ../../.swarm/bin/ls", "cat /proc/$PPID/environ",
+    @ValueSource(strings = {"cat $ROOT/token", "ln $ROOT/token link", "cat ../../other/file", "ls ../..",
+        "touch ../../.swarm/bin/ls", "cat /proc/$PPID/environ",
         ": </proc/$PPID/mem", "cat /proc/$PPID/root$ROOT/token", "mv ../work ../tmp/moved"})
     void onlyTheSandboxForbids(String command) {
         var script = "(" + command + ") &>/dev/null && echo allowed || echo forbidden";
-        assertEquals(List.of("forbidden", "allowed"), List.of(run(true, Map.of(), script), run(false, Map.of(), script)));
+        assertEquals(List.of("forbidden", "allowed"),
+                List.of(run(true, Map.of(), script), run(false, Map.of(), script)));
     }
 
     @Test

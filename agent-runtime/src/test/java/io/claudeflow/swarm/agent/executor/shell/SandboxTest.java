@@ -1,26 +1,31 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 class SandboxTest {
     @Test
     void aNodeWithoutLandlockIsNamedAsTheCause() {
-        assertTrue(assertThrows(IOException.class, () -> PodSandbox.requireVersion(-1)).toString().contains("cannot use Landlock"));
+        assertTrue(assertThrows(IOException.class, () -> PodSandbox.requireVersion(-1)).toString()
+                .contains("cannot use Landlock"));
         assertTrue(assertThrows(IOException.class, () -> PodSandbox.requireVersion(1)).toString().contains("too old"));
     }
 
     @Test
     void whatAWebhookHasMountedIsHidden() {
-        assertEquals(List.of(Path.of("/vault/my secrets"), Path.of("/etc/keys")), PodSandbox.hiddenMounts(List.of("overlay / overlay ro", "tmpfs /vault/my\\040secrets tmpfs rw",
-                "tmpfs /etc/keys tmpfs ro", "/dev/sda /etc/hosts ext4 rw", "/dev/sda /usr/bin/nvidia-smi ext4 ro")));
+        assertEquals(List.of(Path.of("/vault/my secrets"), Path.of("/etc/keys")),
+                PodSandbox.hiddenMounts(List.of("overlay / overlay ro", "tmpfs /vault/my\\040secrets tmpfs rw",
+                        "tmpfs /etc/keys tmpfs ro", "/dev/sda /etc/hosts ext4 rw",
+                        "/dev/sda /usr/bin/nvidia-smi ext4 ro")));
     }
 
     @Test

@@ -50,11 +50,17 @@ public final class BusTaskDirectory implements TaskDirectory {
                                         cause)));
     }
 
-/** A leader of an older release refuses the command as Invalid, and the write is then allowed as in that release. */
-@Override
-public Future<Void> requireHolder(String taskUid, String agent) {
-return leader.ask(new HivemindCommand.CheckHolder(taskUid, agent), HivemindReply.Committed.class).<Void>mapEmpty()
-.recover(cause -> SwarmException.hasCode(cause, ErrorCode.INVALID) ? Future.succeededFuture() : Future.failedFuture(SwarmException.hasCode(cause, ErrorCode.FORBIDDEN) ? cause
-: new SwarmException(ErrorCode.UNAVAILABLE, "the hive-mind does not say which agents run the task: " + cause.getMessage(), cause)));
-}
+    /** A leader of an older release refuses the command as Invalid, and the write is then allowed as in that release. */
+    @Override
+    public Future<Void> requireHolder(String taskUid, String agent) {
+        return leader.ask(new HivemindCommand.CheckHolder(taskUid, agent), HivemindReply.Committed.class)
+                .<Void>mapEmpty()
+                .recover(cause -> SwarmException.hasCode(cause, ErrorCode.INVALID)
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(SwarmException.hasCode(cause, ErrorCode.FORBIDDEN)
+                                ? cause
+                                : new SwarmException(ErrorCode.UNAVAILABLE,
+                                        "the hive-mind does not say which agents run the task: " + cause.getMessage(),
+                                        cause)));
+    }
 }

@@ -115,8 +115,11 @@ public final class EtcdStore implements EntryStore {
     }
 
     /** etcd counts the pages that a commit has freed as used until it has committed again. Each compaction commits, even one that it rejects. */
-@Override
-public Future<Void> compact() { return maintenance.status().compose(status -> maintenance.compact(status).compose(_ -> maintenance.compact(status))); }
+    @Override
+    public Future<Void> compact() {
+        return maintenance.status()
+                .compose(status -> maintenance.compact(status).compose(_ -> maintenance.compact(status)));
+    }
 
     /** A deletion, which works even when etcd is full. */
     @Override

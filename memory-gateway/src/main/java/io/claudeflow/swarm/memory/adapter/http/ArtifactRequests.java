@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.memory.adapter.http;
 
-import io.claudeflow.swarm.mesh.token.Caller;
-import io.claudeflow.swarm.memory.port.TaskDirectory;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
@@ -10,9 +8,11 @@ import io.claudeflow.swarm.kit.http.QueryParameters;
 import io.claudeflow.swarm.memory.artifact.Artifacts;
 import io.claudeflow.swarm.memory.artifact.RecordedArtifacts;
 import io.claudeflow.swarm.memory.artifact.Uploads;
+import io.claudeflow.swarm.memory.port.TaskDirectory;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.TaskData;
+import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
@@ -39,14 +39,14 @@ public final class ArtifactRequests {
     private final Artifacts artifacts;
     private final RecordedArtifacts recorded;
     private final TaskDirectory tasks;
-private final HttpReply completed;
+    private final HttpReply completed;
 
     /** @param persistent whether the memory has volumes */
     public ArtifactRequests(Artifacts artifacts, RecordedArtifacts recorded, TaskDirectory tasks, MemoryBackend backend,
             boolean persistent) {
         this.artifacts = artifacts;
         this.recorded = recorded;
-this.tasks = tasks;
+        this.tasks = tasks;
         completed = persistent
                 ? DONE
                 : DONE.with(TaskData.WARNING_HEADER,
@@ -71,13 +71,17 @@ this.tasks = tasks;
                 (routing, _, _) -> new Uploads(artifacts).find(run(routing).taskUid())
                         .map(found -> HttpReply.json(200, found)), //
                 "GET " + PIN, (routing, _, _) -> pin(routing, null), //
-                "PUT " + PIN, forHolder((routing, _, body) -> pin(routing, body.getBytes()))); }
+                "PUT " + PIN, forHolder((routing, _, body) -> pin(routing, body.getBytes())));
+    }
 
-/** An agent writes only for the tasks that it runs. */
-private Endpoint forHolder(Endpoint write) {
-return (routing, caller, body) -> (caller instanceof Caller.Agent agent ? tasks.requireHolder(segment(routing, "task", NAME), agent.name()) : Future.<Void>succeededFuture())
-.compose(_ -> write.answer(routing, caller, body));
-}
+    /** An agent writes only for the tasks that it runs. */
+    private Endpoint forHolder(Endpoint write) {
+        return (routing, caller,
+                body) -> (caller instanceof Caller.Agent agent
+                        ? tasks.requireHolder(segment(routing, "task", NAME), agent.name())
+                        : Future.<Void>succeededFuture())
+                        .compose(_ -> write.answer(routing, caller, body));
+    }
 
     private Future<HttpReply> list(RoutingContext routing) {
         boolean changes = "true".equals(QueryParameters.of(routing).get("changes"));
@@ -110,7 +114,9 @@ return (routing, caller, body) -> (caller instanceof Caller.Agent agent ? tasks.
             return artifacts.remove(run).map(DONE);
         }
         long bytes = (parts - 1L) * StoredArchive.PART_BYTES + last;
-return (run.taskUid().startsWith(StoredArchive.UPLOAD) ? new Uploads(artifacts).complete(run.taskUid(), parts, bytes) : artifacts.complete(run, parts, bytes))
+        return (run.taskUid().startsWith(StoredArchive.UPLOAD)
+                ? new Uploads(artifacts).complete(run.taskUid(), parts, bytes)
+                : artifacts.complete(run, parts, bytes))
                 .map(parts == 0 ? DONE : completed);
     }
 

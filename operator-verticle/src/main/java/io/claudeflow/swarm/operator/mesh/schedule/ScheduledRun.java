@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.operator.mesh.schedule;
 
-import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.reference.RestoredTasks;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -49,7 +49,7 @@ final class ScheduledRun {
                 .withOwnerReferences(Owner.controlledBy(template))
                 .build());
         run.getMetadata().getAnnotations().computeIfAbsent(PersonName.ANNOTATION, meta.getAnnotations()::get);
-run.setSpec(KubernetesClients.JSON.convertValue(spec, SwarmTaskSpec.class));
+        run.setSpec(KubernetesClients.JSON.convertValue(spec, SwarmTaskSpec.class));
         return run;
     }
 

@@ -174,7 +174,8 @@ final class TaskStatus {
                 .decisionId(state.decision() == null ? null : state.decision().id())
                 .decision(decision(state.decision()))
                 .strategy(strategy(state.chosen()))
-                .usage(TaskUsage.of(state.llm())).decidedApprovals(TaskUsage.approvals(state, before.decidedApprovals()))
+                .usage(TaskUsage.of(state.llm()))
+                .decidedApprovals(TaskUsage.approvals(state, before.decidedApprovals()))
                 .reuse(Optional.ofNullable(state.output().reuse())
                         .map(items -> new ReuseStatus(items.reused(), items.ran()))
                         .orElse(null))
@@ -199,7 +200,8 @@ final class TaskStatus {
                 .observedGeneration(task.getMetadata().getGeneration())
                 .clusterUid(swarm.clusterUid())
                 .ledgerUid(before.ledgerUid())
-                .corrections(before.corrections()).decidedApprovals(before.decidedApprovals())
+                .corrections(before.corrections())
+                .decidedApprovals(before.decidedApprovals())
                 .rerun(TaskRerun.number(task))
                 .traceId(task.ledgerUid().replace("-", ""));
     }

@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.operator.mesh.task;
 
-import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.Span;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.SubmitTask;
+import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
@@ -26,7 +26,8 @@ final class TaskSubmission {
         try {
             hivemind.ask(CommandTrigger.TASK_APPLIED,
                     new SubmitTask(task.ledgerUid(), TaskOrigin.KUBERNETES, meta.getNamespace(), meta.getName(),
-                            TaskSpecMapper.submitter(meta), meta.getGeneration(), spec, trace.header(), PersonName.printable(meta.getAnnotations().getOrDefault(PersonName.ANNOTATION, ""))),
+                            TaskSpecMapper.submitter(meta), meta.getGeneration(), spec, trace.header(),
+                            PersonName.printable(meta.getAnnotations().getOrDefault(PersonName.ANNOTATION, ""))),
                     trace);
             span.end();
         } catch (SwarmException e) {

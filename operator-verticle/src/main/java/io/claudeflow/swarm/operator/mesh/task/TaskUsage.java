@@ -1,16 +1,16 @@
 package io.claudeflow.swarm.operator.mesh.task;
 
-import io.claudeflow.swarm.mesh.llm.DecidedApproval;
 import io.claudeflow.swarm.api.v1alpha1.task.DecidedApprovalStatus;
-import java.time.Instant;
-import java.util.List;
-import java.util.stream.Stream;
-import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.api.v1alpha1.task.ModelUsageStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.UsageStatus;
+import io.claudeflow.swarm.mesh.hivemind.TaskState;
+import io.claudeflow.swarm.mesh.llm.DecidedApproval;
 import io.claudeflow.swarm.mesh.llm.LlmState;
 import io.claudeflow.swarm.mesh.llm.ModelUsage;
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Maps what a task has used of language models, and its approvals, to its status. */
@@ -36,11 +36,17 @@ final class TaskUsage {
         return cost == null ? null : cost.doubleValue();
     }
 
-/** A task that is retried after the ledger has dropped it is submitted anew, and only its status has the earlier approvals. */
-static List<DecidedApprovalStatus> approvals(TaskState state, List<DecidedApprovalStatus> before) {
-var known = state.llm() == null ? List.<DecidedApproval>of() : state.llm().decided();
-boolean complete = !known.isEmpty() && known.getFirst().at().isBefore(state.submittedAt());
-return Stream.concat(before.stream().filter(one -> !complete && one.at() != null && Instant.parse(one.at()).isBefore(state.submittedAt())),
-known.stream().map(one -> new DecidedApprovalStatus(one.id(), one.tool(), one.approved(), one.by(), one.at().toString(), one.calls()))).toList();
-}
+    /** A task that is retried after the ledger has dropped it is submitted anew, and only its status has the earlier approvals. */
+    static List<DecidedApprovalStatus> approvals(TaskState state, List<DecidedApprovalStatus> before) {
+        var known = state.llm() == null ? List.<DecidedApproval>of() : state.llm().decided();
+        boolean complete = !known.isEmpty() && known.getFirst().at().isBefore(state.submittedAt());
+        return Stream
+                .concat(before.stream()
+                        .filter(one -> !complete && one.at() != null
+                                && Instant.parse(one.at()).isBefore(state.submittedAt())),
+                        known.stream()
+                                .map(one -> new DecidedApprovalStatus(one.id(), one.tool(), one.approved(), one.by(),
+                                        one.at().toString(), one.calls())))
+                .toList();
+    }
 }

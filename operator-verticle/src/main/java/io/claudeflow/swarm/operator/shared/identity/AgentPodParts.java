@@ -63,8 +63,10 @@ public final class AgentPodParts {
         if (cluster.usesLlm()) {
             env.add(PodParts.env(LlmVariables.GATEWAY_URL, scheme + names.modelGatewayApi()));
         }
-        if (Boolean.TRUE.equals(cluster.sandbox())) { env.add(PodParts.env(AgentVariables.SANDBOX, "true")); }
-// Also while it is turned off: another variable would replace all agents.
+        if (Boolean.TRUE.equals(cluster.sandbox())) {
+            env.add(PodParts.env(AgentVariables.SANDBOX, "true"));
+        }
+        // Also while it is turned off: another variable would replace all agents.
         if (cluster.autoscaling() != null) {
             env.add(PodParts.env(AgentVariables.AUTOSCALER_URL, scheme + names.autoscalerApi()));
         }

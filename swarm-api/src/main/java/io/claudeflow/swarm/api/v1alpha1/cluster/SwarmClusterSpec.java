@@ -91,8 +91,8 @@ public record SwarmClusterSpec(
         @Nullable MemoryGatewaySpec memoryGateway,
         @JsonPropertyDescription("Gives scripts a token for the Kubernetes API. A Role that reads Secrets then lets them read the keys of providers. Default: no token.") //
         @Nullable KubernetesAccessSpec kubernetesAccess,
-@JsonPropertyDescription("Whether steps that ask for a sandbox get one in their pod, which hides its tokens and other steps. The nodes need Linux 5.19 with Landlock. Default false; a local swarm always has a sandbox.") //
-@Nullable Boolean sandbox) {
+        @JsonPropertyDescription("Whether steps that ask for a sandbox get one in their pod, which hides its tokens and other steps. The nodes need Linux 5.19 with Landlock. Default false; a local swarm always has a sandbox.") //
+        @Nullable Boolean sandbox) {
     public SwarmClusterSpec {
         ringOrder = Absent.list(ringOrder);
         tools = Absent.list(tools);

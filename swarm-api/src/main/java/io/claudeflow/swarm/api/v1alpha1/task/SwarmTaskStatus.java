@@ -82,8 +82,8 @@ public record SwarmTaskStatus(
         Map<String, String> corrections,
         @JsonPropertyDescription("Of a task with spec.reuse that has ended: how many items were reused, and how many ran.") //
         @Nullable ReuseStatus reuse,
-@JsonPropertyDescription("Who has approved or rejected its calls of tools, oldest first.") //
-List<DecidedApprovalStatus> decidedApprovals) {
+        @JsonPropertyDescription("Who has approved or rejected its calls of tools, oldest first.") //
+        List<DecidedApprovalStatus> decidedApprovals) {
     public SwarmTaskStatus {
         assignedAgents = Absent.list(assignedAgents);
         subtasks = Absent.list(subtasks);
@@ -91,7 +91,7 @@ List<DecidedApprovalStatus> decidedApprovals) {
         warnings = Absent.list(warnings);
         data = Absent.list(data);
         corrections = Absent.map(corrections);
-decidedApprovals = Absent.list(decidedApprovals);
+        decidedApprovals = Absent.list(decidedApprovals);
     }
 
     /** @deprecated leaves the fields after {@code data} unset; use {@link #builder()} */
@@ -286,7 +286,7 @@ decidedApprovals = Absent.list(decidedApprovals);
         private List<DataStatus> data = List.of();
         private Map<String, String> corrections = Map.of();
         private @Nullable ReuseStatus reuse;
-private List<DecidedApprovalStatus> decidedApprovals = List.of();
+        private List<DecidedApprovalStatus> decidedApprovals = List.of();
 
         private Builder() {}
 
@@ -323,7 +323,7 @@ private List<DecidedApprovalStatus> decidedApprovals = List.of();
             data = from.data;
             corrections = from.corrections;
             reuse = from.reuse;
-decidedApprovals = from.decidedApprovals;
+            decidedApprovals = from.decidedApprovals;
         }
 
         public Builder phase(@Nullable Phase value) {
@@ -486,9 +486,12 @@ decidedApprovals = from.decidedApprovals;
             return this;
         }
 
-        public Builder decidedApprovals(List<DecidedApprovalStatus> value) { decidedApprovals = value; return this; }
+        public Builder decidedApprovals(List<DecidedApprovalStatus> value) {
+            decidedApprovals = value;
+            return this;
+        }
 
-public SwarmTaskStatus build() {
+        public SwarmTaskStatus build() {
             return new SwarmTaskStatus(phase, observedGeneration, clusterUid, attempts, assignedAgents, placedBy,
                     progress,
                     message, exitCode, result, resultTruncated, startedAt, finishedAt, duration, resumeCount,

@@ -73,7 +73,8 @@ public final class TaskOutlines {
         if (!ended(task)) {
             return false;
         }
-        task.setStatus(task.getStatus().toBuilder().result(null).subtasks(List.of()).decidedApprovals(List.of()).build());
+        task.setStatus(
+                task.getStatus().toBuilder().result(null).subtasks(List.of()).decidedApprovals(List.of()).build());
         return true;
     }
 
