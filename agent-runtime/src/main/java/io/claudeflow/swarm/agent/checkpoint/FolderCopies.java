@@ -159,13 +159,23 @@ final class FolderCopies {
     /** The numbers of the complete copies. */
     private TreeSet<Long> numbers() throws IOException {
         var numbers = new TreeSet<Long>();
+        refuseLink(all);
+        refuseLink(copies);
         for (var copy : DurableFiles.list(copies)) {
             var name = copy.getFileName().toString();
             if (name.matches("[0-9]{1,18}")) {
+                refuseLink(copy);
                 numbers.add(Long.parseLong(name));
             }
         }
         return numbers;
+    }
+
+    /** A sandboxed step that shares the volume could otherwise make the agent copy or delete hidden files. */
+    private static void refuseLink(Path folder) throws IOException {
+        if (Files.isSymbolicLink(folder)) {
+            throw new IOException(folder + " is a symbolic link; delete it");
+        }
     }
 
     /** Deletes old copies. What cannot be deleted now is tried again after the next copy. */

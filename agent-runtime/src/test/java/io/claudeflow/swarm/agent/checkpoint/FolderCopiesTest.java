@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -202,5 +203,12 @@ class FolderCopiesTest {
         try (var found = Files.list(folder.resolve(below))) {
             return found.map(file -> file.getFileName().toString()).sorted().toList();
         }
+    }
+
+    @Test
+    void aCopyThatIsALinkIsNotRestored(@TempDir Path hidden) throws IOException {
+        Files.createSymbolicLink(Files.createDirectories(folder.resolve(FolderCopies.FOLDER + "/task")).resolve("9"),
+                hidden);
+        assertThrows(IOException.class, new FolderCopies(folder, "task")::restore);
     }
 }

@@ -43,7 +43,7 @@ public record Uploads(Artifacts artifacts) {
     /** Makes an upload visible. Fails with Invalid if it has another digest than its name says, and with NotFound if a part is missing. */
     public Future<Void> complete(String name, int parts, long bytes) {
         var run = run(name);
-        return digest(run, 0, parts, Sha256.digest()).compose(found -> name.equals(found)
+        return digest(run, 0, parts, bytes, Sha256.digest()).compose(found -> name.equals(found)
                 ? artifacts.complete(run, parts, bytes)
                 : artifacts.discard(run)
                         .compose(_ -> Future.failedFuture(new SwarmException(ErrorCode.INVALID,
@@ -51,13 +51,17 @@ public record Uploads(Artifacts artifacts) {
     }
 
     /** Holds one part at a time. */
-    private Future<String> digest(Artifacts.Run run, int next, int parts, MessageDigest seen) {
+    private Future<String> digest(Artifacts.Run run, int next, int parts, long bytesLeft, MessageDigest seen) {
+        if (next == parts && (parts == 0 || bytesLeft != 0)) {
+            return Future.failedFuture(new SwarmException(ErrorCode.INVALID,
+                    "parts, lastPartBytes: do not match the length of the stored parts"));
+        }
         if (next == parts) {
             return Future.succeededFuture(StoredArchive.UPLOAD + HexFormat.of().formatHex(seen.digest()));
         }
         return artifacts.get(run, next).compose(part -> {
             seen.update(part);
-            return digest(run, next + 1, parts, seen);
+            return digest(run, next + 1, parts, bytesLeft - part.length, seen);
         });
     }
 }

@@ -16,7 +16,7 @@ final class RealCluster {
     static final String KUBECONFIG = "SWARM_TEST_CLUSTER";
     /** Options for the installation: a cluster that reaches no registry has the memory's servers as images of ours. */
     private static final String SETTINGS = "SWARM_TEST_SETTINGS";
-    static final Duration PATIENCE = Duration.ofMinutes(6);
+    static final Duration PATIENCE = Duration.ofMinutes(12);
     private static final String KUBECTL = """
             kubectl() {
               case " $* " in

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code swarm usage}. */
 @Command(name = "usage", description = {
     "Show the tokens and the cost of language models by model, person and task, and what is left of the budget.",
-    "It lists the 100 tasks that have used the most, of those that the hive-mind still keeps."})
+    "It lists the 100 tasks that have used the most, of those that the hive-mind still keeps. The summary and the models are always those of the whole swarm."})
 public final class UsageCommand implements Callable<Integer> {
     private final CommandContext context;
 

@@ -21,9 +21,10 @@ import java.util.stream.Stream;
  * tasks. Whatever else is mounted may be a secret, and is hidden.
  */
 record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation {
-    /** What Kubernetes mounts into every pod, and the folders into which it mounts the drivers of GPUs. */
-    private static final List<String> HARMLESS_MOUNTS = List.of("/proc", "/sys", "/etc/hosts", "/etc/hostname",
-            "/etc/resolv.conf", "/etc/passwd", "/etc/group", "/usr", "/lib", "/lib64", "/bin");
+    private static final List<String> STANDARD_MOUNTS = List.of("/proc", "/sys", "/etc/hosts", "/etc/hostname",
+            "/etc/resolv.conf", "/etc/passwd", "/etc/group");
+    /** Container runtimes mount the drivers of GPUs below these. */
+    private static final List<String> DRIVER_FOLDERS = List.of("/usr", "/lib", "/lib64", "/bin");
     private static final List<String> SHARED_FOLDERS = List.of("/tmp", "/var/tmp", "/run", "/var/run", "/dev");
     private static final Pattern OCTAL_ESCAPE = Pattern.compile("\\\\([0-7]{3})");
 
@@ -51,7 +52,10 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
                 throw new IOException("no sandbox can be made, because the volume at " + volume
                         + " contains the agent's own files; choose another mountPath");
             }
-            rights.put(volume, Landlock.ALL);
+            // The path to a volume inside another one could be replaced with a link before the next command starts.
+            if (config.volumes().paths().stream().filter(volume::startsWith).count() == 1) {
+                rights.put(volume, Landlock.ALL);
+            }
         }
         // The agent reads the inner folders afterwards, so a command must not replace them with links.
         rights.put(folder.root(), ~Landlock.REMOVE_DIR);
@@ -72,16 +76,20 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
         }
     }
 
-    /** A Secret is hidden wherever it is mounted. Its folder has the link {@code ..data}. */
+    /** Kubernetes keeps Secrets on a tmpfs, by which they are also recognised among the drivers. */
     static List<Path> hiddenMounts(List<String> mounts) {
-        return mounts.stream()
-                .map(line -> OCTAL_ESCAPE.matcher(line.split(" ", -1)[1])
-                        .replaceAll(code -> Matcher
-                                .quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8)))))
-                .map(Path::of)
-                .filter(path -> path.getNameCount() > 0 && (HARMLESS_MOUNTS.stream().noneMatch(path::startsWith)
-                        || Files.exists(path.resolve("..data"))))
-                .toList();
+        var hidden = new ArrayList<Path>();
+        for (var line : mounts) {
+            var fields = line.split(" ", -1);
+            var path = Path.of(OCTAL_ESCAPE.matcher(fields[1])
+                    .replaceAll(
+                            code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8)))));
+            boolean driver = DRIVER_FOLDERS.stream().anyMatch(path::startsWith) && !fields[2].equals("tmpfs");
+            if (path.getNameCount() > 0 && !driver && STANDARD_MOUNTS.stream().noneMatch(path::startsWith)) {
+                hidden.add(path);
+            }
+        }
+        return hidden;
     }
 
     /** Landlock can only allow, so a folder that has something hidden is allowed entry by entry. The rule for a link would apply to its target. */

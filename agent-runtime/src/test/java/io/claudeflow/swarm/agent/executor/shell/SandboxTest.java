@@ -22,9 +22,9 @@ class SandboxTest {
 
     @Test
     void whatAWebhookHasMountedIsHidden() {
-        assertEquals(List.of(Path.of("/vault/my secrets"), Path.of("/etc/keys")),
+        assertEquals(List.of(Path.of("/vault/my secrets"), Path.of("/usr/keys")),
                 PodSandbox.hiddenMounts(List.of("overlay / overlay ro", "tmpfs /vault/my\\040secrets tmpfs rw",
-                        "tmpfs /etc/keys tmpfs ro", "/dev/sda /etc/hosts ext4 rw",
+                        "tmpfs /usr/keys tmpfs ro", "/dev/sda /etc/hosts ext4 rw",
                         "/dev/sda /usr/bin/nvidia-smi ext4 ro")));
     }
 
