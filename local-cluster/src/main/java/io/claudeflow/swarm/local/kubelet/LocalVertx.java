@@ -9,6 +9,7 @@ import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.internal.VertxInternal;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The Vert.x instances for applications in this JVM. Applications of the same mesh share an instance, and so a local event bus, as if they
@@ -35,6 +36,18 @@ final class LocalVertx {
         }
         shared.remove(mesh);
         return entry.vertx.close();
+    }
+
+    /**
+    * Completes when the ports of the servers that were closed before are free. Java closes a listening socket only at the next turn of its
+    * selector, so a container that restarted at once could fail to bind its port.
+    */
+    static Future<Void> portsReleased(Vertx vertx) {
+        var acceptor = ((VertxInternal) vertx).acceptorEventLoopGroup();
+        // The first task may still run in the same turn as the closing.
+        return Future.future(released -> acceptor.execute(() -> {
+            var _ = acceptor.schedule(() -> released.complete(), 1, TimeUnit.MILLISECONDS);
+        }));
     }
 
     private static Vertx create() {

@@ -123,7 +123,9 @@ final class ThreadRuntime implements ContainerRuntime {
 
         void end(Exit exit, Duration deadline) {
             if (ending.compareAndSet(false, true)) {
-                verticle.shutdown(deadline).onComplete(_ -> exited.tryComplete(exit));
+                verticle.shutdown(deadline)
+                        .eventually(() -> LocalVertx.portsReleased(vertx))
+                        .onComplete(_ -> exited.tryComplete(exit));
             }
         }
 
