@@ -23,6 +23,8 @@ import java.util.stream.LongStream;
 final class CallQueue {
     /** A second more than a minute, because requests reach the provider later than they are admitted, and not equally late. */
     private static final long WINDOW = 61_000;
+    /** The calls of the first window after a pause count this much longer. They open connections and load classes, and so arrive seconds late. */
+    private static final long COLD_START = 4_000;
     /** How long one question waits for its answer. */
     private static final long POLL = 500;
     /** A call loses its place if its caller has not asked for this long. */
@@ -38,6 +40,8 @@ final class CallQueue {
                     .thenComparingLong(ticket -> ticket.id));
     private final Queue<Long> admitted = new PriorityQueue<>();
     private int perMinute;
+    private long warmUntil = Long.MIN_VALUE;
+    private long coldUntil;
     private long notBefore = Long.MIN_VALUE;
     private long pacedUntil = Long.MIN_VALUE;
 
@@ -115,7 +119,9 @@ final class CallQueue {
             inOrder.remove();
             next.granted = true;
             if (perMinute > 0) {
-                admitted.add(now);
+                coldUntil = now > warmUntil ? now + WINDOW : coldUntil;
+                warmUntil = now + 2 * WINDOW;
+                admitted.add(now < coldUntil ? now + COLD_START : now);
             }
             if (now < pacedUntil) {
                 notBefore = now + PACE;

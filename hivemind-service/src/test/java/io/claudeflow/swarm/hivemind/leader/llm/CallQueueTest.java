@@ -74,7 +74,7 @@ class CallQueueTest {
         queue.tick(500);
         again.clear();
         call(3, 10, 1, Duration.ZERO);
-        runUntil(62_000);
+        runUntil(66_000);
         assertEquals(List.of(1, 3), List.copyOf(admitted.keySet()));
     }
 
@@ -94,5 +94,12 @@ class CallQueueTest {
         IntStream.range(0, 3).forEach(id -> call(id, 50, 3, Duration.ZERO));
         runUntil(60_000);
         assertEquals(Map.of(0, 0L, 1, 21_000L, 2, 51_000L), admitted);
+    }
+
+    @Test
+    void onlyTheFirstCallsMayArriveSecondsLate() {
+        IntStream.range(0, 3).forEach(id -> call(id, 50, 1, Duration.ZERO));
+        runUntil(130_000);
+        assertEquals(Map.of(0, 0L, 1, 65_000L, 2, 126_000L), admitted);
     }
 }
