@@ -34,6 +34,8 @@ public final class ArtifactRequests {
     private static final Pattern DIGEST = Pattern.compile(StoredArchive.UPLOAD + "[0-9a-f]{64}");
     static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,99}");
     private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,8}");
+    /** Reading gigabytes back from S3 would outlast the request, so a person's larger upload is verified only by its readers. */
+    private static final int VERIFIED_PARTS = 128;
     static final HttpReply DONE = new HttpReply(204, Map.of(), Buffer.buffer());
 
     private final Artifacts artifacts;
@@ -62,7 +64,7 @@ public final class ArtifactRequests {
                 .map(ArtifactRequests::bytes);
         Endpoint writePart = (routing, _, body) -> artifacts.put(run(routing), number(routing, "part"), body.getBytes())
                 .map(DONE);
-        Endpoint complete = (routing, _, body) -> complete(run(routing), JsonFields.of(body));
+        Endpoint complete = (routing, caller, body) -> complete(caller, run(routing), JsonFields.of(body));
         return Map.of("GET " + TASK, (routing, _, _) -> list(routing), //
                 "GET " + PART, readPart, "PUT " + PART, forHolder(writePart), "PUT " + ARCHIVE, forHolder(complete), //
                 "GET " + UPLOAD + "/{part}", readPart, "PUT " + UPLOAD + "/{part}", writePart, "PUT " + UPLOAD,
@@ -104,7 +106,7 @@ public final class ArtifactRequests {
     }
 
     /** All parts but the last one are full. */
-    private Future<HttpReply> complete(Artifacts.Run run, JsonFields body) {
+    private Future<HttpReply> complete(Caller caller, Artifacts.Run run, JsonFields body) {
         body.require("parts", "how many were stored");
         body.require("lastPartBytes", "the length of the last part");
         int parts = Objects.requireNonNullElse(body.number("parts", 0, Integer.MAX_VALUE), 0);
@@ -115,8 +117,9 @@ public final class ArtifactRequests {
         }
         long bytes = (parts - 1L) * StoredArchive.PART_BYTES + last;
         return (run.taskUid().startsWith(StoredArchive.UPLOAD)
-                ? new Uploads(artifacts).complete(run.taskUid(), parts, bytes)
-                : artifacts.complete(run, parts, bytes))
+                && (caller instanceof Caller.Agent || parts <= VERIFIED_PARTS)
+                        ? new Uploads(artifacts).complete(run.taskUid(), parts, bytes)
+                        : artifacts.complete(run, parts, bytes))
                 .map(parts == 0 ? DONE : completed);
     }
 
