@@ -99,6 +99,7 @@ class Team(OnSwarm):
 
     def test_an_image_of_the_user_has_the_sandbox_too(self):
         apply("SwarmTask", "own", {"task": PROBE, "sandbox": True, "executorImage": "local/debian:12", "executorRuntime": "inject"})
+        self.addCleanup(kubectl, "delete", "swarmtask", "own")
         self.assertEqual("end", self.typed("ada", "swarm task wait own"))
 
     def test_editors_follow_the_page_and_a_viewer_only_looks(self):

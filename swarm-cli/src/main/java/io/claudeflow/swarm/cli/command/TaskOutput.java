@@ -101,6 +101,10 @@ final class TaskOutput {
             terminal.say("Items: " + status.at("/reuse/reused").asInt() + " reused, " + status.at("/reuse/ran").asInt()
                     + " run.");
         }
+        if (rows.isEmpty()
+                && ended.json().at("/spec/subtasks").valueStream().anyMatch(subtask -> subtask.has("items"))) {
+            terminal.say("For a table of its items: swarm task items " + ended.name() + " -o csv");
+        }
         if (sample != null) {
             sample.projection(status, rows).forEach(terminal::say);
         }

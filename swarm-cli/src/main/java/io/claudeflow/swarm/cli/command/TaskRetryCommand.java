@@ -89,7 +89,7 @@ public final class TaskRetryCommand implements Callable<Integer> {
                 context.terminal()
                         .say("swarmtask/" + task.name() + " runs again with its "
                                 + (file == null && retry.corrections().isEmpty()
-                                        ? "stored script and files; -f takes a corrected script, and --from of swarm task submit changed files"
+                                        ? "stored script and files. To correct the script, add -f FILE. To send changed files, use swarm task submit --from"
                                         : "corrections"));
             }
             return wait ? new TaskOutput(api, context.terminal()).await(task, null) : ExitCode.OK;

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
     "       swarm task submit [OPTIONS] -- COMMAND [ARGUMENT…]"}, description = {
         "Submit a script or a command for an agent of the swarm to run.",
         "With --wait it prints progress to standard error and the result to standard output. It exits with 0 if the "
-                + "task completed, with the script's own exit code if the script failed, with 124 if the task "
+                + "task completed, with the script's own exit code if the script failed, with 1 if an item or a subtask failed, with 124 if the task "
                 + "exceeded its --timeout, and with 1 if it was cancelled or lost. Every swarm command also uses the codes "
                 + "2 to 5, so use 10 to 120 in your script if you need to tell them apart."}, exitCodeList = {
                     "0:submitted; with --wait: completed", "1:failed; with --wait: cancelled or lost",

@@ -93,7 +93,7 @@ public record ModelRollout(KubeApi api, String namespace, String name) {
         }
         return cluster.condition("LlmReady")
                 .filter(ready -> ready.reason().matches("Waiting.*|.*Loading"))
-                .map(KubeObject.Condition::message);
+                .map(ready -> "Waiting: " + ready.message());
     }
 
     private static boolean runsWith(KubeObject pod, EnvVar variable, Class<?> type) {

@@ -23,7 +23,6 @@ import java.util.zip.ZipOutputStream;
 
 /** Unpacks the artifacts of a task into a folder, and shows the progress. One download, on one thread. */
 public final class ArtifactDownload {
-    private static final double MIB = 1 << 20;
     private static final long MAX_ZIP_BYTES = 64L << 20;
 
     private final MemoryClient memory;
@@ -55,8 +54,8 @@ public final class ArtifactDownload {
             terminal.say("swarm: several steps have produced " + latest.replaced()
                     + " of these files; each is that of the step that ended last");
         }
-        terminal.say(String.format(Locale.ROOT, "%d %s, %.1f MiB", files.size(), files.size() == 1 ? "file" : "files",
-                total / MIB));
+        terminal.say(String.format(Locale.ROOT, "%d %s, %s", files.size(), files.size() == 1 ? "file" : "files",
+                Progress.size(total)));
     }
 
     /** All artifacts of the task as one zip file in memory. Of several files with one path, it has the last. */

@@ -52,7 +52,7 @@ final class Budgets {
                 .or(() -> Optional.ofNullable(task.spec().llm().tokens()))
                 .map(limit -> new Budget(account, spent, limit, () -> "the task's budget of " + limit
                         + " tokens is spent (" + spent
-                        + " with the tasks that it has submitted); raise its budget.tokens, as with: swarm task retry --tokens"));
+                        + " were used); raise its budget.tokens, or run 'swarm task retry --tokens N TASK'"));
     }
 
     Optional<Budget> ofSwarm(SwarmBudget budget) {
