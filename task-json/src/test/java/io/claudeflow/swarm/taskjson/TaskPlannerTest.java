@@ -206,4 +206,13 @@ class TaskPlannerTest {
                         true)) instanceof TaskPlan.Refused(var reason, var message)
                 && reason == TaskPlan.Reason.NOT_PLANNED && message.contains("--execution agent"));
     }
+
+    @Test
+    void aScriptAfterAModelsEditsHasAWarningUntilTheSandboxIsChosen() {
+        var task = Json.MAPPER.createObjectNode().put("task", "sh test.sh");
+        task.putArray("inputs").addObject().put("upload", "sha256:" + "0".repeat(64));
+        task.putArray("subtasks").addObject().put("name", "edit").put("executor", "llm").put("task", "Edit test.sh.");
+        assertTrue(TaskPlanner.plan(task, PLAIN_SWARM).orThrow().warnings().toString().contains("sandbox: true"));
+        assertEquals(List.of(), TaskPlanner.plan(task.put("sandbox", true), PLAIN_SWARM).orThrow().warnings());
+    }
 }

@@ -43,4 +43,10 @@ class RealUserFilesIT extends RetryScenarios {
                         .formatted(folder)).ok().out()
                 + "'";
     }
+
+    /** The sandbox in a pod has no /tmp. */
+    @Override
+    String temporaryFolder() {
+        return "$TMPDIR";
+    }
 }

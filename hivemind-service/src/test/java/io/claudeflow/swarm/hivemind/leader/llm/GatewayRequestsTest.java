@@ -109,4 +109,13 @@ class GatewayRequestsTest extends TestLeader {
         assertRefused(ErrorCode.INVALID, "there is no tool docs.delete", ask(new HivemindCommand.AdmitToolCall(++ids,
                 STEP, "c-coder-a", "docs", "remove", "{}", false, false, List.of("remove"))));
     }
+
+    @Test
+    void onlyTheAgentThatRunsATaskMayStoreItsData() {
+        assertTrue(ask(new HivemindCommand.CheckHolder("t", "c-coder-a")).succeeded());
+        assertTrue(SwarmException.hasCode(ask(new HivemindCommand.CheckHolder("t", "other")).cause(),
+                ErrorCode.FORBIDDEN));
+        assertTrue(SwarmException.hasCode(ask(new HivemindCommand.CheckHolder("other", "c-coder-a")).cause(),
+                ErrorCode.FORBIDDEN));
+    }
 }
