@@ -3,6 +3,8 @@ package io.claudeflow.swarm.agent;
 import io.claudeflow.swarm.kit.app.ServiceRunner;
 import io.claudeflow.swarm.kit.config.ConfigException;
 import io.claudeflow.swarm.kit.config.Environment;
+import io.claudeflow.swarm.kit.tls.Certificates;
+import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import java.util.List;
 
 /** Runs an agent as a process; with {@code --once} for one step only. */
@@ -17,6 +19,10 @@ public final class Main {
             e.problems().forEach(problem -> System.err.println("agent: " + problem));
             System.exit(ServiceRunner.MISCONFIGURED);
             return;
+        }
+        if (environment.variables().containsKey(AgentVariables.AUTHORITIES)) {
+            // Loading the native library would otherwise block the event loop.
+            var _ = Certificates.engine();
         }
         System.exit(ServiceRunner.run(new AgentVerticle(environment)));
     }

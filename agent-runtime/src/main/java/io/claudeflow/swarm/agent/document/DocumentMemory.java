@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** Bounds the bytes of the documents that are being parsed or sent. The agents of a local swarm share one heap, and so this bound. */
+/** Bounds the bytes of the documents that are being parsed or sent. The agents of a local swarm share one heap, so they share this limit too. */
 public final class DocumentMemory {
     /** A request holds a document about six times: as bytes, as Base64, and in the copies of the body. A model gateway takes 64 MiB at a time. */
     private static final int ALL_BYTES = (int) Math.min(24 << 20, Runtime.getRuntime().maxMemory() / 12);

@@ -102,7 +102,7 @@ public final class ItemRun {
         return selected;
     }
 
-    /** @param values the variables, and the results of earlier steps by the names of theirs */
+    /** @param values the variables, and the results of earlier steps under the names of their variables */
     Optional<String> keptResult(Map<String, String> values, @Nullable String setup, Changes earlier)
             throws IOException {
         var variables = new TreeMap<>(values);

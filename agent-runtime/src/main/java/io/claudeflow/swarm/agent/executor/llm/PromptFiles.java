@@ -46,7 +46,7 @@ final class PromptFiles {
         return Optional.ofNullable(files.items().item()).map(StepItem::text).orElse("");
     }
 
-    /** The file that the item names. A model with a shell reads all but text by itself. Throws NoAnswerException if it has no way to read it. */
+    /** The file that the item names. A model with a shell gets only text files in its prompt, and opens other files itself. Throws NoAnswerException if the model has no way to read it. */
     static Optional<Document> document(LlmWork work, RunFiles files, AgentModel model, RunOutput output)
             throws IOException {
         var path = path(files);
