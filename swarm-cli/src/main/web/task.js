@@ -105,7 +105,7 @@ function warnings({ status, resource }) {
 function figures({ status: { exitCode, attempts, duration, usage, traceId, submittedAt, startedAt, finishedAt, subtasks }, resource }, schedule, person) {
   const decision = resource?.status?.decisionId;
   return facts({
-    Submitted: moment(resource?.metadata.creationTimestamp ?? submittedAt), 'Submitted by': person || undefined,
+    Submitted: moment(submittedAt ?? resource?.metadata.creationTimestamp), 'Submitted by': person || undefined,
     Started: moment(startedAt), Ended: moment(finishedAt),
     'Exit code': exitCode, [subtasks?.length ? 'Attempts of all steps' : 'Attempts']: attempts, Duration: duration,
     Schedule: schedule ? html`<a href=${linkTo('tasks', schedule)}>${schedule}</a>` : undefined,

@@ -107,7 +107,7 @@ public final class History {
         var omitted = wide
                 ? Set.<String>of()
                 : tasks.stream().map(TaskRow::submittedBy).filter(name -> !name.isEmpty()).distinct().count() > 1
-                        ? Set.of("UID")
+                        ? Set.of("UID", "FROM")
                         : Set.of("UID", "BY");
         Columns.printFitting(terminal,
                 rows.stream()
