@@ -2,6 +2,7 @@ package io.claudeflow.swarm.autoscaler.adapter;
 
 import io.claudeflow.swarm.autoscaler.metric.Reading;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.names.ConnectTimeLookup;
 import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
 import io.vertx.core.Future;
@@ -64,7 +65,11 @@ public final class PrometheusQueries {
 
     private Future<Reading> query(String url, String query, @Nullable String authorization) {
 
-        var http = Objects.requireNonNullElseGet(client, () -> vertx.createHttpClient(outbound.clientOptions()));
+        var http = Objects.requireNonNullElseGet(client,
+                () -> vertx.httpClientBuilder()
+                        .withAddressResolver(ConnectTimeLookup.RESOLVER)
+                        .with(outbound.clientOptions())
+                        .build());
         client = http;
         return Future
                 .succeededFuture(url.replaceFirst("/$", "") + "/api/v1/query?limit=2&query="

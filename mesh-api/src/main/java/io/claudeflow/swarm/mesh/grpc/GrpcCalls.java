@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.mesh.grpc;
 
+import io.claudeflow.swarm.kit.names.ConnectTimeLookup;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.vertx.core.Future;
@@ -28,16 +29,20 @@ public final class GrpcCalls {
      * @param window the flow control window in bytes, per call and per connection
      */
     public static GrpcClient client(Vertx vertx, int window, Certificates certificates) {
-        return GrpcClient.client(vertx, new GrpcClientOptions().setMaxMessageSize(MESSAGE),
-                certificates.usedBy(new HttpClientOptions().setHttp2ClearTextUpgrade(false)
-                        .setConnectTimeout(CONNECT)
-                        .setTcpKeepAlive(true)
-                        .setTcpNoDelay(true)
-                        // A client has few connections, which their peers end: looking for idle ones would wake it every second.
-                        .setKeepAliveTimeout(0)
-                        .setHttp2KeepAliveTimeout(0)
-                        .setHttp2ConnectionWindowSize(window)
-                        .setInitialSettings(new Http2Settings().setInitialWindowSize(window))));
+        return GrpcClient.builder(vertx)
+                .withAddressResolver(ConnectTimeLookup.RESOLVER)
+                .with(new GrpcClientOptions().setMaxMessageSize(MESSAGE))
+                .with(
+                        certificates.usedBy(new HttpClientOptions().setHttp2ClearTextUpgrade(false)
+                                .setConnectTimeout(CONNECT)
+                                .setTcpKeepAlive(true)
+                                .setTcpNoDelay(true)
+                                // A client has few connections, which their peers end.
+                                .setKeepAliveTimeout(0)
+                                .setHttp2KeepAliveTimeout(0)
+                                .setHttp2ConnectionWindowSize(window)
+                                .setInitialSettings(new Http2Settings().setInitialWindowSize(window))))
+                .build();
     }
 
     /** Opens a call; fails when there is no usable connection within a second. */

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.adapter.http;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
+import io.claudeflow.swarm.kit.names.ConnectTimeLookup;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
@@ -52,14 +53,17 @@ final class LeaderProxy {
     private record Asked(int leader, Promise<HttpReply> answer) {}
 
     LeaderProxy(Vertx vertx, Certificates certificates) {
-        client = vertx.createHttpClient(
-                certificates.usedBy(new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2)
-                        .setHttp2ClearTextUpgrade(false)
-                        .setConnectTimeout(CONNECT)
-                        .setReadIdleTimeout((int) SILENCE)
-                        .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
-                        .setTcpNoDelay(true)),
-                new PoolOptions().setHttp2MaxSize(1).setMaxWaitQueueSize(QUEUE).setCleanerPeriod(IDLE));
+        client = vertx.httpClientBuilder()
+                .withAddressResolver(ConnectTimeLookup.RESOLVER)
+                .with(
+                        certificates.usedBy(new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2)
+                                .setHttp2ClearTextUpgrade(false)
+                                .setConnectTimeout(CONNECT)
+                                .setReadIdleTimeout((int) SILENCE)
+                                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
+                                .setTcpNoDelay(true)))
+                .with(new PoolOptions().setHttp2MaxSize(1).setMaxWaitQueueSize(QUEUE).setCleanerPeriod(IDLE))
+                .build();
     }
 
     /**

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.neural.gateway.adapter.http;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.TcpKeepAlive;
+import io.claudeflow.swarm.kit.names.ConnectTimeLookup;
 import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
@@ -65,6 +66,7 @@ final class Provider {
             options.setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(config.ca())));
         }
         client = vertx.httpClientBuilder()
+                .withAddressResolver(ConnectTimeLookup.RESOLVER)
                 .with(options)
                 .with(new PoolOptions().setHttp1MaxSize(CONNECTIONS))
                 .withConnectHandler(TcpKeepAlive.OUTSIDE)
