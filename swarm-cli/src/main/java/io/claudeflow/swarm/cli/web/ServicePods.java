@@ -54,11 +54,16 @@ final class ServicePods implements ReplicaClient.Pods {
     /** The options for a request to any of the pods. */
     Future<RequestOptions> request(String uri) {
         return lookup.get()
-                .map(found -> new RequestOptions().setAbsoluteURI(found.url())
+                .map(found -> withPerson(found.person()).setAbsoluteURI(found.url())
                         .setURI(URI.create(found.url()).getRawPath() + uri)
                         .setSslOptions(found.trust())
-                        .putHeader("Authorization", "Bearer " + found.token())
-                        .putHeader(PersonName.HEADER, PercentEncoding.of(found.person())));
+                        .putHeader("Authorization", "Bearer " + found.token()));
+    }
+
+    /** Only the hive-mind records names, and the memory refuses a header that it does not know. */
+    private RequestOptions withPerson(String name) {
+        var options = new RequestOptions();
+        return service.equals("hivemind") ? options.putHeader(PersonName.HEADER, PercentEncoding.of(name)) : options;
     }
 
     @Override
