@@ -39,11 +39,6 @@
         </configuration>
         <executions><execution><goals><goal>generate</goal></goals></execution></executions>
       </plugin>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <!-- The generated sources import it. -->
-        <configuration><usedDependencies><usedDependency>io.vertx:vertx-grpc-server</usedDependency></usedDependencies></configuration>
-      </plugin>
     </plugins>
   </build>
 </project>

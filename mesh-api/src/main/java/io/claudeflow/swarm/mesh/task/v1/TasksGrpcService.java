@@ -1,15 +1,79 @@
 package io.claudeflow.swarm.mesh.task.v1;
 
+import com.google.protobuf.Descriptors.ServiceDescriptor;
+import io.claudeflow.swarm.mesh.grpc.ServiceHandlers;
+import io.vertx.core.Handler;
 import io.vertx.grpc.common.GrpcMessageDecoder;
 import io.vertx.grpc.common.GrpcMessageEncoder;
 import io.vertx.grpc.common.ServiceMethod;
 import io.vertx.grpc.common.ServiceName;
+import io.vertx.grpc.server.GrpcServer;
+import io.vertx.grpc.server.GrpcServerRequest;
+import io.vertx.grpc.server.Service;
+import java.util.ArrayList;
+import java.util.List;
 
-/** The methods of the service Tasks, for the {@code callHandler} of a gRPC server. */
-public final class TasksGrpcService {
+/** The server's side of Tasks. It has the members that the generator of Vert.x 5.0 writes, whose own code does not compile with Vert.x 5.2. */
+public class TasksGrpcService extends TasksService implements Service {
     public static final ServiceName SERVICE_NAME = ServiceName.create("swarm.task.v1", "Tasks");
+    public static final ServiceDescriptor SERVICE_DESCRIPTOR = TaskProto.getDescriptor().findServiceByName("Tasks");
     public static final ServiceMethod<ClientFrames, TaskFrames> Work = ServiceMethod.server(SERVICE_NAME, "Work",
             GrpcMessageEncoder.encoder(), GrpcMessageDecoder.decoder(ClientFrames.getDefaultInstance()));
 
-    private TasksGrpcService() {}
+    public static List<ServiceMethod<?, ?>> all() {
+        return new ArrayList<>(List.of(Work));
+    }
+
+    public static Service of(TasksService service) {
+        return new ServiceHandlers(SERVICE_NAME, SERVICE_DESCRIPTOR)
+                .bind(Work, call -> service.work(call, call.response()))
+                .build();
+    }
+
+    public static Builder builder(TasksService service) {
+        return new Builder(of(service));
+    }
+
+    public void bind(GrpcServer server) {
+        server.addService(of(this));
+    }
+
+    @Override
+    public ServiceName name() {
+        return SERVICE_NAME;
+    }
+
+    @Override
+    public ServiceDescriptor descriptor() {
+        return SERVICE_DESCRIPTOR;
+    }
+
+    @Override
+    public List<ServiceMethod<?, ?>> methods() {
+        return all();
+    }
+
+    @Override
+    public <I, O> Handler<GrpcServerRequest<I, O>> handler(ServiceMethod<I, O> method) {
+        return of(this).handler(method);
+    }
+
+    /** Selects the methods that are served. */
+    public static class Builder extends ServiceHandlers {
+        private final Service whole;
+
+        private Builder(Service whole) {
+            super(SERVICE_NAME, SERVICE_DESCRIPTOR);
+            this.whole = whole;
+        }
+
+        public Builder bind(List<ServiceMethod<?, ?>> methods) {
+            methods.forEach(method -> copy(method, whole));
+            return this;
+        }
+
+        public Builder bind(ServiceMethod<?, ?>... methods) {
+            return bind(List.of(methods));
+        }
+    }
 }
