@@ -86,7 +86,7 @@ public final class KubeApi implements AutoCloseable {
                     .at("/status/userInfo/username")
                     .textValue());
         } catch (SwarmException e) {
-            if (KubeRefusal.behind(e).isEmpty()) {
+            if (!e.code().equals(ErrorCode.NOT_FOUND) && !e.code().equals(ErrorCode.FORBIDDEN)) {
                 throw e;
             }
             return Optional.empty();

@@ -25,6 +25,7 @@ class KubeApiIT {
     private HttpServer server;
     private KubeApi api;
     private int refusals;
+    private int refusal = 429;
     private boolean saysWhen = true;
 
     @BeforeEach
@@ -37,7 +38,7 @@ class KubeApiIT {
             if (refused && saysWhen) {
                 exchange.getResponseHeaders().add("Retry-After", "0");
             }
-            exchange.sendResponseHeaders(refused ? 429 : 200, body.length);
+            exchange.sendResponseHeaders(refused ? refusal : 200, body.length);
             try (var out = exchange.getResponseBody()) {
                 out.write(body);
             }
@@ -87,5 +88,14 @@ class KubeApiIT {
         refusals = Integer.MAX_VALUE;
         assertThrows(SwarmException.class, () -> api.get("api/v1/namespaces/default"));
         assertEquals(10, requests.get());
+    }
+
+    @Test
+    void theKubeconfigNamesThePersonOnlyIfTheServerHasNoApiForThat() {
+        refusals = Integer.MAX_VALUE;
+        refusal = 503;
+        assertEquals(ErrorCode.UNAVAILABLE, assertThrows(SwarmException.class, api::person).code());
+        refusal = 404;
+        assertEquals("test", api.person());
     }
 }
