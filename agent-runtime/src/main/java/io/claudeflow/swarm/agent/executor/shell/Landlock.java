@@ -133,7 +133,7 @@ final class Landlock {
         int result = call(function, arguments);
         if (result < 0) {
             call("perror",
-                    string("no sandbox can be made, because the node refuses " + function + "(" + arguments[0] + ")"));
+                    string("the node refuses the sandbox's call " + function + "(" + arguments[0] + ")"));
             call("_exit", CANNOT_EXECUTE);
         }
         return result;

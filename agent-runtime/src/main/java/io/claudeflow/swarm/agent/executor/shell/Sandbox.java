@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Keeps commands from the user's files, the agent's tokens and other steps. Any thread; blocks. */
@@ -34,7 +35,9 @@ final class Sandbox {
         variables.keySet().removeAll(Set.of(AgentVariables.SHARED_WORKSPACE, AgentVariables.SCRIPT_TOKEN_FILE));
         variables.putIfAbsent("CLAUDE_CODE_TMPDIR", folder.temporary().toString());
         if (!config.local()) {
-            return PodSandbox.of(config, folder);
+            var pod = PodSandbox.of(config, folder);
+            tryOnce(pod, folder, () -> "use the seccomp profile RuntimeDefault of a current container runtime");
+            return pod;
         }
         // The inner folders are mounts of their own, so that they cannot be replaced by links.
         var writable = new ArrayList<>(
@@ -49,14 +52,21 @@ final class Sandbox {
             ScriptRuntime.writeCommand("mktemp", programs, config.path());
             variables.put("PATH", programs + ":" + variables.get("PATH"));
         }
+        Isolation local = (command, _, _) -> wrap(command, plan, folder);
+        tryOnce(local, folder, () -> advice(Path.of("/")));
+        return local;
+    }
+
+    /** A sandbox that cannot start would otherwise look like a command that fails, for example like a check that rejects a patch. */
+    private void tryOnce(Isolation sandbox, StepFolder folder, Supplier<String> advice) throws IOException {
         if (!tried) {
-            var problem = IsolationProbe.failure(wrap(List.of("true"), plan, folder), config.path());
+            var problem = IsolationProbe.failure(sandbox.wrap(List.of("true"), folder.work(), folder.root()),
+                    config.path());
             if (problem.isPresent()) {
-                throw unavailable(problem.get(), advice(Path.of("/")));
+                throw unavailable(problem.get(), advice.get());
             }
             tried = true;
         }
-        return (command, _, _) -> wrap(command, plan, folder);
     }
 
     private List<String> wrap(List<String> command, SandboxPlan plan, StepFolder folder) throws IOException {
