@@ -28,7 +28,8 @@ public final class LedgerBytes {
     /** What a task takes before any of it has run. */
     public static long submitted(Task.About about) {
         var spec = about.spec();
-        long bytes = TASK + STEP + text(about.uid()) + text(about.name()) + text(spec.script())
+        long bytes = TASK + STEP + text(about.uid()) + text(about.name()) + text(about.submittedBy())
+                + text(spec.script())
                 + text(spec.llm().answer()) + text(spec.agentFields()) + text(spec.onExit())
                 + spec.workspace().inputs().stream().mapToLong(input -> text(input.toString())).sum();
         for (var subtask : spec.workflow().subtasks()) {
