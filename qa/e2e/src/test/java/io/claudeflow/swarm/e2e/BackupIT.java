@@ -227,7 +227,7 @@ class BackupIT {
     }
 
     @Test
-    @Tag("fault")
+    @Tag("thorough")
     void backupsAreScheduledAndPruned() {
         try (var swarm = swarm().up()) {
             run(swarm,

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@link RestoreScenario} with two data directories, the second with a real API server if there is one. */
-@Tag("fault")
+@Tag("thorough")
 class RestoreIT {
     @Test
     void aBackupBringsItsSwarmTasksToAnotherCluster(@TempDir Path folder) throws IOException {
