@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
@@ -17,6 +19,8 @@ import org.apache.pdfbox.pdmodel.encryption.AccessPermission;
 import org.apache.pdfbox.pdmodel.encryption.StandardProtectionPolicy;
 import org.apache.pdfbox.pdmodel.font.PDType1Font;
 import org.apache.pdfbox.pdmodel.font.Standard14Fonts;
+import org.apache.pdfbox.pdmodel.interactive.form.PDAcroForm;
+import org.apache.pdfbox.pdmodel.interactive.form.PDTextField;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,5 +84,22 @@ class DocumentsTest {
         fails("empty", "a.pdf", new byte[0], takesPdf);
         fails("more than 20 MiB", "a.pdf", Arrays.copyOf(pdf(null, "text"), 21 << 20), takesPdf);
         fails("--tool shell", "a.docx", new byte[]{'P', 'K', 3, 4}, takesPdf);
+    }
+
+    @Test
+    void aScanWithFilledFieldsGivesTheirValuesAndAWarning() throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var scan = Loader.loadPDF(pdf(null, ""))) {
+            var form = new PDAcroForm(scan);
+            var field = new PDTextField(form);
+            field.setPartialName("total");
+            field.getCOSObject().setString(COSName.V, "42");
+            form.setFields(List.of(field));
+            scan.getDocumentCatalog().setAcroForm(form);
+            scan.save(bytes);
+        }
+        assertTrue(read("a.pdf", bytes.toByteArray(), false) instanceof Document.Text(var text)
+                && text.contains("total: 42"));
+        assertEquals(List.of("the model got only the text of the PDF, and 1 of its 1 pages have none"), warnings);
     }
 }
