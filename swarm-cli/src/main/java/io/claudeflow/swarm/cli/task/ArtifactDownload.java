@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.task;
 
 import io.claudeflow.swarm.agent.artifact.LatestArtifacts;
 import io.claudeflow.swarm.cli.service.MemoryClient;
+import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Progress;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -54,8 +54,7 @@ public final class ArtifactDownload {
             terminal.say("swarm: several steps have produced " + latest.replaced()
                     + " of these files; each is that of the step that ended last");
         }
-        terminal.say(String.format(Locale.ROOT, "%d %s, %s", files.size(), files.size() == 1 ? "file" : "files",
-                Progress.size(total)));
+        terminal.say(Phrases.counted(files.size(), "file") + ", " + Progress.size(total));
     }
 
     /** All artifacts of the task as one zip file in memory. Of several files with one path, it has the last. */
