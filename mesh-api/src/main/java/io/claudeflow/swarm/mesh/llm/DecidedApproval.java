@@ -14,7 +14,7 @@ public record DecidedApproval(String id, String tool, boolean approved, String b
     /** This keeps the status of a task with thousands of approvals small. */
     private static final int MAX_ENTRIES = 200;
 
-    /** A copy of the list that ends with this one. In a full list, the oldest entry that has a later one like it is counted in that. */
+    /** A copy of the list that ends with this one. If the list is full, its first two entries with the same tool, decision and person become one. */
     public List<DecidedApproval> addedTo(List<DecidedApproval> earlier) {
         var all = new ArrayList<>(earlier);
         all.add(this);

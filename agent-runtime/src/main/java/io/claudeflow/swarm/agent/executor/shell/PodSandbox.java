@@ -76,7 +76,7 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
         }
     }
 
-    /** Kubernetes keeps Secrets on a tmpfs, by which they are also recognised among the drivers. */
+    /** A mount in a folder of drivers stays visible unless it is a tmpfs, which is how Kubernetes mounts Secrets. */
     static List<Path> hiddenMounts(List<String> mounts) {
         var hidden = new ArrayList<Path>();
         for (var line : mounts) {

@@ -130,7 +130,7 @@ final class StepProcesses {
             Posix.signalGroup(main.pid(), Posix.SIGKILL);
         }
         if (landlock) {
-            // Only then are the processes that it has adopted orphans.
+            // The main process adopts what its children leave behind. The search below finds those processes only after it has ended.
             main.waitFor();
         }
         var ended = new HashSet<ProcessHandle>();

@@ -36,7 +36,7 @@ final class TaskUsage {
         return cost == null ? null : cost.doubleValue();
     }
 
-    /** A task that is retried after the ledger has dropped it is submitted anew, and only its status has the earlier approvals. */
+    /** After the loss of the ledger, an unfinished task is submitted again, and only its status has the earlier approvals. */
     static List<DecidedApprovalStatus> approvals(TaskState state, List<DecidedApprovalStatus> before) {
         var known = state.llm() == null ? List.<DecidedApproval>of() : state.llm().decided();
         boolean complete = !known.isEmpty() && known.getFirst().at().isBefore(state.submittedAt());
