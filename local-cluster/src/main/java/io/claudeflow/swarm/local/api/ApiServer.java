@@ -6,7 +6,6 @@ import io.claudeflow.swarm.local.api.auth.Authenticator;
 import io.claudeflow.swarm.local.api.auth.Reviews;
 import io.claudeflow.swarm.local.api.auth.ServiceAccountTokens;
 import io.claudeflow.swarm.local.api.cel.CelRules;
-import io.claudeflow.swarm.local.api.http.Http2StallWorkaround;
 import io.claudeflow.swarm.local.api.http.RequestDispatcher;
 import io.claudeflow.swarm.local.api.http.Verbs;
 import io.claudeflow.swarm.local.api.kind.Kinds;
@@ -186,7 +185,6 @@ public final class ApiServer {
                     .setWebSocketSubProtocols(Surface.sockets())
                     .setCompressionSupported(false);
             var http = vertx.createHttpServer(options)
-                    .connectionHandler(new Http2StallWorkaround())
                     .requestHandler(served::handle);
             server = http;
             return http.listen(config.port(), config.host())
