@@ -101,7 +101,7 @@ final class IsolationProbe {
             var test = new ArrayList<>(
                     List.of("bash", "-p", "-c", "for volume; do cd \"$volume\" || exit 1; done", "bash"));
             config.volumes().paths().forEach(volume -> test.add(volume.toString()));
-            var problem = failure(isolation.wrap(test, folder, folder), config.path());
+            var problem = failure(isolation.wrap(test, folder, folder), config.path(), LIMIT);
             problem.ifPresent(problems::add);
             return problem.isEmpty();
         } catch (IOException e) {
@@ -111,7 +111,7 @@ final class IsolationProbe {
     }
 
     /** Runs a command, and returns its last line if it fails. */
-    static Optional<String> failure(List<String> command, String path) throws IOException {
+    static Optional<String> failure(List<String> command, String path, Duration limit) throws IOException {
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().clear();
         builder.environment().put("PATH", path + SYSTEM_PATH);
@@ -119,9 +119,9 @@ final class IsolationProbe {
         var process = builder.start();
         process.getOutputStream().close();
         try {
-            if (!process.waitFor(LIMIT)) {
+            if (!process.waitFor(limit)) {
                 process.destroyForcibly();
-                throw new IOException("it did not end within " + LIMIT.toSeconds() + " s");
+                return Optional.of("a test command did not end within " + limit.toSeconds() + " s");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,11 @@ import java.util.stream.Stream;
 final class Sandbox {
     private static final Path SEATBELT = Path.of("/usr/bin/sandbox-exec");
 
+    /** In a pod, the test starts a JVM, which is slow on a busy node. */
+    private static final Duration TEST_LIMIT = Duration.ofMinutes(1);
+
     private final ShellConfig config;
-    private volatile boolean tried;
+    private boolean tried;
 
     Sandbox(ShellConfig config) {
         this.config = config;
@@ -36,7 +40,8 @@ final class Sandbox {
         variables.putIfAbsent("CLAUDE_CODE_TMPDIR", folder.temporary().toString());
         if (!config.local()) {
             var pod = PodSandbox.of(config, folder);
-            tryOnce(pod, folder, () -> "use the seccomp profile RuntimeDefault of a current container runtime");
+            tryOnce(pod, "/usr/bin/env", folder,
+                    () -> "check that the pod's seccomp profile allows Landlock, and that its volumes are folders");
             return pod;
         }
         // The inner folders are mounts of their own, so that they cannot be replaced by links.
@@ -53,15 +58,16 @@ final class Sandbox {
             variables.put("PATH", programs + ":" + variables.get("PATH"));
         }
         Isolation local = (command, _, _) -> wrap(command, plan, folder);
-        tryOnce(local, folder, () -> advice(Path.of("/")));
+        tryOnce(local, "true", folder, () -> advice(Path.of("/")));
         return local;
     }
 
     /** A sandbox that cannot start would otherwise look like a command that fails, for example like a check that rejects a patch. */
-    private void tryOnce(Isolation sandbox, StepFolder folder, Supplier<String> advice) throws IOException {
+    private synchronized void tryOnce(Isolation sandbox, String command, StepFolder folder, Supplier<String> advice)
+            throws IOException {
         if (!tried) {
-            var problem = IsolationProbe.failure(sandbox.wrap(List.of("true"), folder.work(), folder.root()),
-                    config.path());
+            var problem = IsolationProbe.failure(sandbox.wrap(List.of(command), folder.work(), folder.root()),
+                    config.path(), TEST_LIMIT);
             if (problem.isPresent()) {
                 throw unavailable(problem.get(), advice.get());
             }

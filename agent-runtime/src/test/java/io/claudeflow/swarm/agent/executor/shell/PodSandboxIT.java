@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.executor.LastActivity;
@@ -51,6 +52,12 @@ class PodSandboxIT {
     }
 
     private String run(boolean sandbox, Map<String, String> variables, String script) {
+        var outcome = outcome(sandbox, variables, script);
+        assertEquals(StepOutcome.End.SUCCEEDED, outcome.end(), outcome::message);
+        return outcome.value();
+    }
+
+    private StepOutcome outcome(boolean sandbox, Map<String, String> variables, String script) {
         var executor = new ShellExecutor(vertx,
                 new ShellConfig(root.resolve("workspace"), "/usr/bin:/bin", "C.UTF-8", "coder", Optional.empty(),
                         Map.of(AgentVariables.SCRIPT_TOKEN_FILE, root + "/token", "ROOT", root.toString()),
@@ -71,7 +78,7 @@ class PodSandboxIT {
         var request = new StepRequest("task", "default", "uid", 1, "coder-0", script, variables, variables,
                 new Limits(null, LastActivity.of(null), Duration.ZERO), 0, "",
                 new ScriptApiAccess("http://127.0.0.1:1", "token"), inputs);
-        var outcome = executor.start(request, new StepListener() {
+        return executor.start(request, new StepListener() {
             @Override
             public RunOutput output() {
                 return output;
@@ -83,8 +90,7 @@ class PodSandboxIT {
             @Override
             public void progress(int percent, String message) {}
         }).outcome().await();
-        assertEquals(StepOutcome.End.SUCCEEDED, outcome.end(), outcome::message);
-        return outcome.value();
+
     }
 
     @ParameterizedTest
@@ -112,5 +118,15 @@ class PodSandboxIT {
     void aProcessWithoutTheGroupAndTheMarkerEndsWithItsStep() {
         var pid = run(true, Map.of(), "read -r pid < <(setsid env -i sh -c 'echo $$; exec sleep 600' 2>&-); echo $pid");
         Awaitility.await().until(() -> !Files.exists(Path.of("/proc", pid, "exe")));
+    }
+
+    /** The kernel refuses to give a file the rights of a folder. */
+    @Test
+    void aSandboxThatTheKernelRefusesIsNotAFailureOfTheScript() throws IOException {
+        Files.delete(root.resolve("volume"));
+        Files.createFile(root.resolve("volume"));
+        var outcome = outcome(true, Map.of(), "true");
+        assertEquals(StepOutcome.End.NOT_STARTED, outcome.end());
+        assertTrue(outcome.message().contains("no sandbox can be made (the node refuses"), outcome::message);
     }
 }
