@@ -58,9 +58,9 @@ final class PublicApi {
         }
     }
 
-    /** The packages that protoc writes end with the version of their protocol. */
+    /** The packages that protoc writes end with the version of their protocol. Only the base classes for servers in them are not generated. */
     private static boolean isGenerated(Class<?> type) {
-        return type.getPackageName().matches(".*\\.v[0-9]+");
+        return type.getPackageName().matches(".*\\.v[0-9]+") && !type.getNestHost().getName().endsWith("Service");
     }
 
     static List<Path> files(Path folder, String ending) throws IOException {
