@@ -21,17 +21,28 @@ class ClientsIT extends DocumentScenarios {
         return swarm.bash(script);
     }
 
-    /** {@code need_mcp_clients} of .ci/programs installs them. With {@code -Dthorough}, one task takes three minutes. */
+    /** {@code need_mcp_clients} of .ci/programs installs them.  */
     @Test
     @EnabledIfEnvironmentVariable(named = "SWARM_TEST_MCP_CLIENTS", matches = ".+")
     void theOfficialClientsOfMcpCallEveryTool() {
+        callEveryTool(2);
+    }
+
+    @Test
+    @Tag("thorough")
+    @EnabledIfEnvironmentVariable(named = "SWARM_TEST_MCP_CLIENTS", matches = ".+")
+    void aClientOfMcpWaitsForATaskOfThreeMinutes() {
+        callEveryTool(180);
+    }
+
+    private void callEveryTool(int taskSeconds) {
         prints("""
                 swarm knowledge add 'Invoices from March name the amount in cents.'
                 client() { (mkdir $1; cd $1; "$SWARM_TEST_MCP_CLIENTS/$1/bin/python" "$repository/qa/e2e/src/test/python/mcp_client.py" $2); }
                 client older %d; client current 0
                 cd "$SWARM_TEST_MCP_CLIENTS"; node --input-type=module - "$OLDPWD/older" <"$repository/qa/e2e/src/test/resources/mcp-client.mjs"
                 """
-                .formatted(System.getProperty("thorough") == null ? 2 : 180),
+                .formatted(taskSeconds),
                 "2025-11-25\nevery tool works", "2026-07-28\nevery tool works", "2025-11-25 works in TypeScript",
                 "2026-07-28 works in TypeScript");
     }
