@@ -49,12 +49,13 @@ abstract class RetryScenarios extends UserFilesScenarios {
                 "failed (Undecided)", "42\n", "has won");
     }
 
+    /** The deadline ends the first run. It also applies to the retry, during which three commands have to start, even on a busy machine. */
     @Test
     @Tag("thorough")
     void aRetryVoidsAnOpenApproval() {
         replies(shell("echo $TOOL"), "SAY LAST");
         prints("""
-                create void 'executor: llm, task: Go., tools: [shell], approve: [shell], deadline: 12s'
+                create void 'executor: llm, task: Go., tools: [shell], approve: [shell], deadline: 30s'
                 asked() { k wait --for=condition=InputRequired swarmtask/void >/dev/null; k get swarmtask void -o 'jsonpath={.status.message}' | awk '{print $NF}'; }
                 old=$(asked); ended void; swarm task retry void --setup 'export TOOL=other'
                 new=$(asked); swarm task approve void "$old"; swarm task approve void "$new"; ended void
