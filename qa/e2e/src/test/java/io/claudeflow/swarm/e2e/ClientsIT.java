@@ -21,7 +21,7 @@ class ClientsIT extends DocumentScenarios {
         return swarm.bash(script);
     }
 
-    /** {@code need_mcp_clients} of .ci/programs installs them.  */
+    /** {@code need_mcp_clients} of .ci/programs installs them. */
     @Test
     @EnabledIfEnvironmentVariable(named = "SWARM_TEST_MCP_CLIENTS", matches = ".+")
     void theOfficialClientsOfMcpCallEveryTool() {
