@@ -38,6 +38,7 @@ class ClientsIT extends DocumentScenarios {
     private void callEveryTool(int taskSeconds) {
         prints("""
                 swarm knowledge add 'Invoices from March name the amount in cents.'
+                cd "$(mktemp -d mcp.XXXX)"
                 client() { (mkdir $1; cd $1; "$SWARM_TEST_MCP_CLIENTS/$1/bin/python" "$repository/qa/e2e/src/test/python/mcp_client.py" $2); }
                 client older %d; client current 0
                 cd "$SWARM_TEST_MCP_CLIENTS"; node --input-type=module - "$OLDPWD/older" <"$repository/qa/e2e/src/test/resources/mcp-client.mjs"
