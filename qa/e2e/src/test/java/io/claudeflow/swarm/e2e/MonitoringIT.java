@@ -83,6 +83,7 @@ class MonitoringIT {
                     swarm task submit --wait -- true
                     swarm topology
                     swarm memory put team/note kept
+                    swarm memory get team/note
                     echo "[$(seq -s , 48)]" | swarm model infer pattern-recognition-v1 -
                     """).ok();
             assertEquals(List.of(), queries.stream()
