@@ -10,6 +10,8 @@ import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
 import java.time.Duration;
 
 /** Reaches the memory's gateways over the event bus. */
@@ -18,6 +20,8 @@ public final class BusMemory implements SharedMemory {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** No client waits for a result that a condition reads, and a failure would fail its subtask, so that read waits for the memory. */
     private static final Duration RESULT_TIMEOUT = Duration.ofMinutes(5);
+    /** A gateway that starts gets requests before it is connected to its backend. A repeated request goes to the next gateway. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final Vertx vertx;
@@ -32,23 +36,35 @@ public final class BusMemory implements SharedMemory {
 
     @Override
     public Future<MemoryReply> send(MemoryCommand command) {
-        return send(command,
-                System.nanoTime() + (command instanceof MemoryCommand.ReadResult
-                        ? RESULT_TIMEOUT.toNanos()
-                        : command instanceof MemoryCommand.KeepForReuse ? TIMEOUT.toNanos() : 0));
+        return send(command, System.nanoTime());
     }
 
-    private Future<MemoryReply> send(MemoryCommand command, long deadline) {
+    private Future<MemoryReply> send(MemoryCommand command, long begin) {
         return bus
                 .requestAny(MemoryChannels.GATEWAY, new MemoryCommand.Request(clusterUid, command),
                         TraceContext.unsampled(), TIMEOUT)
-                .recover(cause -> System.nanoTime() - deadline >= 0
-                        || cause instanceof SwarmException known && (known.code().equals(ErrorCode.NOT_FOUND)
-                                || command instanceof MemoryCommand.KeepForReuse
-                                        && !known.code().equals(ErrorCode.UNAVAILABLE)
-                                        && !known.code().equals(ErrorCode.INDETERMINATE))
-                                                ? Future.failedFuture(cause)
-                                                : vertx.timer(RETRY_INTERVAL.toMillis())
-                                                        .compose(_ -> send(command, deadline)));
+                .recover(cause -> System.nanoTime() - begin < retryPeriod(command, cause).toNanos()
+                        ? vertx.timer(RETRY_INTERVAL.toMillis()).compose(_ -> send(command, begin))
+                        : Future.failedFuture(cause));
+    }
+
+    /** For how long after its first attempt a command is repeated when it fails in that way. */
+    private static Duration retryPeriod(MemoryCommand command, Throwable cause) {
+        boolean unavailable = SwarmException.hasCode(cause, ErrorCode.UNAVAILABLE);
+        return switch (command) {
+            case MemoryCommand.ReadResult _ when !SwarmException.hasCode(cause, ErrorCode.NOT_FOUND) -> RESULT_TIMEOUT;
+            case MemoryCommand.KeepForReuse _ when unavailable || !(cause instanceof SwarmException)
+                    || SwarmException.hasCode(cause, ErrorCode.INDETERMINATE) ->
+                TIMEOUT;
+            case MemoryCommand.ListLogs _,MemoryCommand.ReadLogs _,MemoryCommand.FindMissing _ when unavailable
+                    && hasGateway(cause) ->
+                CONNECT_TIMEOUT;
+            default -> Duration.ZERO;
+        };
+    }
+
+    /** A swarm without a memory has no gateway, and its clients must not wait for one. */
+    private static boolean hasGateway(Throwable failure) {
+        return failure.getCause() instanceof ReplyException reply && reply.failureType() != ReplyFailure.NO_HANDLERS;
     }
 }
