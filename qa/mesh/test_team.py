@@ -12,7 +12,7 @@ from mesh import NAME, ROOT, OnSwarm, Provider, apply, await_swarm, get, kubectl
 
 BLOCKS = re.findall(r"```bash cluster\n(.*?)```", (ROOT / "docs/teams.md").read_text(), re.S)
 #: Prints the name of each thing that it can read. The brackets keep grep from finding the script itself.
-PROBE = ("agent=$(grep -l 'swarm.agent.Mai[n]' /proc/[0-9]*/cmdline | cut -d/ -f3); can() { (eval \"$2\") &>/dev/null && echo $1; }; "
+PROBE = ("agent=$(grep -ls 'swarm.agent.Mai[n]' /proc/[0-9]*/cmdline | cut -d/ -f3); can() { (eval \"$2\") &>/dev/null && echo $1; }; "
          "can token 'cat /var/run/secrets/swarm/token'; can kubernetes 'cat /var/run/secrets/kubernetes.io/serviceaccount/token'; "
          "can folder 'cat /workspace/*/work/marker'; can variable 'grep -qa MARKE[R]=1 /proc/*/environ'; "
          "can environment 'cat /proc/$agent/environ'; can memory 'cat /proc/$agent/maps || : </proc/$agent/mem'; "
