@@ -11,6 +11,7 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
 import java.time.Duration;
@@ -90,6 +91,11 @@ public final class Bus {
             }
         });
         return reply.future().andThen(_ -> vertx.cancelTimer(timer));
+    }
+
+    /** Whether a request has failed because nobody serves its channel. */
+    public static boolean hadNoHandler(Throwable failure) {
+        return failure.getCause() instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS;
     }
 
     /** Serves a channel until the registration is ended. Completes when all members of the cluster know the registration. */

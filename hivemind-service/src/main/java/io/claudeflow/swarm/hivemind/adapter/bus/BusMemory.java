@@ -10,8 +10,6 @@ import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.eventbus.ReplyException;
-import io.vertx.core.eventbus.ReplyFailure;
 import java.time.Duration;
 
 /** Reaches the memory's gateways over the event bus. */
@@ -56,15 +54,11 @@ public final class BusMemory implements SharedMemory {
             case MemoryCommand.KeepForReuse _ when unavailable || !(cause instanceof SwarmException)
                     || SwarmException.hasCode(cause, ErrorCode.INDETERMINATE) ->
                 TIMEOUT;
+            // A swarm without a memory has no gateway, and its clients must not wait for one.
             case MemoryCommand.ListLogs _,MemoryCommand.ReadLogs _,MemoryCommand.FindMissing _ when unavailable
-                    && hasGateway(cause) ->
+                    && !Bus.hadNoHandler(cause) ->
                 CONNECT_TIMEOUT;
             default -> Duration.ZERO;
         };
-    }
-
-    /** A swarm without a memory has no gateway, and its clients must not wait for one. */
-    private static boolean hasGateway(Throwable failure) {
-        return failure.getCause() instanceof ReplyException reply && reply.failureType() != ReplyFailure.NO_HANDLERS;
     }
 }
