@@ -12,6 +12,7 @@ import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,13 @@ class BusMemoryTest {
         gateway(Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE, "not connected")));
         gateway(Future.succeededFuture(logs));
         assertEquals(List.of(logs, logs), Future.all(memory.send(LIST), memory.send(LIST)).await().list());
+    }
+
+    @Test
+    void aGatewayThatNeverConnectsIsReportedWithItsReason() {
+        gateway(Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE, "not connected")));
+        var failure = assertThrows(SwarmException.class, () -> memory.send(LIST).await(25, TimeUnit.SECONDS));
+        assertEquals("not connected", failure.getMessage());
     }
 
     @Test
