@@ -179,11 +179,10 @@ class MemoryGatewayIT {
         Awaitility.await().until(() -> get("nothing", hoarder).statusCode() == 404);
         var value = "x".repeat(1 << 20);
         int kept = 0;
-        // A survey at the same time may miss some writes.
-        while (kept <= TestGateway.QUOTA >> 19 && put("hoard-" + kept, hoarder, value).statusCode() == 201) {
+        while (kept <= TestGateway.QUOTA >> 20 && put("hoard-" + kept, hoarder, value).statusCode() == 201) {
             kept++;
         }
-        assertTrue(kept >= (TestGateway.QUOTA >> 20) - 1, "only " + kept + " were taken");
+        assertEquals((TestGateway.QUOTA >> 20) - 1, kept, "the metadata of the entries counts too");
         assertRefused(507, "QuotaExceeded", put("hoard-" + kept, hoarder, value));
         assertEquals(201, put("modest", tester, value).statusCode());
         for (int n = 0; n < kept; n++) {

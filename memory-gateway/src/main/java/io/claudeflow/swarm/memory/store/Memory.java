@@ -257,7 +257,7 @@ public final class Memory {
     /** Counts a write before it completes, so that concurrent writes cannot exceed a quota together. */
     private void reserve(Step step, Optional<Stored> found, int sign) {
         if (step.entry() != null) {
-            quotas.changed(step.entry().owner(), sign * Math.max(0, growth(step.entry(), found)));
+            quotas.reserve(step.entry().owner(), sign * Math.max(0, growth(step.entry(), found)));
         }
     }
 

@@ -57,15 +57,20 @@ public final class UsageSurvey {
     private boolean count() throws InterruptedException {
         try {
             var bytes = new HashMap<String, Long>();
+            onContext(quotas::surveyBegins);
             walk.forEach(listed -> bytes.merge(listed.stored().entry().owner(), listed.stored().size(), Long::sum));
-            walk.ask(() -> {
-                quotas.counted(bytes);
-                return Future.succeededFuture();
-            });
+            onContext(() -> quotas.surveyed(bytes));
             return true;
         } catch (RuntimeException e) {
             LOG.atDebug().setCause(e).log("the memory does not say what is kept, asking again");
             return false;
         }
+    }
+
+    private void onContext(Runnable action) {
+        walk.ask(() -> {
+            action.run();
+            return Future.succeededFuture();
+        });
     }
 }
