@@ -14,6 +14,8 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
+import java.net.ConnectException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -131,6 +133,10 @@ class ReplicaClientIT {
     @Test
     void withoutAPodNothingIsSent() {
         pod("a", 1).stop(Duration.ZERO).await();
+        // The JDK closes a registered socket at its selector's next turn. Until then, the kernel still accepts connections.
+        Awaitility.await()
+                .untilAsserted(() -> assertThrows(ConnectException.class,
+                        () -> new Socket("127.0.0.1", addresses.getFirst().port()).close()));
         assertEquals(ErrorCode.UNAVAILABLE, assertThrows(SwarmException.class, send(false)::await).code());
     }
 }
