@@ -12,6 +12,7 @@ import io.vertx.grpc.client.GrpcClient;
 import io.vertx.grpc.client.GrpcClientOptions;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.common.ServiceMethod;
+import io.vertx.grpc.common.WireFormat;
 import java.util.concurrent.TimeUnit;
 
 /** Opens gRPC calls. Any thread. */
@@ -52,6 +53,14 @@ public final class GrpcCalls {
         var calling = client
                 .request(SocketAddress.inetSocketAddress(address.port(), ServerAddress.inUrl(address.host())), method);
         return calling.timeout(CONNECT, TimeUnit.MILLISECONDS)
-                .onFailure(_ -> calling.onSuccess(GrpcClientRequest::cancel).onFailure(_ -> {}));
+                .onFailure(_ -> calling.onSuccess(GrpcCalls::discard).onFailure(_ -> {}));
+    }
+
+    /**
+     * Cancels a call on which nothing has been written. Vert.x 5.2 releases its stream only if the headers have been sent, and a connection
+     * has a limited number of streams.
+     */
+    public static void discard(GrpcClientRequest<?, ?> call) {
+        call.format(WireFormat.PROTOBUF).writeHead().onComplete(_ -> call.cancel());
     }
 }

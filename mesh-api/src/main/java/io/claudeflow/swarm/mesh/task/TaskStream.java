@@ -69,7 +69,7 @@ final class TaskStream {
 
     private void opened(GrpcClientRequest<ClientFrames, TaskFrames> open, TasksClientConfig config, boolean redirect) {
         if (ended) {
-            open.cancel();
+            GrpcCalls.discard(open);
             return;
         }
         call = open;

@@ -84,7 +84,7 @@ final class RelayCall {
 
     private void greet(GrpcClientRequest<PeerFrames, PeerFrames> call) {
         if (ended) {
-            call.cancel();
+            GrpcCalls.discard(call);
             return;
         }
         request = call;
