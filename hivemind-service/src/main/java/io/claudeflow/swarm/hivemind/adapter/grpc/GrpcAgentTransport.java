@@ -111,11 +111,12 @@ public final class GrpcAgentTransport implements AgentTransport, JoinGroupTransp
 
     private void accept(GrpcServerRequest<AgentFrames, GatewayFrames> request) {
         if (streams.size() >= TransportLimits.STREAMS) {
+            var reset = StreamReset.ofCurrentCall();
             request.response()
                     .status(GrpcStatus.RESOURCE_EXHAUSTED)
                     .statusMessage("this replica holds " + TransportLimits.STREAMS + " agents; try another one")
                     .end()
-                    .onFailure(_ -> request.response().cancel());
+                    .onFailure(_ -> reset.send());
             return;
         }
         var id = new SessionId(config.replica(), ++lastConnection);

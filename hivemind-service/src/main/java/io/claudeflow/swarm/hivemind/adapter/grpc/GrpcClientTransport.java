@@ -51,11 +51,12 @@ public final class GrpcClientTransport implements ClientTransport {
 
     private void accept(GrpcServerRequest<ClientFrames, TaskFrames> request) {
         if (streams.size() >= TransportLimits.CLIENT_STREAMS) {
+            var reset = StreamReset.ofCurrentCall();
             request.response()
                     .status(GrpcStatus.RESOURCE_EXHAUSTED)
                     .statusMessage("this replica holds " + TransportLimits.CLIENT_STREAMS + " clients; try again later")
                     .end()
-                    .onFailure(_ -> request.response().cancel());
+                    .onFailure(_ -> reset.send());
             return;
         }
         long id = ++lastStream;

@@ -23,6 +23,6 @@ public final class GrpcMethods {
 
     /** Names the route of each call, and passes it to that server. */
     public static Handler<HttpServerRequest> routed(GrpcServer server) {
-        return Routes.named(PATHS, server);
+        return Routes.named(PATHS, StreamReset.enabledFor(server));
     }
 }

@@ -52,6 +52,7 @@ final class JoinGroupRpc {
     /** Answers a call, or refuses it if the caller does not belong to this group. */
     static void accept(GrpcServerRequest<JoinRequest, JoinReply> call, PeerStreams peers,
             Function<Request, Answer> joinRequests) {
+        var reset = StreamReset.ofCurrentCall();
         call.handler(message -> {
             var refusal = peers.refusal(message.getHello());
             var response = call.response();
@@ -60,7 +61,7 @@ final class JoinGroupRpc {
                     : response.end(
                             message(joinRequests.apply(new Request(message.getHello().getReplica(), message.getPeerId(),
                                     message.getAddress(), message.getOpen()))));
-            done.onFailure(_ -> response.cancel());
+            done.onFailure(_ -> reset.send());
         });
     }
 

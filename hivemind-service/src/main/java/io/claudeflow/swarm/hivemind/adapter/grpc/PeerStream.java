@@ -30,6 +30,7 @@ final class PeerStream {
     private final Context context;
     private final GrpcServerRequest<PeerFrames, PeerFrames> request;
     private final GrpcServerResponse<PeerFrames, PeerFrames> response;
+    private final StreamReset reset = StreamReset.ofCurrentCall();
     private final PeerStreams peers;
     private final FrameWriter<PeerFrame, PeerFrames> writer;
     private final Set<SessionId> opened = new HashSet<>();
@@ -153,20 +154,20 @@ final class PeerStream {
         }
         closed();
         writer.stop();
-        response.cancel();
+        reset.send();
     }
 
     private void refuse(String reason) {
         if (!closed) {
             closed();
-            response.status(GrpcStatus.PERMISSION_DENIED).statusMessage(reason).end().onFailure(_ -> response.cancel());
+            response.status(GrpcStatus.PERMISSION_DENIED).statusMessage(reason).end().onFailure(_ -> reset.send());
         }
     }
 
     private void end() {
         closed();
         writer.finish();
-        response.end().onFailure(_ -> response.cancel());
+        response.end().onFailure(_ -> reset.send());
     }
 
     private void closed() {

@@ -29,6 +29,7 @@ final class ServedStream<I, F extends MessageLite, O> {
     private final Context context;
     private final GrpcServerRequest<I, O> request;
     private final GrpcServerResponse<I, O> response;
+    private final StreamReset reset = StreamReset.ofCurrentCall();
     private final FrameWriter<F, O> writer;
     private final Runnable ended;
     private final long firstFrame;
@@ -108,8 +109,8 @@ final class ServedStream<I, F extends MessageLite, O> {
     }
 
     private void finish(Future<Void> written) {
-        long reset = context.owner().setTimer(RESET, _ -> response.cancel());
-        written.onSuccess(_ -> context.owner().cancelTimer(reset)).onFailure(_ -> response.cancel());
+        long timer = context.owner().setTimer(RESET, _ -> reset.send());
+        written.onSuccess(_ -> context.owner().cancelTimer(timer)).onFailure(_ -> reset.send());
         gone();
     }
 

@@ -15,15 +15,20 @@ import io.claudeflow.swarm.mesh.peer.v1.PeerFrame;
 import io.claudeflow.swarm.mesh.peer.v1.PeerFrames;
 import io.claudeflow.swarm.mesh.peer.v1.PeerGatewayGrpcClient;
 import io.claudeflow.swarm.mesh.peer.v1.PeerHello;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.grpc.client.GrpcClient;
+import io.vertx.grpc.client.GrpcClientResponse;
+import io.vertx.grpc.common.GrpcError;
 import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,11 +38,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(VertxExtension.class)
 class GrpcAgentTransportIT {
     private Vertx vertx;
+    private GrpcClient peerClient;
     private final Map<Integer, TestReplica> group = new LinkedHashMap<>();
+    private final List<Throwable> unhandled = new CopyOnWriteArrayList<>();
 
     @BeforeEach
     void start(Vertx vertx) {
-        this.vertx = vertx;
+        this.vertx = vertx.exceptionHandler(unhandled::add);
+        peerClient = GrpcCalls.client(vertx, TransportLimits.PEER_WINDOW, Certificates.NONE);
         for (int replica = 0; replica < 3; replica++) {
             TestReplica.start(vertx, replica, group, TestReplica.SECRET, 1);
         }
@@ -46,6 +54,7 @@ class GrpcAgentTransportIT {
     @AfterEach
     void stop() throws Exception {
         group.values().forEach(TestReplica::stop);
+        assertEquals(List.of(), unhandled);
     }
 
     @Test
@@ -171,18 +180,7 @@ class GrpcAgentTransportIT {
     void theLeaderKnowsWhatEachFollowerReadsOfTheLedger() {
         replica(0).leader(0, 1);
         replica(1).leader(0, 1);
-        var hello = PeerHello.newBuilder()
-                .setReplica(2)
-                .setGroupId(TestReplica.GROUP)
-                .setEpoch(1)
-                .setSecret(TestReplica.SECRET);
-        var client = GrpcCalls.client(vertx, TransportLimits.PEER_WINDOW, Certificates.NONE);
-        var welcomed = GrpcCalls
-                .call(client, SocketAddress.inetSocketAddress(replica(0).transport.peerPort(), "127.0.0.1"),
-                        PeerGatewayGrpcClient.Relay)
-                .compose(call -> call
-                        .write(PeerFrames.newBuilder().addFrames(PeerFrame.newBuilder().setHello(hello)).build())
-                        .compose(_ -> call.response()));
+        var welcomed = linkOfAnOlderReplica();
         await().until(welcomed::succeeded);
 
         await().untilAsserted(() -> assertEquals(List.of(LedgerEntry.FEATURE_LEVEL, 0),
@@ -192,6 +190,18 @@ class GrpcAgentTransportIT {
         replica(1).stop();
         group.remove(1);
         await().until(() -> replica(0).transport.ledgerLevel(1) == 0);
+    }
+
+    @Test
+    void aFollowerThatDoesNotReadLosesItsLinkInANewTerm() {
+        replica(0).leader(0, 1);
+        var errors = new CopyOnWriteArrayList<GrpcError>();
+        var link = linkOfAnOlderReplica().map(response -> response.pause().errorHandler(errors::add));
+        await().until(link::succeeded);
+
+        replica(0).leader(0, 2);
+
+        await().until(() -> errors.contains(GrpcError.CANCELLED));
     }
 
     @Test
@@ -218,6 +228,7 @@ class GrpcAgentTransportIT {
         await().until(() -> leader.open.size() == 1);
         other.beat(1, 1);
         await().until(() -> other.granted.size() == 1);
+        await("the reset, which frees the unread frames").until(deaf::ended);
         assertFalse(other.ended());
     }
 
@@ -251,6 +262,20 @@ class GrpcAgentTransportIT {
         assertTrue(String.valueOf(started.future().cause().getMessage()).contains("127.0.0.1:" + taken),
                 () -> String.valueOf(started.future().cause()));
         transport.leader(0, 1, null);
+    }
+
+    private Future<GrpcClientResponse<PeerFrames, PeerFrames>> linkOfAnOlderReplica() {
+        var hello = PeerHello.newBuilder()
+                .setReplica(2)
+                .setGroupId(TestReplica.GROUP)
+                .setEpoch(1)
+                .setSecret(TestReplica.SECRET);
+        return GrpcCalls
+                .call(peerClient, SocketAddress.inetSocketAddress(replica(0).transport.peerPort(), "127.0.0.1"),
+                        PeerGatewayGrpcClient.Relay)
+                .compose(call -> call
+                        .write(PeerFrames.newBuilder().addFrames(PeerFrame.newBuilder().setHello(hello)).build())
+                        .compose(_ -> call.response()));
     }
 
     private TestReplica replica(int number) {

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.mesh.agent.v1.Heartbeat;
 import io.claudeflow.swarm.mesh.agent.v1.Register;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.SocketAddress;
@@ -24,16 +25,16 @@ final class TestAgent {
     final List<Long> granted = new CopyOnWriteArrayList<>();
     private final Context context;
     private final GrpcClient client;
-    private final boolean reads;
     private volatile @Nullable GrpcClientRequest<AgentFrames, GatewayFrames> request;
     private volatile @Nullable GrpcClientResponse<AgentFrames, GatewayFrames> response;
     private volatile boolean ended;
 
     private TestAgent(Vertx vertx, boolean reads) {
         this.context = ((VertxInternal) vertx).createEventLoopContext();
+        // A paused client still buffers some messages, so only a closed window keeps them on the server.
+        var settings = reads ? new Http2Settings() : new Http2Settings().setInitialWindowSize(0);
         this.client = GrpcClient.client(vertx, new GrpcClientOptions().setMaxMessageSize(4 << 20),
-                new HttpClientOptions().setHttp2ClearTextUpgrade(false));
-        this.reads = reads;
+                new HttpClientOptions().setHttp2ClearTextUpgrade(false).setInitialSettings(settings));
     }
 
     static TestAgent connect(Vertx vertx, TestReplica replica, String token, boolean reads) {
@@ -59,9 +60,6 @@ final class TestAgent {
         stream.endHandler(_ -> ended = true);
         stream.exceptionHandler(_ -> ended = true);
         stream.errorHandler(_ -> ended = true);
-        if (!reads) {
-            stream.pause();
-        }
     }
 
     void beat(long from, long to) {
