@@ -41,6 +41,9 @@ import org.awaitility.Awaitility;
 
 /** The service with real models, and a fake hive-mind with credentials and one register. */
 final class TestService implements AutoCloseable {
+    /** A model of 400 MB can take more than a minute to load while the tests of other modules run. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
     static final String UID = "uid";
     private static final AtomicInteger HOSTS = new AtomicInteger();
     private static final Tokens TOKENS = new Tokens();
@@ -138,6 +141,7 @@ final class TestService implements AutoCloseable {
     /** Waits until none is loading; returns the problems, a line each. */
     String declare(DeclaredModel... models) {
         return Awaitility.await()
+                .atMost(TIMEOUT)
                 .until(() -> ((NeuralReply.Models) ask(new NeuralCommand.DeclareModels(List.of(models)))).models()
                         .values(),
                         states -> states.stream().noneMatch(status -> status.state() == NeuralReply.ModelState.LOADING))
@@ -180,7 +184,7 @@ final class TestService implements AutoCloseable {
             var uri = URI.create("http://" + host + ":"
                     + (path.equals("/metrics") ? MeshPorts.MONITORING : MeshPorts.NEURAL) + path);
             var response = client.send(HttpRequest.newBuilder(uri)
-                    .timeout(Duration.ofMinutes(1))
+                    .timeout(TIMEOUT)
                     .header("Authorization", "Bearer " + token)
                     .method(method, HttpRequest.BodyPublishers.ofByteArray(bytes))
                     .build(), HttpResponse.BodyHandlers.ofString());
