@@ -26,6 +26,18 @@ class ItemFormatsTest {
         assertEquals("3", StepItem.read("3", each, upload).text());
     }
 
+    /** Release 0.3.0 wrote both files for a task with {@code --rows} and {@code --reuse}. */
+    @Test
+    void theRowsAndTheKeptResultOfRelease030AreRead() throws IOException {
+        var upload = ZipFiles.read(GOLDEN.resolve("items-1-rows.zip"));
+        assertEquals("{\"City\":\"Köln\",\"Zip code\":\"50667\"}",
+                StepItem.read("2", ItemSettings.of("").each(), upload).text());
+        assertEquals("{\"City\":\"City\",\"Zip code\":\"Zip code\"}",
+                Objects.requireNonNull(upload.get(ItemSettings.COLUMNS)).text("", 100));
+        assertEquals(new ItemSettings.Kept("50667", List.of()),
+                Json.read(Files.readString(GOLDEN.resolve("kept-result-1-plain.json")), ItemSettings.Kept.class));
+    }
+
     @Test
     void theFirstFormOfAKeptResultIsRead() throws IOException {
         assertEquals(new ItemSettings.Kept("42", List.of("cut")),

@@ -11,6 +11,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import io.claudeflow.swarm.hivemind.ledger.rules.Ledger;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
+import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -43,6 +44,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
@@ -202,6 +205,22 @@ class GoldenTest {
                 new LedgerCommand.Rerun("t", 2, false, Map.of(), List.of(), null, Map.of("check", "true"), true)));
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-8-rerun.bin", EntryCodec.write(entry)))));
         assertEquals(List.of(2, 8), entry.commands().stream().map(FeatureLevels::level).toList());
+    }
+
+    /** A swarm of release 0.3.0 wrote it, after the check of a vote had been corrected in a retry. */
+    @Test
+    void aSnapshotOfRelease030() throws IOException {
+        var image = SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-8-release.bin", null)));
+
+        assertEquals(8, FeatureLevels.level(image));
+        var checked = image.tasks()
+                .stream()
+                .filter(task -> task.about().name().equals("checked"))
+                .findFirst()
+                .orElseThrow();
+        assertEquals(Set.of("", StepKey.BASELINE, "candidate/0", "candidate/1", "check/0", "check/1"),
+                checked.steps().stream().map(Step::path).collect(Collectors.toSet()));
+        assertEquals(image, SnapshotCodec.read(new ByteArrayInputStream(bytes(image))));
     }
 
     @Test
