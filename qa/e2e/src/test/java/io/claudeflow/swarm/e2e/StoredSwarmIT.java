@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Data directories of local swarms as the releases 7bfbc09, dd4c9eb and c98a341c left them after {@code swarm down}, opened at another path. They
+ * Data directories of local swarms as the releases 7bfbc09, dd4c9eb, c98a341c and 2bc9ff61 left them after {@code swarm down}, opened at another path. They
  * have the folders {@code journal} and {@code volumes}, and not the certificates, which would expire. Deadlines of decisions do not: they
  * count the ledger's time, which stands still while a swarm is down.
  */
@@ -76,6 +76,29 @@ class StoredSwarmIT {
                     """.formatted(ScriptedProvider.KEY, provider.endpoint()))
                     .inOrder("-wrong\n+right", "wrong\nbrief", "runs again", "wrong\nbrief", "900 long", "is complete",
                             "+900");
+        }
+    }
+
+    /**
+     * It has uploaded rows of which one has failed, the kept results of the others, and a vote with a baseline whose check is wrong. Its clock
+     * was set 50 years ahead, so that its logs and kept results do not expire. Its journal names no registry, so its Redis is replaced.
+     */
+    @Tag("fault")
+    @Test
+    void aSwarmOf2bc9ff61KeepsItsRowsResultsAndPatches(@TempDir Path folder) throws URISyntaxException {
+        try (var swarm = start("swarm-2bc9ff61.zip", folder)) {
+            replaceAgents(swarm, true);
+
+            swarm.bash("""
+                    exec 2>&1; cd '%s'
+                    swarm task retry checked --wait --check 'grep -q right shop/answer'; swarm task diff checked
+                    swarm task submit --wait --from rows --name again || true
+                    echo 'echo "$ITEM" | grep -o Ulm' > city.sh
+                    swarm task retry rows --wait -f city.sh; swarm task items rows -o csv
+                    """.formatted(folder))
+                    .ok()
+                    .inOrder("-wrong\n+right", "2 reused, 1 run", "Dresden,01067,01067", "Köln,50667,50667",
+                            "Ulm,,Ulm");
         }
     }
 
