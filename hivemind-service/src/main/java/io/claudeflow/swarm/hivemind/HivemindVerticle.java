@@ -23,6 +23,7 @@ import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
+import io.claudeflow.swarm.kit.time.AwakeClock;
 import io.claudeflow.swarm.mesh.backup.BackupPart;
 import io.claudeflow.swarm.mesh.backup.PartServer;
 import io.claudeflow.swarm.mesh.backup.SpooledPages;
@@ -31,7 +32,6 @@ import io.claudeflow.swarm.mesh.token.JwtVerifier;
 import io.vertx.core.Future;
 import io.vertx.core.net.SocketAddress;
 import java.time.InstantSource;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,7 +75,7 @@ public final class HivemindVerticle extends ServiceVerticle {
                 transport,
                 clientTransport, new JwtVerifier(InstantSource.system()), new CelConditions(vertx),
                 new CanonicalAnswers(), metrics, bus::publish, bus::publishLoad, this::clock,
-                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), InstantSource.system(), bus::variables,
+                AwakeClock.SYSTEM::millis, InstantSource.system(), bus::variables,
                 new BusMemory(vertx, uid)),
                 this::cannotGoOn);
         var backup = new LedgerBackup(vertx, raft(config), config.group().origin(), raft::image);

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.adapter.raft;
 
+import io.claudeflow.swarm.kit.time.AwakeClock;
 import java.util.function.LongSupplier;
 
 /**
@@ -11,6 +12,11 @@ final class LoggedClock {
     private final LongSupplier wallMillis;
     private long base;
     private long since;
+
+    /** It stands still while the machine sleeps, and so do the deadlines of tasks and votes. */
+    LoggedClock() {
+        this(AwakeClock.SYSTEM::nanos, System::currentTimeMillis);
+    }
 
     LoggedClock(LongSupplier nanos, LongSupplier wallMillis) {
         this.nanos = nanos;

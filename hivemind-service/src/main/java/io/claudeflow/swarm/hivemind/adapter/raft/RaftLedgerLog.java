@@ -46,7 +46,7 @@ public final class RaftLedgerLog implements LedgerLog {
     private final long snapshotEntries;
     private final RaftGroupId group;
     private final ClientId client = ClientId.randomId();
-    private final LoggedClock clock = new LoggedClock(System::nanoTime, System::currentTimeMillis);
+    private final LoggedClock clock = new LoggedClock();
     private final EventLog events;
     private final ProposalBatcher proposals;
     private final ReplicaVolume volume;

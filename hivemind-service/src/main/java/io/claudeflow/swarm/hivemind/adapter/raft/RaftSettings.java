@@ -55,6 +55,8 @@ final class RaftSettings {
         // the only one with the last entry: with the default of 10 s there could be no leader for that long. It is also the length of a
         // pause after which a leader steps down by itself.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, longest);
+        // By default Ratis closes its server after a pause of a minute, such as a laptop's sleep. It is enough that a leader steps down.
+        RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(36_500, TimeUnit.DAYS));
         RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, true);
     }
 
