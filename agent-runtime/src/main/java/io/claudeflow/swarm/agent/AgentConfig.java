@@ -10,6 +10,7 @@ import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.outbound.Outbound;
+import io.claudeflow.swarm.kit.time.LeaseClock;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.OtlpTracer;
 import io.claudeflow.swarm.kit.trace.Tracer;
@@ -94,8 +95,9 @@ public record AgentConfig(HostAndPort gateway, SessionConfig session, ShellConfi
         authorities.addTo(inherited);
         var kubernetes = KubernetesAccess.from(settings, environment);
         boolean sandbox = settings.flag(AgentVariables.SANDBOX, false);
+        var leaseClock = LeaseClock.from(settings);
         settings.check();
-        return new AgentConfig(gateway, new SessionConfig(tokenFile, version(), once),
+        return new AgentConfig(gateway, new SessionConfig(tokenFile, version(), once, leaseClock),
                 new ShellConfig(workspace, path, language, type, shared, passedOn, volumes, model.isPresent(),
                         privateFolders, inherited, kubernetes, sandbox),
                 certificates, host, monitoring, tracer, model.orElse(null), modelGateway, authorities);

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.agent.executor;
 
+import io.claudeflow.swarm.kit.time.AwakeClock;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,7 +26,7 @@ public final class LastActivity {
      * @param limit the longest time without activity; null: no limit
      */
     public static LastActivity of(@Nullable Duration limit) {
-        return new LastActivity(limit, System::nanoTime);
+        return new LastActivity(limit, AwakeClock.SYSTEM::nanos);
     }
 
     public void beat() {

@@ -115,7 +115,7 @@ public final class AgentSession implements SessionLink.Owner {
         if (stopped) {
             return;
         }
-        var attempt = new SessionLink(vertx, tokens, lease, steps(), this);
+        var attempt = new SessionLink(vertx, tokens, lease, config.leaseClock(), steps(), this);
         tokens.read().compose(token -> gateway.connect(attempt).map(connection -> {
             if (stopped) {
                 connection.abort();
@@ -262,7 +262,7 @@ public final class AgentSession implements SessionLink.Owner {
                 .eventually(gateway::close);
     }
 
-    private static long now() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    private long now() {
+        return TimeUnit.NANOSECONDS.toMillis(config.leaseClock().nanos());
     }
 }

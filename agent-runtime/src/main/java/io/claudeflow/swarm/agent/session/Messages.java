@@ -7,6 +7,7 @@ import io.claudeflow.swarm.agent.script.OutgoingMessage;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.time.AwakeTimer;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Delivery;
 import io.claudeflow.swarm.mesh.agent.v1.Message;
@@ -41,7 +42,7 @@ final class Messages {
     private final Map<String, Open> open = new LinkedHashMap<>();
     private final Map<String, Promise<IncomingMessage>> questions = new HashMap<>();
 
-    private record Open(Message message, Promise<Integer> agents, long timer) {}
+    private record Open(Message message, Promise<Integer> agents, AwakeTimer timer) {}
 
     Messages(Context context, Consumer<AgentFrame> out, SessionCounts counts) {
         this.context = context;
@@ -68,13 +69,12 @@ final class Messages {
         var message = message(outgoing).setAsks(true).build();
         Promise<IncomingMessage> answer = Promise.promise();
         questions.put(message.getId(), answer);
-        long timer = context.owner()
-                .setTimer(Math.max(1, wait.toMillis()), _ -> answer.tryFail(new SwarmException(
-                        ErrorCode.UNAVAILABLE, outgoing.to() + " did not answer within " + Durations.format(wait))));
+        var timer = AwakeTimer.start(context.owner(), wait, () -> answer.tryFail(new SwarmException(
+                ErrorCode.UNAVAILABLE, outgoing.to() + " did not answer within " + Durations.format(wait))));
         say(message).onFailure(answer::tryFail);
         return answer.future().onComplete(_ -> {
             questions.remove(message.getId());
-            context.owner().cancelTimer(timer);
+            timer.cancel();
         });
     }
 
@@ -92,7 +92,7 @@ final class Messages {
                     MOST + " messages of this agent wait to be taken; wait for some of them"));
         }
         Promise<Integer> agents = Promise.promise();
-        long timer = context.owner().setTimer(DEADLINE.toMillis(), _ -> {
+        var timer = AwakeTimer.start(context.owner(), DEADLINE, () -> {
             open.remove(message.getId());
             agents.tryFail(new SwarmException(ErrorCode.INDETERMINATE, "no answer within " + Durations.format(DEADLINE)
                     + ": the message may or may not have come"));
@@ -122,7 +122,7 @@ final class Messages {
             return;
         }
         open.remove(answer.getId());
-        context.owner().cancelTimer(waiting.timer());
+        waiting.timer().cancel();
         if (code.isEmpty()) {
             counts.message();
             waiting.agents().tryComplete(answer.getAgents());

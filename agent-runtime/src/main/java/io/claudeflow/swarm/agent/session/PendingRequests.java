@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.session;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.time.AwakeTimer;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -27,7 +28,7 @@ final class PendingRequests<T> {
     private final Map<Long, Open<T>> open = new LinkedHashMap<>();
     private long number;
 
-    private record Open<T>(AgentFrame frame, Promise<T> answer, long timer) {}
+    private record Open<T>(AgentFrame frame, Promise<T> answer, AwakeTimer timer) {}
 
     /**
      * @param what    names the requests in error messages, in the plural
@@ -50,7 +51,7 @@ final class PendingRequests<T> {
         long mine = ++number;
         var frame = question.apply(mine);
         Promise<T> answer = Promise.promise();
-        long timer = context.owner().setTimer(deadline.toMillis(), _ -> {
+        var timer = AwakeTimer.start(context.owner(), deadline, () -> {
             open.remove(mine);
             answer.tryFail(new SwarmException(ErrorCode.INDETERMINATE,
                     "no answer within " + Durations.format(deadline) + ": " + unknown));
@@ -76,7 +77,7 @@ final class PendingRequests<T> {
     private @Nullable Open<T> take(long question) {
         var waiting = open.remove(question);
         if (waiting != null) {
-            context.owner().cancelTimer(waiting.timer());
+            waiting.timer().cancel();
         }
         return waiting;
     }

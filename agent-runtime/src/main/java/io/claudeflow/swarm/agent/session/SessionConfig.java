@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.agent.session;
 
+import io.claudeflow.swarm.kit.time.LeaseClock;
 import java.nio.file.Path;
 
 /**
@@ -8,5 +9,6 @@ import java.nio.file.Path;
  * @param tokenFile the projected service account token
  * @param version   the agent's release
  * @param once      the agent runs one step, and ends when its outcome is acknowledged
+ * @param leaseClock decides when steps that must not run twice are killed
  */
-public record SessionConfig(Path tokenFile, String version, boolean once) {}
+public record SessionConfig(Path tokenFile, String version, boolean once, LeaseClock leaseClock) {}

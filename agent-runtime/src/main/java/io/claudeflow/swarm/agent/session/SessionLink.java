@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.session;
 
 import io.claudeflow.swarm.kit.app.AlignedTimers;
+import io.claudeflow.swarm.kit.time.LeaseClock;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Drain;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
@@ -28,6 +29,7 @@ final class SessionLink implements Gateway.Listener {
     private final Vertx vertx;
     private final TokenFile tokens;
     private final Lease lease;
+    private final LeaseClock clock;
     private final Steps steps;
     private final Owner owner;
     private String token = "";
@@ -52,10 +54,11 @@ final class SessionLink implements Gateway.Listener {
         void lost(SessionLink link, String reason);
     }
 
-    SessionLink(Vertx vertx, TokenFile tokens, Lease lease, Steps steps, Owner owner) {
+    SessionLink(Vertx vertx, TokenFile tokens, Lease lease, LeaseClock clock, Steps steps, Owner owner) {
         this.vertx = vertx;
         this.tokens = tokens;
         this.lease = lease;
+        this.clock = clock;
         this.steps = steps;
         this.owner = owner;
     }
@@ -191,7 +194,7 @@ final class SessionLink implements Gateway.Listener {
         return connection == null ? "" : connection.address();
     }
 
-    private static long now() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    private long now() {
+        return TimeUnit.NANOSECONDS.toMillis(clock.nanos());
     }
 }

@@ -19,6 +19,7 @@ import io.claudeflow.swarm.agent.workspace.ArchiveCache;
 import io.claudeflow.swarm.agent.workspace.GitSource;
 import io.claudeflow.swarm.agent.workspace.InputSources;
 import io.claudeflow.swarm.agent.workspace.ItemCache;
+import io.claudeflow.swarm.kit.time.LeaseClock;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
@@ -68,7 +69,7 @@ class AgentSessionIT {
         var workspace = folder.resolve("steps");
         var config = new ShellConfig(workspace, "/usr/local/bin:/usr/bin:/bin", "C.UTF-8", "coder", Optional.empty(),
                 Map.of(), Volumes.none());
-        session = new AgentSession(vertx, new SessionConfig(token, "test", false),
+        session = new AgentSession(vertx, new SessionConfig(token, "test", false, LeaseClock.OWN_PROCESS),
                 new GrpcGateway(vertx, HostAndPort.create("127.0.0.1", gateway.port()), Certificates.NONE),
                 new StepDependencies(Map.of(ExecutorType.SHELL, new ShellExecutor(vertx, config)),
                         new RunTokenRegistry(),

@@ -29,6 +29,7 @@ import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.kit.time.AwakeTimer;
 import io.claudeflow.swarm.mesh.agent.AttemptLog;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
@@ -94,11 +95,9 @@ final class LlmRun implements StepRun {
     LlmRun start() {
         var limit = request.limits().run();
         if (limit != null) {
-            long timer = parts.vertx()
-                    .setTimer(limit.toMillis(),
-                            _ -> agent.stop(ended(StepOutcome.End.TIMED_OUT,
-                                    "it ran longer than its timeout of " + Durations.format(limit))));
-            outcome.future().onComplete(_ -> parts.vertx().cancelTimer(timer));
+            var timer = AwakeTimer.start(parts.vertx(), limit, () -> agent.stop(ended(StepOutcome.End.TIMED_OUT,
+                    "it ran longer than its timeout of " + Durations.format(limit))));
+            outcome.future().onComplete(_ -> timer.cancel());
         }
         Thread.ofVirtual().name("llm-" + request.task() + "-" + request.attempt()).start(() -> {
             var ended = run();

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.kit.time.AwakeClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -140,16 +141,16 @@ final class StepCommands {
         var either = CompletableFuture.anyOf(ended, stop);
         var activity = request.limits().activity();
         activity.beat();
-        long now = System.nanoTime();
+        long now = AwakeClock.SYSTEM.nanos();
         long first = Objects.requireNonNullElse(firstStart, now);
         firstStart = first;
         var attempt = request.limits().run();
         while (true) {
-            var left = attempt == null ? null : attempt.minusNanos(System.nanoTime() - first);
+            var left = attempt == null ? null : attempt.minusNanos(AwakeClock.SYSTEM.nanos() - first);
             if (left != null && !left.isPositive()) {
                 return timedOut("it ran longer than its timeout of " + seconds(attempt));
             }
-            if (limit != null && System.nanoTime() - now >= limit.toNanos() && enforced.getAsBoolean()) {
+            if (limit != null && AwakeClock.SYSTEM.nanos() - now >= limit.toNanos() && enforced.getAsBoolean()) {
                 return timedOut("it ran longer than its timeout of " + seconds(limit));
             }
             var silence = activity.left();
