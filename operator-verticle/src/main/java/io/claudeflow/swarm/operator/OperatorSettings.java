@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator;
 
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
+import io.claudeflow.swarm.kit.time.LeaseClock;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.OtlpTracer;
 import io.claudeflow.swarm.kit.trace.Tracer;
@@ -75,7 +76,8 @@ record OperatorSettings(String podName, String podNamespace, String address, int
         var lease = settings.text(OperatorVariables.LEASE,
                 swarm == null ? "swarm-operator" : swarm.names().operatorAccount());
         var tracer = OtlpTracer.from(settings, "swarm-operator");
-        var leaseTimes = settings.optional(OperatorVariables.LEASE_DURATION, LeaseTimes.ALONE, LeaseTimes::parse);
+        var leaseTimes = settings.optional(OperatorVariables.LEASE_DURATION, LeaseTimes.ALONE, LeaseTimes::parse)
+                .on(LeaseClock.from(settings));
         var monitoring = MonitoringSettings.from(settings);
         boolean restores = settings.flag(OperatorVariables.RESTORES, false);
         settings.check();

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.local.kubelet;
 
+import io.claudeflow.swarm.kit.app.AlignedTimers;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.kubelet.PodReport.PodView;
@@ -28,6 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PodWorker {
     private static final Logger LOG = LoggerFactory.getLogger(PodWorker.class);
+    private static final long CLOCK_CHECK_MILLIS = 1_000;
     private static final Duration RETRY = Duration.ofSeconds(1);
     /** This long after a kill, a container is considered gone in any case. */
     private static final Duration ABANDON = Duration.ofSeconds(10);
@@ -163,8 +165,12 @@ final class PodWorker {
         if (due == null) {
             wake.acquire();
         } else {
-            boolean _ = wake.tryAcquire(Math.max(1, Duration.between(Instant.now(), due).toMillis()),
-                    TimeUnit.MILLISECONDS);
+            // A timed wait stands still while the machine sleeps, but the pod's tokens expire meanwhile.
+            boolean woken;
+            do {
+                long left = Math.max(1, Duration.between(Instant.now(), due).toMillis());
+                woken = wake.tryAcquire(Math.min(left, AlignedTimers.next(CLOCK_CHECK_MILLIS)), TimeUnit.MILLISECONDS);
+            } while (!woken && Instant.now().isBefore(due));
         }
         wake.drainPermits();
     }

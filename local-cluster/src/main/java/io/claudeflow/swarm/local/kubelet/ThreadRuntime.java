@@ -9,6 +9,7 @@ import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.time.LeaseClock;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -55,6 +56,7 @@ final class ThreadRuntime implements ContainerRuntime {
         var vertx = instances.acquire(start.environment());
         var variables = new HashMap<>(start.environment());
         variables.putIfAbsent(TimeoutScale.VARIABLE, TIMEOUT_SCALE);
+        variables.putIfAbsent(LeaseClock.VARIABLE, "true");
         variables.putIfAbsent(PodHeap.VARIABLE, HEAP_PERCENT);
         var verticle = service.verticle().apply(new Environment(variables, start.mountRoot()));
         var container = new Deployed(verticle, vertx, exit -> ended(start, exit, onExit));

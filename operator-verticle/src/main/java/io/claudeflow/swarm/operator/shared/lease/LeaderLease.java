@@ -142,7 +142,7 @@ public final class LeaderLease {
 
     private boolean allowed(String verb) throws InterruptedException {
         for (boolean told = false;; told = true) {
-            long begun = System.nanoTime();
+            long begun = times.clock().nanos();
             try {
                 return ask(() -> record.allowed(verb), times.request().toNanos());
             } catch (ExecutionException | TimeoutException e) {
@@ -156,10 +156,10 @@ public final class LeaderLease {
     }
 
     private void contend() throws InterruptedException {
-        long begun = System.nanoTime();
+        long begun = times.clock().nanos();
         while (attempt(times.request().toNanos()) != Attempt.HELD) {
             pause(begun, RETRY.toNanos());
-            begun = System.nanoTime();
+            begun = times.clock().nanos();
         }
     }
 
@@ -169,18 +169,18 @@ public final class LeaderLease {
         var last = Attempt.HELD;
         while (last != Attempt.TAKEN && left() > 0) {
             pause(begun, Math.min(last == Attempt.HELD ? times.renewal().toNanos() : RETRY.toNanos(), left()));
-            begun = System.nanoTime();
+            begun = times.clock().nanos();
             last = attempt(Math.min(times.request().toNanos(), left()));
         }
     }
 
     /** Time until the Lease is lost unless it is renewed, in nanoseconds. */
     private long left() {
-        return renewalSent + times.renewWithin().toNanos() - System.nanoTime();
+        return renewalSent + times.renewWithin().toNanos() - times.clock().nanos();
     }
 
-    private static void pause(long begun, long nanos) throws InterruptedException {
-        TimeUnit.NANOSECONDS.sleep(begun + nanos - System.nanoTime());
+    private void pause(long begun, long nanos) throws InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(begun + nanos - times.clock().nanos());
     }
 
     private enum Attempt {
@@ -195,13 +195,13 @@ public final class LeaderLease {
                 current = ask(record::read, nanos);
                 if (current != null && election.next(current.getSpec().getHolderIdentity(),
                         current.getMetadata().getResourceVersion(), duration(current),
-                        System.nanoTime()) == Election.Step.WAIT) {
+                        times.clock().nanos()) == Election.Step.WAIT) {
                     standby = true;
                     return Attempt.TAKEN;
                 }
             }
             var known = current;
-            long sent = System.nanoTime();
+            long sent = times.clock().nanos();
             renewed = ask(() -> record.write(known, identity, times.duration()), nanos);
             renewalSent = sent;
             return Attempt.HELD;

@@ -1,14 +1,16 @@
 package io.claudeflow.swarm.operator.shared.lease;
 
 import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.kit.time.LeaseClock;
 import java.time.Duration;
 
 /**
  * The time limits of a leader election. They all follow from the Lease's duration, in the proportions of Kubernetes' own controllers.
  *
  * @param duration how long the Lease lasts without a renewal
+ * @param clock measures these times
  */
-public record LeaseTimes(Duration duration) {
+public record LeaseTimes(Duration duration, LeaseClock clock) {
     /** For an operator with a standby, which takes over when the holder is slow or lost. Kubernetes' own controllers use these times. */
     public static final LeaseTimes WITH_STANDBY = new LeaseTimes(Duration.ofSeconds(15));
     /**
@@ -21,6 +23,15 @@ public record LeaseTimes(Duration duration) {
         if (duration.toSeconds() < 5 || duration.toHours() > 0 || duration.getNano() != 0) {
             throw new IllegalArgumentException("whole seconds from 5s to 59m are wanted, for example 15s");
         }
+    }
+
+    public LeaseTimes(Duration duration) {
+        this(duration, LeaseClock.OWN_PROCESS);
+    }
+
+    /** The same times on another clock. */
+    public LeaseTimes on(LeaseClock other) {
+        return new LeaseTimes(duration, other);
     }
 
     /** Reads a duration such as {@code 15s}. */
