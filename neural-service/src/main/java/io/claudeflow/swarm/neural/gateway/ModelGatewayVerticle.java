@@ -11,6 +11,7 @@ import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.kit.replica.Draining;
+import io.claudeflow.swarm.kit.time.AwakeClock;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.OtlpTracer;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -46,8 +47,15 @@ public final class ModelGatewayVerticle extends ServiceVerticle {
     /** A request's headers may have the options of two models. */
     private static final int MAX_HEADER_BYTES = 32 << 10;
 
+    private final AwakeClock awake;
+
     public ModelGatewayVerticle(Environment environment) {
+        this(environment, AwakeClock.SYSTEM);
+    }
+
+    ModelGatewayVerticle(Environment environment, AwakeClock awake) {
         super("model-gateway", environment);
+        this.awake = awake;
     }
 
     @Override
@@ -73,7 +81,8 @@ public final class ModelGatewayVerticle extends ServiceVerticle {
         var credentials = new CredentialsFeed(bus, clusterUid, callers);
         var keys = new Keys(environment, config);
         var gateway = new ModelGateway(
-                new ModelGateway.Service(vertx, hivemind, callers, metrics, tracer, clock, outbound, timeout), config,
+                new ModelGateway.Service(vertx, hivemind, callers, metrics, tracer, clock, outbound, timeout, awake),
+                config,
                 keys,
                 server -> new McpToolServer(server, outbound, () -> keys.of(server.key()), keys::masked));
         Supplier<Future<?>> refresh = () -> gateway.refresh()

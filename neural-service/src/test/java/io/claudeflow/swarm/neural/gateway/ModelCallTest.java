@@ -89,6 +89,33 @@ class ModelCallTest {
     }
 
     @Test
+    void aCallFromBeforeASleepIsSentAgainAndBothPromptsAreCounted() {
+        var held = gateway.hold();
+        gateway.answer(200, ANSWER);
+        var call = gateway.chat();
+        held.join();
+
+        gateway.sleep(Duration.ofMinutes(3));
+
+        assertEquals(ANSWER, call.join().body());
+        assertEquals(List.of(2, 2), List.of(gateway.received.size(), gateway.recorded.size()));
+    }
+
+    @Test
+    void aShortPauseLeavesACallAlone() {
+        var held = gateway.hold();
+        var call = gateway.chat();
+        var response = held.join();
+
+        gateway.sleep(Duration.ofSeconds(5));
+
+        Awaitility.await().during(Duration.ofMillis(1_500)).until(() -> !response.closed());
+        response.end(ANSWER).await();
+        assertEquals(ANSWER, call.join().body());
+        assertEquals(1, gateway.received.size());
+    }
+
+    @Test
     void aStoppingGatewayFinishesItsCallAndTakesNoOther() {
         var held = gateway.hold();
         var call = gateway.chat();

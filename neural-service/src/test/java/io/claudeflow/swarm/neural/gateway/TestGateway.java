@@ -5,6 +5,7 @@ import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.cluster.MeshVertx;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.time.AwakeClock;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
@@ -45,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +69,9 @@ public final class TestGateway implements AutoCloseable {
     public volatile AgentModel.@Nullable Choice began;
     public volatile String models = "{'data': [{'id': 'small:latest'}]}";
     public volatile NeuralReply.ModelStatus status = new NeuralReply.ModelStatus(NeuralReply.ModelState.LOADING, "");
+    private final AtomicLong skippedNanos = new AtomicLong();
+    private final AwakeClock clock = new AwakeClock(() -> System.nanoTime() + skippedNanos.get(),
+            System::currentTimeMillis);
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /** A request as the provider got it. */
@@ -104,7 +109,7 @@ public final class TestGateway implements AutoCloseable {
         var all = new HashMap<>(variables);
         all.putAll(Map.of(MeshVariables.CLUSTER, "demo", MeshVariables.CLUSTER_UID, "uid", MeshVariables.POD_IP, host,
                 LlmVariables.GATEWAY, Json.write(config)));
-        service = new ModelGatewayVerticle(new Environment(all, folder));
+        service = new ModelGatewayVerticle(new Environment(all, folder), clock);
         var bus = new Bus(vertx);
         bus.serve(HivemindChannels.replica(0), (request, _) -> lead(request.command())).await();
         bus.subscribe(NeuralChannels.EVENTS, event -> status = ((NeuralEvent.ProviderStatus) event).status()).await();
@@ -149,6 +154,14 @@ public final class TestGateway implements AutoCloseable {
         var held = new CompletableFuture<HttpServerResponse>();
         answers.add(held::complete);
         return held;
+    }
+
+    /** Makes the gateway's clock show a pause of that length, which has ended a while ago. */
+    public void sleep(Duration length) {
+        skippedNanos.addAndGet(length.toNanos());
+        while (clock.wakingUp()) {
+            skippedNanos.addAndGet(Duration.ofSeconds(1).toNanos());
+        }
     }
 
     public CompletableFuture<HttpResponse<String>> chat() {

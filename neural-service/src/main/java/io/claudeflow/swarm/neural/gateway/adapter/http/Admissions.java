@@ -2,6 +2,7 @@ package io.claudeflow.swarm.neural.gateway.adapter.http;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.time.AwakeClock;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindLeader;
@@ -99,7 +100,7 @@ final class Admissions {
     /** Sends the command until its call is admitted or refused. */
     Future<HivemindReply.CallAdmitted> admit(HivemindCommand command, GatewayCaller caller) {
         Promise<HivemindReply> admitted = Promise.promise();
-        ask(command, caller::gone, now().plus(PATIENCE), admitted);
+        ask(command, caller::gone, deadline(), admitted);
         return admitted.future().map(HivemindReply.CallAdmitted.class::cast);
     }
 
@@ -111,24 +112,28 @@ final class Admissions {
         ask(new HivemindCommand.RecordUsage(call.id(), call.step().taskUid(), used.usage(), budget.period(now()),
                 used.model(), used.cost()),
                 () -> false,
-                now().plus(PATIENCE), recorded);
+                deadline(), recorded);
         return recorded.future();
     }
 
-    private void ask(HivemindCommand command, BooleanSupplier gone, Instant until, Promise<HivemindReply> result) {
+    private static long deadline() {
+        return AwakeClock.SYSTEM.millis() + PATIENCE.toMillis();
+    }
+
+    private void ask(HivemindCommand command, BooleanSupplier gone, long until, Promise<HivemindReply> result) {
         if (gone.getAsBoolean()) {
             result.fail(GatewayCaller.left());
             return;
         }
         leader.ask(command, HivemindReply.class).onComplete(reply -> {
             if (reply instanceof HivemindReply.CallQueued) {
-                ask(command, gone, now().plus(PATIENCE), result);
+                ask(command, gone, deadline(), result);
             } else {
                 result.complete(reply);
             }
         }, cause -> {
             if (cause instanceof SwarmException known && known.code().blame() == ErrorCode.Blame.USER
-                    || now().isAfter(until)) {
+                    || AwakeClock.SYSTEM.millis() > until) {
                 result.fail(cause);
             } else {
                 vertx.setTimer(AGAIN_MILLIS, _ -> ask(command, gone, until, result));

@@ -1,7 +1,9 @@
 package io.claudeflow.swarm.neural.gateway.adapter.http;
 
+import io.claudeflow.swarm.kit.app.AlignedTimers;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
+import io.claudeflow.swarm.kit.time.AwakeClock;
 import io.claudeflow.swarm.kit.trace.Span;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
@@ -41,6 +43,9 @@ final class ModelCall {
     /** The status in logs and metrics of a call whose client has left, as in nginx. */
     private static final int CLIENT_LEFT = 499;
     private static final int MAX_MODEL_CHARS = 200;
+    /** A connection outlives a shorter pause of this machine, and a second request would be paid for too. */
+    private static final Duration MIN_SLEEP = Duration.ofSeconds(30);
+    private static final long SLEEP_CHECK_MILLIS = 1_000;
 
     private final Parts parts;
     private final GatewayCaller caller;
@@ -53,7 +58,8 @@ final class ModelCall {
     private final long begin = System.nanoTime();
     private final Promise<Void> done = Promise.promise();
     private HivemindReply.CallAdmitted admitted = new HivemindReply.CallAdmitted("", 0, 0);
-    private @Nullable Instant firstFailure;
+    private @Nullable Long firstFailureNanos;
+    private Duration sleptBeforeRequest = Duration.ZERO;
     private @Nullable HttpClientRequest upstream;
     private TokenUsage usage = TokenUsage.NONE;
     private UsageMeter meter;
@@ -65,7 +71,7 @@ final class ModelCall {
 
     /** What all calls share. */
     record Parts(Vertx vertx, Admissions admissions, Keys keys, GatewayMetrics metrics, Tracer tracer,
-            Duration timeout) {}
+            Duration timeout, AwakeClock clock) {}
 
     ModelCall(Parts parts, GatewayCaller caller, Providers.Target target, ModelRequest request, boolean hasFallback) {
         this.parts = parts;
@@ -91,7 +97,9 @@ final class ModelCall {
                                 request.api() == ModelApi.MESSAGES ? "anthropic" : "openai", "swarm.agent",
                                 caller.agent()));
         attempt(Duration.ZERO);
+        long sleepCheck = AlignedTimers.every(parts.vertx(), SLEEP_CHECK_MILLIS, this::resendAfterSleep);
         return done.future().transform(ended -> {
+            parts.vertx().cancelTimer(sleepCheck);
             var _ = endTurn(false);
             if (ended.failed()) {
                 fail(ended.cause());
@@ -112,12 +120,28 @@ final class ModelCall {
         }
     }
 
+    /**
+     * The provider or a router has probably dropped the connection during a sleep without notice. The reset makes {@link #unanswered} send
+     * the request again. It waits for the network to return, and for an answer that has arrived already. A local model has slept too.
+     */
+    private void resendAfterSleep() {
+        if (turn != null && !response.headWritten() && !provider.config().local() && sleptSinceRequest()
+                && !parts.clock().wakingUp()) {
+            abandon();
+        }
+    }
+
+    private boolean sleptSinceRequest() {
+        return parts.clock().slept().minus(sleptBeforeRequest).compareTo(MIN_SLEEP) >= 0;
+    }
+
     private void attempt(Duration hold) {
         long asked = System.nanoTime();
         meter = new UsageMeter(request);
         accepted = false;
         parts.admissions().admit(caller, provider, meter.estimate(), since, hold).compose(granted -> {
             turn = granted;
+            sleptBeforeRequest = parts.clock().slept();
             admitted = granted.budget();
             parts.metrics().admitted(System.nanoTime() - asked);
             return provider.send(new Provider.Call(request, caller.request().headers(), parts.timeout(),
@@ -187,9 +211,10 @@ final class ModelCall {
     }
 
     private void unanswered(Throwable cause) {
-        boolean timedOut = cause instanceof TimeoutException;
+        boolean slept = sleptSinceRequest();
+        boolean timedOut = cause instanceof TimeoutException && !slept;
         // The provider may have read the prompt.
-        endTurn(accepted || upstream != null && (timedOut || caller.gone())).onComplete(_ -> {
+        endTurn(accepted || upstream != null && (timedOut || slept || caller.gone())).onComplete(_ -> {
             if (cause instanceof SwarmException) {
                 done.fail(cause);
             } else if (caller.gone()) {
@@ -213,9 +238,9 @@ final class ModelCall {
 
     private boolean retried(int status, MultiMap headers, String body) {
         upstream = null;
-        var now = parts.admissions().now();
-        firstFailure = Objects.requireNonNullElse(firstFailure, now);
-        var pause = retries.pause(status, headers, body, Duration.between(firstFailure, now));
+        long now = parts.clock().nanos();
+        firstFailureNanos = Objects.requireNonNullElse(firstFailureNanos, now);
+        var pause = retries.pause(status, headers, body, Duration.ofNanos(now - firstFailureNanos));
         if (pause.isPresent() && status == RetryRule.TOO_MANY_REQUESTS) {
             // The leader holds back all calls to this provider, so that priorities apply afterwards.
             attempt(pause.get());

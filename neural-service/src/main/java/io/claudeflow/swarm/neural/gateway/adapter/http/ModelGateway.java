@@ -8,6 +8,7 @@ import io.claudeflow.swarm.kit.http.ProblemHandler;
 import io.claudeflow.swarm.kit.http.TokenHandler;
 import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.kit.replica.Draining;
+import io.claudeflow.swarm.kit.time.AwakeClock;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
@@ -57,14 +58,14 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
     /** The parts that the composition root provides. */
     public record Service(Vertx vertx, HivemindLeader leader, CallerAuthenticator callers, GatewayMetrics metrics,
             Tracer tracer,
-            InstantSource clock, Outbound outbound, Duration timeout) {}
+            InstantSource clock, Outbound outbound, Duration timeout, AwakeClock awake) {}
 
     public ModelGateway(Service service, GatewayConfig config, Keys keys,
             Function<GatewayConfig.ToolServer, ToolServer> toolServers) {
         var vertx = service.vertx();
         parts = new ModelCall.Parts(vertx, new Admissions(vertx, service.leader(), config.budget(), service.clock()),
                 keys,
-                service.metrics(), service.tracer(), service.timeout());
+                service.metrics(), service.tracer(), service.timeout(), service.awake());
         providers = new Providers(vertx, config, keys, service.outbound());
         tools = new ToolCalls(parts, config.tools(), toolServers);
         token = TokenHandler.of(service.callers()::of);
