@@ -12,6 +12,9 @@ from ._discovery import Access
 from ._errors import SwarmError
 from ._transport import PodTransport
 
+# The timeouts end an attempt sooner. If one takes longer, the machine has slept, and the swarm has had no chance to answer.
+MAX_ATTEMPT_SECONDS = 60
+
 
 class Connection:
     """Sends requests, and repeats them for `patience` seconds while the swarm does not answer. Every request has to be safe to repeat."""
@@ -31,7 +34,7 @@ class Connection:
     def send(self, service: str, method: str, path: str, *, stream: bool = False, **options: Any) -> httpx.Response:
         if service not in self._access.urls:
             raise SwarmError(f"the swarm has no {service}")
-        deadline = time.monotonic() + self._patience
+        waited, last = 0.0, time.monotonic()
         request = self._http.build_request(method, self._access.urls[service] + path, **options)
         while True:
             try:
@@ -42,7 +45,9 @@ class Connection:
                 if error.status not in (429, 502, 503, 504):
                     raise
                 failure = error
-            if time.monotonic() > deadline:
+            now = time.monotonic()
+            waited, last = waited + min(now - last, MAX_ATTEMPT_SECONDS), now
+            if waited > self._patience:
                 raise failure
             time.sleep(random.uniform(1, 2))
 

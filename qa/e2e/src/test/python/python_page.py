@@ -4,7 +4,9 @@ import re
 import sys
 import time
 from pathlib import Path
+from unittest import mock
 
+import httpx
 import swarm_client
 
 count = int(sys.argv[2])
@@ -40,4 +42,10 @@ for call, status in (lambda: swarm.run("ls", timeuot="1s"), 400), (lambda: swarm
         sys.exit(f"no error: {call()}")
     except swarm_client.SwarmError as error:
         assert error.status == status, error
+
+# A request that times out because the machine has slept for an hour is sent again.
+with mock.patch("swarm_client._connection.time") as clock, mock.patch.object(httpx.Client, "send") as send:
+    clock.monotonic.side_effect = 0, 3600
+    send.side_effect = httpx.ReadTimeout("asleep"), httpx.Response(200, json={"phase": "Running"})
+    assert swarm.task("none").status() == {"phase": "Running"}
 print("the page works")

@@ -10,8 +10,8 @@ import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.time.AwakeClock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -80,18 +80,18 @@ public final class TaskWait {
     /** It connects again after a change of the leader, a restart, or the end of its token. */
     private void poll(NamedTask task, Supplier<HivemindClient> clients, CompletableFuture<KubeObject> ended)
             throws InterruptedException {
-        var answered = Instant.now();
+        long answered = AwakeClock.SYSTEM.nanos();
         while (!ended.isDone()) {
             try (var hivemind = clients.get()) {
                 while (!ended.isDone()) {
                     var object = JsonNodeFactory.instance.objectNode();
                     object.putObject("metadata").put("name", task.name());
                     changed(new KubeObject(object.set("status", hivemind.get(task.path() + "?wait=1s"))), ended);
-                    answered = Instant.now();
+                    answered = AwakeClock.SYSTEM.nanos();
                 }
             } catch (SwarmException e) {
                 if (e.code().blame() == ErrorCode.Blame.USER && !e.code().equals(ErrorCode.UNAUTHENTICATED)
-                        || answered.plus(OUTAGE_LIMIT).isBefore(Instant.now())) {
+                        || AwakeClock.SYSTEM.nanos() - answered > OUTAGE_LIMIT.toNanos()) {
                     throw e;
                 }
                 Thread.sleep(Duration.ofSeconds(1));
