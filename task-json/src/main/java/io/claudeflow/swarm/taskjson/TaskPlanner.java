@@ -77,7 +77,8 @@ public final class TaskPlanner {
 
     private static TaskSpec inherit(JsonNode task, TaskSpec spec, TaskContext context, boolean inputs) {
         var parent = Objects.requireNonNull(context.parent());
-        var borrowed = TaskReader.agentFields(parent).retain("borrow");
+        // Without the set-up, it would borrow the dependencies that the set-up has replaced.
+        var borrowed = TaskReader.agentFields(parent).retain(inputs ? List.of("borrow", "setup") : List.of("borrow"));
         return spec.toBuilder()
                 .priority(task.hasNonNull("priority") ? spec.priority() : parent.priority())
                 .llm(parent.llm().inherited(spec.usesLlm()))

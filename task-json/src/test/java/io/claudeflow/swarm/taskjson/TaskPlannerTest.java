@@ -155,6 +155,12 @@ class TaskPlannerTest {
                 .build();
     }
 
+    /** A task that gets the inputs of its parent gets their set-up too. */
+    private static String inheritedFields(TaskSpec parent, boolean inputs) {
+        var fields = TaskReader.agentFields(parent).without(List.of("protect", "each", "reuse", inputs ? "" : "setup"));
+        return fields.isEmpty() ? "" : fields.toString();
+    }
+
     @Test
     void theFramesOfClientsScriptsAndModelsMeanWhatTheirJsonMeans() {
         for (int number = 0; number < TASKS; number++) {
@@ -182,9 +188,7 @@ class TaskPlannerTest {
                                 ? spec.toBuilder()
                                         .llm(parent.llm().inherited(model))
                                         .workspace(inherited)
-                                        .agentFields(parent.agentFields().contains("borrow")
-                                                ? "{\"borrow\":" + EVERY_FIELD.get("borrow") + "}"
-                                                : "")
+                                        .agentFields(inheritedFields(parent, model))
                                         .build()
                                 : json,
                         outcome(FrameFields.plan(SubmitTask.newBuilder()
