@@ -73,8 +73,9 @@ public final class SubtaskVariables {
         if (path.startsWith(StepKey.CHECK)) {
             var answer = task.step(StepKey.checkedBy(path));
             if (answer != null) {
+                // The check of a patch must not fail only because the answer beside it has a masked secret.
                 inputs.add(input(task, reader, List.of(answer)).setVariable(AgentVariables.ANSWER)
-                        .setRequired(true)
+                        .setRequired(!reader.workspace().hasFiles() || reader.script().contains(AgentVariables.ANSWER))
                         .build());
             }
         } else if (path.startsWith(StepKey.CANDIDATE)) {
