@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2016
 # Small projects in the shapes that package managers leave behind. Each function makes one in the current folder, with a dependency below $HOME
 # or in an ignored folder. It sets $source to a file in which "+ 1" is right, and $check to the command that tests it.
 export source check
@@ -44,6 +44,55 @@ workspace() {
   source=packages/core/index.js check='mkdir -p node_modules/.cache/tool && node test.js'
 }
 
+repository() { git init -qb main . && git add -A && git -c user.name=t -c user.email=t@t commit -qm "$1"; }
+
+subfolder() { # a package of a workspace, which imports the build output of its neighbour
+  mkdir -p packages/{app,core/dist} node_modules/@shop
+  printf 'node_modules\ndist\n' >.gitignore
+  echo '{"main": "dist/index.js"}' | tee package.json >packages/core/package.json
+  echo 'module.exports = 41' | tee packages/core/source.js >packages/core/dist/index.js
+  echo 'require("assert").equal(require("@shop/core") + 1, 42)' >packages/app/test.js
+  ln -s ../../packages/core node_modules/@shop/core
+  repository first
+  cd packages/app || return
+  source=test.js check='node test.js'
+}
+
+built() { # like CMake, it has the project's path in its build folder, and builds only what is older than its source
+  mkdir build
+  echo build/ >.gitignore
+  echo 'test $((41 + 1)) = 42' >answer.sh
+  printf 'cd %q\n[ build/answer -nt answer.sh ] || cp answer.sh build/answer\nbash build/answer\n' "$PWD" >build/run
+  bash build/run
+  source=answer.sh check='bash build/run'
+}
+
+tagged() {
+  echo 41 >base
+  repository first
+  git tag v1
+  echo 'test $(($(git show v1:base) + 1)) = 42' >answer.sh
+  rm base
+  repository second
+  source=answer.sh check='bash answer.sh'
+}
+
+home_folders() { # a program behind a shim of mise, and a package at a path relative to the project, as with Yarn's Plug'n'Play
+  mkdir -p ~/{shop,.yarn/berry/cache,.local/share/mise/{shims,installs/calc/1}}
+  cd ~/shop || return
+  touch yarn.lock
+  echo .pnp.cjs >.gitignore
+  echo 41 >~/.yarn/berry/cache/dep.zip
+  echo ../.yarn/berry/cache/dep.zip >.pnp.cjs
+  echo 'calc 1' >~/.tool-versions
+  printf '#!/bin/sh\nexec sh ~/.local/share/mise/installs/$(tr " " / <~/.tool-versions)/calc "$@"\n' >~/.local/share/mise/shims/calc
+  chmod +x ~/.local/share/mise/shims/calc
+  echo 'expr "$@"' >~/.local/share/mise/installs/calc/1/calc
+  echo 'test "$(calc "$(cat "$(cat .pnp.cjs)")" + 1)" = 42' >answer.sh
+  PATH=$HOME/.local/share/mise/shims:$PATH
+  source=answer.sh check='bash answer.sh'
+}
+
 maven() {
   local id='<groupId>shop</groupId><artifactId>dep</artifactId><version>1</version>' model='<modelVersion>4.0.0</modelVersion><packaging>pom</packaging>'
   mkdir -p ~/.m2/repository/shop/dep/1
@@ -62,7 +111,8 @@ golang() {
   echo 'package shop; import "shop.test/dep"; var Answer [42]int = [dep.Base + 1]int{}' >shop.go
   export GOPROXY=off
   go telemetry off
-  source=shop.go check='GOSUMDB=off go build -mod=mod'
+  GOSUMDB=off go build -mod=mod
+  source=shop.go check='GOPROXY=off go build'
 }
 
 rust() { # needs $server, the URL of a server for the folder above

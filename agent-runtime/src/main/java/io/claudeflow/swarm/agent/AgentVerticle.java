@@ -77,7 +77,8 @@ public final class AgentVerticle extends ServiceVerticle {
                                 config.authorities().variables()),
                         new ItemCache(config.shell().workspace(), model)),
                 memory == null ? null : new MemoryLogs(vertx, memory), config.tracer(),
-                ProxyVariables.credentials(environment.variables()));
+                ProxyVariables.credentials(environment.variables()),
+                config.shell().local() ? config.shell().machineFolder() : null);
         var session = new AgentSession(vertx, config.session(), gateway, tools);
         var monitoring = new MonitoringServer(vertx, config.monitoringHost(), config.monitoringPort(),
                 this::health, AgentMetrics.of(session));

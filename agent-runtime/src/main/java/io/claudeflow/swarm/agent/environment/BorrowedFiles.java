@@ -1,193 +1,287 @@
 package io.claudeflow.swarm.agent.environment;
 
+import io.claudeflow.swarm.agent.environment.Borrowed.Item;
+import io.claudeflow.swarm.agent.environment.Borrowed.Kind;
+import io.claudeflow.swarm.agent.environment.StepMount.Access;
+import io.claudeflow.swarm.agent.environment.StepView.Mode;
 import io.claudeflow.swarm.agent.files.Folder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
-/** Puts borrowed dependencies into a step's folder so that they use its sources, and so that installing more changes nothing of the user's. */
+/**
+ * Gives a step the user's folders as real folders whose changes are thrown away. Small ones are copied, because a command can delete or
+ * rename a copy. The others get an overlay if the step can have one. Call the methods only while the step has no process.
+ */
 public final class BorrowedFiles {
-    private static final int MAX_SCRIPT_BYTES = 256 << 10;
-    private static final Pattern NATIVE_SOURCE = Pattern.compile(".*\\.(c|cc|cpp|cxx|h|hpp|pyx|pxd|rs|f90)");
-    /** Borrowed build output gets this time, so that build tools take it for older than the sources. */
-    private static final FileTime OUTDATED = FileTime.from(Instant.parse("2000-01-01T00:00:00Z"));
-    /** In node_modules, the other folders that begin with a dot are caches. */
-    private static final Set<String> PACKAGE_STORES = Set.of(".pnpm", ".store", ".bun", ".prisma");
+    /** Up to these totals, folders are copied although they could have an overlay. */
+    private static final int QUICK_COPY_FILES = 3_000;
+    private static final long QUICK_COPY_BYTES = 128 << 20;
 
     private final Folder step;
+    private final StepView view;
     private final boolean sandboxed;
-    /** By a path of the user, the path that replaces it. Longer paths come first. */
-    private final Map<String, String> moved = new TreeMap<>(Comparator.reverseOrder());
-    private final List<String> buildOutput = new ArrayList<>();
-    private boolean hasWorkFiles;
+    private final FileTime beforeSources;
+    private final Relocation relocation = new Relocation();
+    private final List<BorrowedFolder> overlaid = new ArrayList<>();
+    private final List<String> copiedOutput = new ArrayList<>();
+    private final Map<String, String> leftOut = new TreeMap<>();
 
-    public BorrowedFiles(Path step, Map<String, String> projects, boolean sandboxed) {
+    /** @param beforeSources build output must not be newer than this, or build tools would take it for up to date */
+    public BorrowedFiles(Path step, StepView view, Map<String, String> projects, boolean sandboxed,
+            FileTime beforeSources) {
         this.step = new Folder(step);
+        this.view = view;
         this.sandboxed = sandboxed;
-        projects.forEach((from, to) -> moved.put(from, step.resolve(to).toString()));
-    }
-
-    /** Call it before any command of the step has run. What the folder has already stays as it is. */
-    public void add(Borrowed.Item item) throws IOException {
-        var to = step.resolve(item.to());
-        if (Files.exists(to, LinkOption.NOFOLLOW_LINKS)) {
-            return;
-        }
-        Files.createDirectories(to.resolveSibling(""));
-        hasWorkFiles |= item.to().startsWith(Borrowed.WORK);
-        switch (item.kind()) {
-            case TEXT -> Files.writeString(to, item.from());
-            case COPY -> FileTrees.copy(source(item), to);
-            case LINK -> link(source(item), to);
-            case NODE_MODULES -> nodeModules(source(item), to);
-            case VIRTUAL_ENVIRONMENT -> virtualEnvironment(source(item), to);
-            case BUILD_OUTPUT -> {
-                FileTrees.copy(source(item), to);
-                for (var file : FileTrees.files(to)) {
-                    Files.setLastModifiedTime(file, OUTDATED);
-                }
-                buildOutput.add(item.to().substring(Borrowed.WORK.length()));
+        this.beforeSources = beforeSources;
+        projects.forEach((from, place) -> {
+            if (view.mode() == Mode.OTHER_PATH) {
+                relocation.add(from, step.resolve(place));
+            } else if (Files.isDirectory(step.resolve(place), LinkOption.NOFOLLOW_LINKS) && isReachable(place)) {
+                view.show(place, Path.of(from));
             }
-        }
-    }
-
-    /** Whether it has added something to the working directory. */
-    public boolean hasWorkFiles() {
-        return hasWorkFiles;
-    }
-
-    private static Path source(Borrowed.Item item) throws IOException {
-        var from = Path.of(item.from());
-        if (!Files.exists(from)) {
-            throw new IOException(
-                    "the task borrows " + from + ", which is gone; install it again, or submit the task again");
-        }
-        return from;
-    }
-
-    /** The borrowed build output of these changed files that no command has built again. */
-    public List<String> outdated(NavigableSet<String> changed) throws IOException {
-        var outdated = new ArrayList<String>();
-        for (var path : buildOutput) {
-            var folder = step.resolve(Borrowed.WORK + path);
-            var sources = path.substring(0, path.lastIndexOf('/') + 1);
-            if (changed.stream()
-                    .anyMatch(file -> path.endsWith(".so")
-                            ? NATIVE_SOURCE.matcher(file).matches()
-                            : file.startsWith(sources))
-                    && Files.exists(folder)
-                    && FileTrees.files(folder)
-                            .stream()
-                            .allMatch(file -> file.toFile().lastModified() == OUTDATED.toMillis())) {
-                outdated.add(path);
-            }
-        }
-        return outdated;
-    }
-
-    private void link(Path from, Path to) throws IOException {
-        if (sandboxed) {
-            Files.createSymbolicLink(to, from);
-        } else {
-            FileTrees.copy(from, to);
-        }
-    }
-
-    /** The packages of a workspace are links, which then lead into the copy. */
-    private void nodeModules(Path from, Path to) throws IOException {
-        Files.createDirectory(to);
-        for (var child : FileTrees.children(from)) {
-            var name = FileTrees.name(child);
-            if (!Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)) {
-                translate(child, to.resolve(name));
-            } else if (name.startsWith("@") || name.equals(".bin")) {
-                nodeModules(child, to.resolve(name));
-            } else if (!name.startsWith(".") || PACKAGE_STORES.contains(name)) {
-                link(child, to.resolve(name));
-            }
-        }
+        });
     }
 
     /**
-     * Makes an empty environment that also imports from the user's. Python does not run the .pth files of such a further folder, so the new
-     * environment gets copies of them, in which editable installs name the step's sources.
+     * Returns the places that it has filled. What the step has already stays as it is.
+     *
+     * @param collected the places from which the agent takes files afterwards, which it could not do from an overlay
      */
-    private void virtualEnvironment(Path from, Path to) throws IOException {
-        moved.put(from.toString(), to.toString());
-        FileTrees.copy(from.resolve("pyvenv.cfg"), to.resolve("pyvenv.cfg"));
-        var programs = Files.createDirectory(to.resolve("bin"));
-        for (var program : FileTrees.children(from.resolve("bin"))) {
-            translate(program, programs.resolve(FileTrees.name(program)));
+    public List<String> add(List<Item> items, Predicate<String> collected) throws IOException {
+        var wanted = new ArrayList<Item>();
+        for (var item : items) {
+            if (item.kind() == Kind.REPLACED || item.kind() == Kind.VIRTUAL_ENVIRONMENT && !isUsedAsItIs(item)) {
+                relocation.add(item.from(), step.root().resolve(item.to()));
+            }
+            if (item.kind() != Kind.REPLACED && isFree(item) && exists(item)) {
+                wanted.add(item);
+            }
         }
-        Files.createSymbolicLink(to.resolve("lib64"), Path.of("lib"));
-        for (var packages : sitePackages(from)) {
-            var own = Files.createDirectories(to.resolve(from.relativize(packages)));
-            Files.writeString(own.resolve("01-borrowed.pth"), packages + "\n");
-            for (var file : FileTrees.children(packages)) {
-                // The -nspkg.pth files of old namespace packages work only in their own folder, and Python 3 does not need them.
-                if (isPathFile(file) && !FileTrees.name(file).endsWith("-nspkg.pth")) {
-                    translate(file, own.resolve(FileTrees.name(file)));
+        var folders = new ArrayList<BorrowedFolder>();
+        for (var item : wanted) {
+            switch (item.kind()) {
+                case TOOL -> addTool(item);
+                case PACKAGE_LINKS -> PackageLinks.ofCache(readable(item), target(item));
+                case VIRTUAL_ENVIRONMENT -> {
+                    if (isUsedAsItIs(item)) {
+                        folders.add(new BorrowedFolder(item));
+                    } else {
+                        VirtualEnvironments.create(Path.of(item.from()), target(item), relocation);
+                        view.readable().addAll(List.of(Path.of(item.from(), "bin"), Path.of(item.from(), "lib")));
+                    }
                 }
+                case DEPENDENCIES, BUILD_OUTPUT, COPY -> folders.add(new BorrowedFolder(item));
+                case TEXT, REPLACED -> {
+                }
+            }
+        }
+        addFolders(folders, collected);
+        for (var item : wanted) {
+            // The user may have named a file in its place.
+            if (item.kind() == Kind.TEXT && !Files.exists(step.resolve(item.to()), LinkOption.NOFOLLOW_LINKS)) {
+                write(item.to(), translate(item.from()));
+            }
+        }
+        return wanted.stream().map(Item::to).filter(place -> !leftOut.containsKey(place)).toList();
+    }
+
+    private boolean isUsedAsItIs(Item environment) {
+        return view.mode() == Mode.OVERLAYS || view.mode() == Mode.OWN_PATH
+                && (view.isAtOwnPath(environment.to()) || view.replaces(Path.of(environment.from())));
+    }
+
+    /** A patch may have put a link on the way to a place. */
+    private boolean isReachable(String place) {
+        try {
+            return !Files.isSymbolicLink(step.resolve(place.replaceFirst("/$", "")));
+        } catch (IOException link) {
+            return false;
+        }
+    }
+
+    /** A folder that git tracks only to keep it counts as free. */
+    private boolean isFree(Item item) {
+        var place = step.root().resolve(item.to());
+        return isReachable(item.to()) && (!Files.exists(place) || Files.isDirectory(place)
+                && (item.kind() == Kind.PACKAGE_LINKS || item.kind() == Kind.TOOL && view.mode() == Mode.OVERLAYS
+                        || FileTrees.children(place).stream().allMatch(FileTrees::keepsFolder)));
+    }
+
+    /** A link that has replaced the path since the task was submitted is not followed. */
+    private static boolean exists(Item item) throws IOException {
+        if (item.kind() == Kind.TEXT || Files.exists(Path.of(item.from()))
+                && Path.of(item.from()).toRealPath().equals(Path.of(item.from()))) {
+            return true;
+        }
+        if (item.kind() == Kind.DEPENDENCIES || item.kind() == Kind.VIRTUAL_ENVIRONMENT) {
+            throw new IOException(
+                    "the task borrows " + item.from() + ", which is gone; install it again, or submit the task again");
+        }
+        return false;
+    }
+
+    private Path target(Item item) throws IOException {
+        var target = step.resolve(item.to());
+        Files.createDirectories(target.resolveSibling(""));
+        return target;
+    }
+
+    private Path readable(Item item) {
+        view.readable().add(Path.of(item.from()));
+        return Path.of(item.from());
+    }
+
+    private void addTool(Item item) throws IOException {
+        var source = Path.of(item.from());
+        var access = view.mode() == Mode.OVERLAYS ? Access.OVERLAY : Access.READ;
+        var paths = new ArrayList<>(
+                view.isAtOwnPath(item.to()) || view.replaces(source) ? view.paths(item.to()) : List.<Path>of());
+        if (paths.isEmpty()) {
+            FileTrees.remove(target(item));
+            Files.createSymbolicLink(target(item), source);
+        }
+        if (view.mode() == Mode.OTHER_PATH) {
+            view.readable().add(source);
+        } else if (!paths.contains(source) && !view.replaces(source)) {
+            paths.add(source);
+        }
+        paths.forEach(path -> view.mounts().add(new StepMount(access, source, path)));
+    }
+
+    private void addFolders(List<BorrowedFolder> folders, Predicate<String> collected) throws IOException {
+        var directories = folders.stream().filter(folder -> Files.isDirectory(folder.source)).toList();
+        folders.removeIf(inner -> directories.stream().anyMatch(outer -> outer.include(inner)));
+        folders.sort(Comparator.comparing((BorrowedFolder folder) -> !folder.isBuildOutput())
+                .thenComparingLong(folder -> folder.files));
+        long files = 0;
+        long bytes = 0;
+        for (var folder : folders) {
+            var item = folder.item;
+            boolean quick = files + folder.files <= QUICK_COPY_FILES && bytes + folder.bytes <= QUICK_COPY_BYTES;
+            boolean mountable = Files.isDirectory(folder.source) && !collected.test(item.to())
+                    && (!folder.isBuildOutput() || folder.lastChange.compareTo(beforeSources) <= 0);
+            if (view.mode() == Mode.OVERLAYS && !quick && mountable) {
+                view.replace(folder.source, item.to());
+                overlay(folder);
+            } else if (folder.isBuildOutput() && (folder.isHuge() || relocation.isNamedIn(folder.source))) {
+                leftOut.put(item.to(),
+                        folder.isHuge()
+                                ? "it is too large to copy"
+                                : "it names the path of your folder, which this step cannot have");
+            } else if (folder.isHuge() && sandboxed && view.mode() == Mode.OTHER_PATH) {
+                PackageLinks.ofProject(readable(item), target(item), relocation);
+                view.concealed().addAll(folder.credentials);
+            } else {
+                if (item.kind() != Kind.COPY) {
+                    view.replace(folder.source, item.to());
+                }
+                copy(folder);
+                files += folder.files;
+                bytes += folder.bytes;
             }
         }
     }
 
-    public static List<Path> sitePackages(Path environment) {
-        return FileTrees.children(environment.resolve("lib"))
+    private void copy(BorrowedFolder folder) throws IOException {
+        folder.copyTo(target(folder.item), relocation, folder.isBuildOutput() ? beforeSources : null);
+        if (folder.isBuildOutput()) {
+            copiedOutput.add(folder.item.to());
+        }
+    }
+
+    private void overlay(BorrowedFolder folder) throws IOException {
+        Files.createDirectories(target(folder.item));
+        view.paths(folder.item.to())
+                .forEach(path -> view.mounts().add(new StepMount(Access.OVERLAY, folder.source, path)));
+        overlaid.add(folder);
+        for (var file : folder.credentials) {
+            writeInto(folder, folder.source.relativize(file), "");
+        }
+    }
+
+    private List<StepMount> overlays(BorrowedFolder folder) {
+        return view.mounts()
                 .stream()
-                .map(version -> version.resolve("site-packages"))
-                .filter(Files::isDirectory)
+                .filter(mount -> mount.access() == Access.OVERLAY && mount.source().equals(folder.source))
                 .toList();
     }
 
-    /** Whether a file of site-packages may name the sources of an editable install. */
-    public static boolean isPathFile(Path file) {
-        return FileTrees.name(file).matches(".*\\.pth|_+editable.*\\.py");
+    private void writeInto(BorrowedFolder folder, Path file, String text) throws IOException {
+        for (var mount : overlays(folder)) {
+            var upper = mount.writes(step.root()).resolve(file);
+            Files.createDirectories(upper.resolveSibling(""));
+            Files.writeString(upper, text);
+        }
     }
 
-    /** Copies a link or a text with the step's paths instead of the user's. */
-    private void translate(Path from, Path to) throws IOException {
-        if (Files.isSymbolicLink(from)) {
-            Files.createSymbolicLink(to, Path.of(translate(Files.readSymbolicLink(from).toString())));
-            return;
+    private void write(String place, String text) throws IOException {
+        for (var folder : overlaid) {
+            if (Path.of(place).startsWith(folder.item.to())) {
+                writeInto(folder, Path.of(folder.item.to()).relativize(Path.of(place)), text);
+            }
         }
-        var text = Files.isRegularFile(from) && Files.size(from) <= MAX_SCRIPT_BYTES
-                ? new String(Files.readAllBytes(from), StandardCharsets.UTF_8)
-                : "\0";
-        if (text.contains("\0") || text.contains("\uFFFD")) {
-            link(from, to);
-            return;
-        }
-        // The new path of the interpreter may be too long for the first line, or have a space. pip writes the same lines in that case.
-        Files.writeString(to,
-                translate(text).replaceFirst("\\A#!(" + Pattern.quote(step.root().toString()) + ".*/python[\\d.]*)(.*)",
-                        "#!/bin/sh\n'''exec' \"$1\"$2 \"\\$0\" \"\\$@\"\n' '''"));
-        var _ = to.toFile().setExecutable(Files.isExecutable(from));
+        var file = step.resolve(place);
+        Files.createDirectories(file.resolveSibling(""));
+        Files.writeString(file, text);
     }
 
-    private String translate(String text) {
-        return moved.isEmpty()
-                ? text
-                : Pattern
-                        .compile(moved.keySet()
-                                .stream()
-                                .map(Pattern::quote)
-                                .collect(Collectors.joining("|", "(?<![\\w.-])(", ")(?![\\w.-])")))
-                        .matcher(text)
-                        .replaceAll(found -> Matcher.quoteReplacement(moved.getOrDefault(found.group(), "")));
+    /** A variable or a text with the step's paths instead of the user's. */
+    public String translate(String text) {
+        return relocation.translate(text).replace(Borrowed.STEP, step.root().toString());
+    }
+
+    /** By its place, why the step does not have some build output. */
+    public Map<String, String> leftOut() {
+        return leftOut;
+    }
+
+    public boolean hasOverlays() {
+        return !overlaid.isEmpty();
+    }
+
+    /** Whether the user has built or installed something below an overlay since the step began. Commands have then seen a mixture. */
+    public boolean changedBelowOverlays() throws IOException {
+        for (var folder : overlaid) {
+            var last = folder.isBuildOutput()
+                    ? new BorrowedFolder(folder.item).lastChange
+                    : FileTime.fromMillis(folder.source.toFile().lastModified());
+            if (last.compareTo(beforeSources) > 0 && last.compareTo(folder.lastChange) > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Replaces the overlays of the project's folders by fresh copies. Build output that is too large for that is left out. */
+    public void useCopies() throws IOException {
+        for (var folder : overlaid) {
+            view.mounts().removeAll(Set.copyOf(overlays(folder)));
+            if (isReachable(folder.item.to()) && !(folder.isBuildOutput() && folder.isHuge())) {
+                copy(folder);
+            }
+        }
+        overlaid.clear();
+    }
+
+    /** The places of copied build output that commands have read, but not built again. */
+    public List<String> readButNotRebuilt() throws IOException {
+        var stale = new ArrayList<String>();
+        for (var place : copiedOutput) {
+            if (isReachable(place) && Files.exists(step.resolve(place))
+                    && FileTrees.isReadOnlySince(step.resolve(place), beforeSources)) {
+                stale.add(place);
+            }
+        }
+        return stale;
     }
 }

@@ -8,7 +8,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,7 +26,8 @@ public final class DownloadCache {
     private static final List<String> FOLDERS = Stream.concat(
             Stream.of(".npm/_cacache", ".local/share/pnpm/store", "Library/pnpm/store", ".yarn/berry/cache",
                     ".cache/node/corepack", ".cache/uv", "go/pkg/mod/cache/download", ".cargo/registry/index",
-                    ".cargo/registry/cache", ".cargo/git/db", ".m2/repository", ".gradle/caches/modules-2",
+                    ".cargo/registry/cache", ".cargo/git/db", ".m2/repository", ".m2/wrapper",
+                    ".gradle/caches/modules-2",
                     ".gradle/wrapper", ".cache/downloads"),
             Stream.of("pip", "pypoetry/cache", "pypoetry/artifacts", "pnpm", "yarn", "go-build")
                     .flatMap(name -> Stream.of(".cache/" + name, "Library/Caches/" + name)))
@@ -56,7 +56,7 @@ public final class DownloadCache {
             Files.setLastModifiedTime(entry, FileTime.from(Instant.now()));
             for (var folder : FOLDERS) {
                 if (Files.exists(entry.resolve(folder))) {
-                    FileTrees.copy(entry.resolve(folder), step.resolve(Borrowed.HOME + folder));
+                    FileTrees.copy(entry.resolve(folder), step.resolve(Layout.HOME + "/" + folder));
                 }
             }
         }
@@ -67,7 +67,7 @@ public final class DownloadCache {
         var found = new TreeMap<String, Path>();
         long bytes = 0;
         for (var name : FOLDERS) {
-            var folder = step.resolve(Borrowed.HOME + name);
+            var folder = step.resolve(Layout.HOME + "/" + name);
             if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
                 found.put(name, folder);
                 bytes += FileTrees.files(folder)
@@ -93,10 +93,7 @@ public final class DownloadCache {
                     "they have " + (bytes >> 20) + " MiB, and the cache holds " + (maxBytes >> 20) + " MiB");
         }
         long total = bytes;
-        for (var other : FileTrees.children(root)
-                .stream()
-                .sorted(Comparator.comparingLong(folder -> -folder.toFile().lastModified()))
-                .toList()) {
+        for (var other : FileTrees.newestFirst(root)) {
             total += size(other);
             if (total > maxBytes || size(other) == 0) {
                 remove(other);

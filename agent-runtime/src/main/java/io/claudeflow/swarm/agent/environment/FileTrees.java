@@ -9,8 +9,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Copies and measures folders without following their links. */
 public final class FileTrees {
@@ -23,6 +27,16 @@ public final class FileTrees {
         } catch (IOException e) {
             return List.of();
         }
+    }
+
+    static List<Path> newestFirst(Path folder) {
+        var times = children(folder).stream()
+                .collect(Collectors.toMap(child -> child, child -> child.toFile().lastModified()));
+        return times.entrySet()
+                .stream()
+                .sorted(Map.Entry.<Path, Long>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     public static String name(Path file) {
@@ -56,6 +70,28 @@ public final class FileTrees {
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** Whether it is a file that only makes git keep its folder. */
+    public static boolean keepsFolder(Path file) {
+        return name(file).matches("\\.(gitignore|gitkeep|keep)");
+    }
+
+    static void setTimes(Path file, FileTime changed, FileTime read) throws IOException {
+        Files.getFileAttributeView(file, BasicFileAttributeView.class).setTimes(changed, read, null);
+    }
+
+    /** Whether a file has been read since that time, and none has been written. */
+    static boolean isReadOnlySince(Path folder, FileTime time) throws IOException {
+        boolean read = false;
+        for (var file : files(folder)) {
+            var attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            if (attributes.lastModifiedTime().compareTo(time) > 0 && attributes.size() > 0) {
+                return false;
+            }
+            read |= attributes.lastAccessTime().compareTo(time) > 0;
+        }
+        return read;
     }
 
     public static void remove(Path path) throws IOException {

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.executor;
 
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
+import io.claudeflow.swarm.agent.environment.Borrowed;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import java.io.IOException;
 import java.util.List;
@@ -25,6 +26,11 @@ public interface StepInputs {
 
     /** Null: the run neither gets nor leaves files. */
     default @Nullable RunFiles files() {
+        return null;
+    }
+
+    /** Null: the task borrows nothing, or this swarm does not have its list. */
+    default @Nullable Borrowed borrowed() {
         return null;
     }
 

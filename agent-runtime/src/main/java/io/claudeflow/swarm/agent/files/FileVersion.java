@@ -38,7 +38,7 @@ public record FileVersion(Mode mode, long size, Content content) {
             return (bits & 0170000) == LINK.bits ? LINK : (bits & 0100) == 0 ? PLAIN : EXECUTABLE;
         }
 
-        int bits() {
+        public int bits() {
             return bits;
         }
     }

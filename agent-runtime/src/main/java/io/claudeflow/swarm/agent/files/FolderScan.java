@@ -159,7 +159,7 @@ public final class FolderScan {
         }
     }
 
-    Map<String, Stamp> stamps() {
+    public Map<String, Stamp> stamps() {
         return stamps;
     }
 

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.agent.artifact.ArchiveClient;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointFolders;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointSeries;
+import io.claudeflow.swarm.agent.environment.Borrowed;
 import io.claudeflow.swarm.agent.executor.EarlierResult;
 import io.claudeflow.swarm.agent.executor.LastActivity;
 import io.claudeflow.swarm.agent.executor.LlmStep;
@@ -49,6 +50,7 @@ import io.vertx.core.Promise;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +87,7 @@ final class RunningStep implements ScriptCalls {
     private boolean handedBack;
     private volatile boolean hurried;
     private SecretMask mask = SecretMask.NONE;
+    private volatile @Nullable Borrowed borrowed;
 
     /** Starts the step. */
     RunningStep(Context context, StepDependencies tools, StepExecutor executor, Assign assign, String agent,
@@ -137,14 +140,22 @@ final class RunningStep implements ScriptCalls {
             }
 
             @Override
+            public @Nullable Borrowed borrowed() {
+                return borrowed;
+            }
+
+            @Override
             public boolean sandboxed() {
                 return assign.getSandboxed();
             }
         }, assign.hasLlm() ? new LlmStep(assign.getLlm(), this, checkpoints::take) : null);
 
-        this.run = assign.getReferencedVariables()
-                ? new DeferredRun(variables.read(output::say).map(found -> completed(request, found)),
-                        whole -> executor.start(whole, reports))
+        this.run = assign.getReferencedVariables() || request.fields().borrow() != null
+                ? new DeferredRun(readBorrowed(context, request.fields().borrow())
+                        .compose(_ -> assign.getReferencedVariables()
+                                ? variables.read(output::say)
+                                : Future.succeededFuture(Variables.getDefaultInstance()))
+                        .map(found -> completed(request, found)), whole -> executor.start(whole, reports))
                 : executor.start(completed(request, Variables.getDefaultInstance()), reports);
         this.outcome = run.outcome()
                 .map(this::explained)
@@ -163,10 +174,28 @@ final class RunningStep implements ScriptCalls {
                 new InputSources(tools.inputs(), memory, AttemptLog.owner(key.taskUid()), referenced, output), output);
     }
 
+    private Future<Void> readBorrowed(Context context, @Nullable String name) {
+        var directory = tools.dataDirectory();
+        if (name == null || directory == null) {
+            return Future.succeededFuture();
+        }
+        return context.executeBlocking(() -> {
+            borrowed = Borrowed.read(directory, name).orElse(null);
+            return true;
+        }, false).mapEmpty();
+    }
+
+    /** The task's own variables overrule those that it borrows. */
     private StepRequest completed(StepRequest request, Variables found) {
-        mask = tools.mask(found.getSecretsMap());
+        var list = borrowed;
+        var secrets = new HashMap<>(list == null ? Map.of() : list.named().secrets());
+        secrets.putAll(found.getSecretsMap());
+        mask = tools.mask(secrets);
         output.mask(mask);
-        return request.with(found.getPlainMap()).with(found.getSecretsMap(), mask);
+        return request.with(list == null ? Map.of() : list.named().variables())
+                .with(request.environment())
+                .with(found.getPlainMap())
+                .with(found.getSecretsMap(), mask);
     }
 
     private static CheckpointFolders folders(StepDependencies tools, Assign assign) {

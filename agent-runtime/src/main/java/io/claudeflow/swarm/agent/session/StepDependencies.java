@@ -11,6 +11,7 @@ import io.claudeflow.swarm.agent.workspace.InputSources;
 import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -28,12 +29,13 @@ import org.jspecify.annotations.Nullable;
  * @param logs null: the swarm has no shared memory
  * @param tracer  records a span per step
  * @param podSecrets values that are masked in the output of every step, by the names of their variables
+ * @param dataDirectory where the lists of borrowed files are; null: the swarm is not local
  */
 public record StepDependencies(Map<ExecutorType, StepExecutor> executors, RunTokenRegistry runTokens,
         Supplier<String> url,
         Volumes volumes,
         LongResults results, FindingStore findings, ArtifactStore artifacts, InputSources.Shared inputs,
-        @Nullable LogStore logs, Tracer tracer, Map<String, String> podSecrets) {
+        @Nullable LogStore logs, Tracer tracer, Map<String, String> podSecrets, @Nullable Path dataDirectory) {
     StepExecutor executor(ExecutorType kind) {
         return Objects.requireNonNull(executors.get(kind), () -> "no implementation of executor " + kind.word());
     }

@@ -286,6 +286,9 @@ public final class RunFiles implements AutoCloseable {
         MaskedEdits.first(changes, output.mask())
                 .ifPresent(path -> output.warn(path + " had a secret, and the patch puts " + SecretMask.STARS
                         + " in its place; correct that after you apply it"));
+        MaskedEdits.firstWithNewSecret(changes, output.mask())
+                .ifPresent(path -> output.warn("it has written a secret into " + path
+                        + ", so the patch has it, and so do backups until you delete the task"));
         var upload = memory.upload(key.taskUid(), StoredArchive.CHANGES + StoredArchive.step(key.path()), key.attempt(),
                 warning -> Optional.of(warning.replace("artifacts", "changes"))
                         .filter(_ -> workspace.hasFiles())

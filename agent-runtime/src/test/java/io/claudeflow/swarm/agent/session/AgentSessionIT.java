@@ -79,7 +79,7 @@ class AgentSessionIT {
                         new InputSources.Shared(new ArchiveCache(workspace), new GitSource("", Map.of(), Map.of()),
                                 new ItemCache(workspace, null)),
                         null,
-                        Tracer.none(), Map.of()));
+                        Tracer.none(), Map.of(), null));
     }
 
     @AfterEach

@@ -3,14 +3,12 @@ package io.claudeflow.swarm.e2e;
 import static io.claudeflow.swarm.e2e.ScriptedProvider.call;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
@@ -20,11 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The scenarios on a local swarm, and its sandbox. */
 @OnSharedSwarm
 @Tag("fault")
-class UserFilesIT extends RetryScenarios {
+class UserFilesIT extends BorrowingScenarios {
     private final LocalSwarm swarm;
 
     UserFilesIT(LocalSwarm swarm) throws IOException {
-        super(InetAddress.getLoopbackAddress());
         this.swarm = swarm;
     }
 
@@ -75,61 +72,6 @@ class UserFilesIT extends RetryScenarios {
                 "-wrong\n+right\n");
     }
 
-    /** A user with an empty home folder, in a project of that shape. */
-    private static String project(String shape) {
-        return """
-                . %s/qa/e2e/src/test/resources/projects.sh; unset CARGO_HOME GOPATH GOMODCACHE XDG_CACHE_HOME
-                export RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup} HOME=$PWD/home; mkdir home 'my shop'; cd 'my shop'; %s
-                """.formatted(LocalSwarm.REPOSITORY, shape);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"editable, python3, --sandbox", "installed, python3, --no-sandbox", "workspace, node, --sandbox"})
-    void aCheckUsesTheInstalledDependenciesAndTheCopysSources(String shape, String program, String sandbox)
-            throws IOException {
-        Assumptions.assumeTrue(bash("command -v " + program + " || true").out().contains(program),
-                program + " is not installed");
-
-        try (var packages = new PackageServer(InetAddress.getLoopbackAddress(), folder)) {
-            prints("server=" + packages.url() + "\n" + project(shape)
-                    + """
-                            try() { swarm task submit --wait --input . %1$s --check "$check" --name %2$s%1$s-$1 -- sed -i "$2" $source; }
-                            all() { find .. -printf '%%p %%s %%T@\\n' | sort; }
-                            before=$(all); try wrong 's/+ 1/- 1/'; diff <(echo "$before") <(all) && echo untouched
-                            sed -i 's/+ 1/- 1/' $source; try right 's/- 1/+ 1/'; swarm task diff %2$s%1$s-right | git apply --numstat | wc -l
-                            """
-                            .formatted(sandbox, shape),
-                    "borrowed: ", "the check passes", "0 of 1 candidates passed", "untouched", "the check fails",
-                    "is complete", "\n1\n");
-        }
-    }
-
-    @Tag("thorough")
-    @ParameterizedTest
-    @CsvSource({"editable, python3, --no-sandbox", "poetry, python3, --sandbox", "workspace, node, --no-sandbox",
-        "maven, mvn, --sandbox", "golang, go, --sandbox", "rust, cargo, --sandbox"})
-    void soDoTheChecksOfOtherStacks(String shape, String program, String sandbox) throws IOException {
-        aCheckUsesTheInstalledDependenciesAndTheCopysSources(shape, program, sandbox);
-    }
-
-    @Test
-    void borrowingShowsNoCredentialsAndSaysWhenItsFolderIsGone() {
-        var search = "echo found: $(grep -Rhs marker- " + folder + " . ~ | sort -u).";
-        provider.model = turn -> turn.outputs().isEmpty()
-                ? shell(search)
-                : turn.outputs().size() == 1 && !turn.prompt().startsWith("Child")
-                        ? call("run_tasks", Map.of("tasks", List.of(Map.of("task", "Child"))))
-                        : "SAY " + String.join(" ", turn.outputs());
-        prints(project("editable; maven")
-                + """
-                        mkdir -p ~/.cargo/bin ~/private; touch Cargo.toml package.json; printf '.npmrc\\nnode_modules\\n' >> .gitignore; ln -s ~/private node_modules
-                        for file in .env .npmrc .venv/pip.conf ~/{.npmrc,private/key,.m2/settings.xml,.cargo/credentials.toml}; do echo "marker-$file" > $file; done
-                        echo marker-dependency > "$site/readable"; PATH=$PATH:$PWD:$HOME:$HOME/.cargo/bin
-                        fix secrets --tool tasks; rm -r .venv; swarm task submit --wait --from secrets --retries 0
-                        """,
-                "found: marker-dependency. found: marker-dependency.", ".venv, which is gone");
-    }
-
     @Test
     void checksWithAFixedPortPassBesideACandidatesServer() throws IOException {
         var bind = server();
@@ -170,14 +112,5 @@ class UserFilesIT extends RetryScenarios {
                 .pollInterval(Duration.ofSeconds(2))
                 .untilAsserted(() -> prints("k get swarmtask endless",
                         "2 of 3 candidates passed the check, and 1 was stopped"));
-    }
-
-    @Test
-    void anActiveEnvironmentAlsoServesPlainDataAndAnOldExtensionIsNamed() {
-        prints(project("editable") + """
-                touch ../data fast.c src/shop/fast.abi3.so; echo '*.so' >> .gitignore; PATH=$PWD/.venv/bin:$PATH
-                swarm task submit --wait --input ../data -- python3 -c 'import dep; print("base", dep.BASE)'
-                swarm task submit --wait --input . --no-baseline --check run-tests -- sh -c 'echo wrong > fast.c'
-                """, "base 41", "fast.abi3.so have used your build");
     }
 }

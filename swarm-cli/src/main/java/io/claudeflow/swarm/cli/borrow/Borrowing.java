@@ -1,190 +1,213 @@
 package io.claudeflow.swarm.cli.borrow;
 
 import io.claudeflow.swarm.agent.environment.Borrowed;
-import io.claudeflow.swarm.agent.environment.FileTrees;
+import io.claudeflow.swarm.agent.environment.Borrowed.Kind;
+import io.claudeflow.swarm.agent.environment.CredentialFiles;
+import io.claudeflow.swarm.agent.environment.HiddenAdvice;
 import io.claudeflow.swarm.cli.files.InputFiles;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Collects the list of what a task borrows. {@link Stacks} says what to look for. */
+/** Collects the list of what a task borrows. {@link ProjectFolders}, {@link ToolFolders} and {@link ToolSettings} say what to look for. */
 public final class Borrowing {
-    private static final int PROGRAM_TIMEOUT_SECONDS = 10;
+    private static final int MAX_NAMED = 8;
+    private static final int MAX_HIDDEN_PATHS = 500;
 
-    final CommandContext context;
+    final Scope scope;
+    final UserShell shell;
     final Borrowed.Part toolchains = new Borrowed.Part();
     final Borrowed.Part dependencies = new Borrowed.Part();
-    private final InputFiles inputs;
+    final Borrowed.Part withOverlays = new Borrowed.Part();
+    final Borrowed.Part withoutOverlays = new Borrowed.Part();
+    /** The virtual environments in the project. */
+    final List<Path> environments = new ArrayList<>();
+    private final Borrowed.Part project = new Borrowed.Part();
+    private final NamedByUser named;
+    private final Borrowed.Repository repository;
+    private final Set<Path> hidden = new TreeSet<>(
+            Comparator.comparingInt(Path::getNameCount).thenComparing(Comparator.naturalOrder()));
+    private final Set<Path> taken = new HashSet<>();
+    private final Set<String> names = new LinkedHashSet<>();
     private final Set<String> toolchainNames = new LinkedHashSet<>();
+    /** The names of what a set-up replaces. */
     private final Set<String> dependencyNames = new LinkedHashSet<>();
 
-    public Borrowing(CommandContext context, InputFiles inputs) throws IOException, InterruptedException {
-        this.context = context;
-        this.inputs = inputs;
-        for (var folder : path()) {
-            var isEnvironment = Files.exists(folder.resolveSibling("pyvenv.cfg"));
-            // A sandbox shows the folders on its PATH.
-            if (!isEnvironment && !real(context.home()).startsWith(real(folder))) {
-                toolchains.path()
-                        .add(place(real(folder)).filter(
-                                _ -> folder.endsWith(".bin")
-                                        || inputs.ignored().stream().noneMatch(real(folder)::startsWith))
-                                .map(inside -> Borrowed.STEP + "/" + inside)
-                                .orElse(folder.toString()));
+    /**
+     * @param paths those of --borrow-path
+     * @param variables the names of --env
+     * @param confined whether all that is above the current folder has to be named
+     */
+    public record Options(List<Path> paths, List<String> variables, boolean confined, Path dataDirectory) {}
+
+    /** Throws Invalid if the options name what cannot be borrowed. */
+    public Borrowing(CommandContext context, InputFiles inputs, Options options)
+            throws IOException, InterruptedException {
+        var plain = new UserShell(context, _ -> false);
+        named = new NamedByUser(plain, UserShell.real(context.directory()), options);
+        scope = new Scope(context, inputs, named.paths(), options.confined(),
+                Stream.concat(plain.path().stream(), Stream.of(options.dataDirectory())).map(UserShell::real).toList());
+        shell = new UserShell(context, scope::contains);
+        repository = scope.repository();
+        scope.ignored().forEach(this::addIgnored);
+        addNamed();
+        addPath();
+        new PythonStack(this).borrow();
+        new ToolFolders(this).borrow();
+        shell.variables().forEach((name, value) -> {
+            if (ToolSettings.passes(name, value, scope::contains)) {
+                toolchains.variables().put(name, value);
             }
-        }
-        toolchainNames.add("the programs on your PATH");
-        Stacks.borrow(this);
+        });
+        dependencies.variables()
+                .computeIfPresent("PYTHONPATH",
+                        (name, value) -> Stream
+                                .concat(Stream.ofNullable(toolchains.variables().get(name)), Stream.of(value))
+                                .collect(Collectors.joining(":")));
     }
 
-    public Borrowed list() {
-        var projects = new TreeMap<String, String>();
-        inputs.folders().forEach((folder, place) -> projects.put(folder.toString(), Borrowed.WORK + place));
-        return new Borrowed(Borrowed.FORMAT, projects, toolchains, dependencies);
+    /** @param chain an ignored path after the folders above it that have no sources; the first one that a tool has made is borrowed */
+    private void addIgnored(List<Path> chain) {
+        for (var path : chain) {
+            var kind = ProjectFolders.kind(path)
+                    .filter(found -> found != Kind.BUILD_OUTPUT && found != Kind.COPY
+                            || !scope.isSwarmIgnored(path));
+            if (kind.isPresent()) {
+                if (kind.get() != Kind.VIRTUAL_ENVIRONMENT) {
+                    add(dependencies, kind.get(), path);
+                } else if (taken.add(path)) {
+                    environments.add(path);
+                }
+                return;
+            }
+        }
+        if (chain.stream().noneMatch(ProjectFolders::isLitter)) {
+            hidden.add(CredentialFiles.matches(chain.getLast()) ? chain.getLast() : chain.getFirst());
+        }
+    }
+
+    private void add(Borrowed.Part part, Kind kind, Path path) {
+        if (taken.add(path)) {
+            part.items().add(new Borrowed.Item(kind, UserShell.real(path).toString(), scope.place(path)));
+            mention(part, shell.display(path));
+        }
+    }
+
+    private void addNamed() throws IOException {
+        for (var given : named.paths()) {
+            for (var path : named.expand(given, scope, List.copyOf(hidden))) {
+                if (path.equals(given) || !CredentialFiles.matches(path)) {
+                    // A task with a set-up gets it too.
+                    dependencies.items()
+                            .stream()
+                            .filter(item -> item.to().equals(scope.place(path)))
+                            .findFirst()
+                            .ifPresent(item -> {
+                                dependencies.items().remove(item);
+                                project.items().add(item);
+                            });
+                    add(project, Kind.DEPENDENCIES, path);
+                    named.mask(path);
+                    hidden.removeIf(
+                            inner -> inner.startsWith(path) && (inner.equals(path) || !CredentialFiles.matches(inner)));
+                }
+            }
+        }
+        names.addAll(named.variables().stream().map(name -> "$" + name).toList());
+    }
+
+    /** A sandbox shows the folders on its PATH. Those that are ignored in the project have to be borrowed for that. */
+    private void addPath() {
+        for (var folder : shell.path()) {
+            var real = UserShell.real(folder);
+            if (Files.exists(folder.resolveSibling("pyvenv.cfg")) || shell.home().startsWith(real)) {
+                continue;
+            }
+            toolchains.path().add((scope.contains(real) ? real : folder).toString());
+            if (Files.isDirectory(real) && hidden.stream().anyMatch(real::startsWith)) {
+                var above = real.resolveSibling("");
+                add(project, Kind.COPY,
+                        real.endsWith("bin") && hidden.stream().anyMatch(above::startsWith) ? above : real);
+            }
+        }
+        hidden.removeAll(taken);
+    }
+
+    /** Whether the project has a file with such a name. */
+    boolean has(String name) {
+        return !scope.foldersWith(name).isEmpty();
+    }
+
+    /** Names it in the summary. */
+    @SuppressWarnings("ReferenceEquality") // All parts are equal while they are empty.
+    void mention(Borrowed.Part part, String name) {
+        (part == toolchains ? toolchainNames : part == project ? names : dependencyNames).add(name);
+    }
+
+    public Borrowed list() throws IOException {
+        return new Borrowed(Borrowed.FORMAT, scope.projects(), scope.layout(), toolchains, project, dependencies,
+                withOverlays, withoutOverlays, repository, named.values(), hidden());
+    }
+
+    private Borrowed.Hidden hidden() throws IOException {
+        var variables = new TreeMap<String, String>();
+        for (var file : hidden) {
+            if (CredentialFiles.hasVariables(file)) {
+                Secrets.assignments(UserShell.text(file))
+                        .keySet()
+                        .stream()
+                        .filter(name -> !ToolSettings.isOrdinary(name))
+                        .forEach(name -> variables.putIfAbsent(name, HiddenAdvice.pathOption(shell.display(file))));
+            }
+        }
+        shell.variables()
+                .keySet()
+                .stream()
+                .filter(name -> !ToolSettings.isOrdinary(name))
+                .forEach(name -> variables.put(name, "--env " + name));
+        return new Borrowed.Hidden(hiddenNames().limit(MAX_HIDDEN_PATHS).toList(), variables);
+    }
+
+    private Stream<String> hiddenNames() {
+        return Stream.concat(scope.withheld().stream(), hidden.stream())
+                .map(path -> (scope.withheld().contains(path)
+                        ? scope.directory().relativize(path).toString()
+                        : shell.display(path))
+                        + (Files.isDirectory(path) ? "/" : ""));
     }
 
     /** @param setup whether a set-up replaces the dependencies */
-    public String summary(boolean setup) {
-        return Stream.concat(setup ? Stream.empty() : dependencyNames.stream(), toolchainNames.stream())
-                .collect(Collectors.joining(", "))
-                .replaceAll("\\p{Cc}", "?");
+    public List<String> summary(boolean setup) {
+        var borrowed = Stream.of(joined(names.stream()),
+                some(Stream.concat(setup ? Stream.empty() : dependencyNames.stream(), toolchainNames.stream())
+                        .toList()),
+                repository.neighbours().isEmpty() ? "" : "the rest of the repository",
+                repository.histories().isEmpty() ? "" : "the git history", "the programs on your PATH");
+        var others = Stream.of(some(hiddenNames().toList()),
+                scope.hasDirectory() ? "the rest of your home folder" : "all that is outside the inputs",
+                "your other variables");
+        return List.of("borrowed: " + joined(borrowed) + "; --no-borrow turns that off",
+                "hidden: " + joined(others) + "; --borrow-path PATH and --env NAME add them");
     }
 
-    /** The folders of the inputs that have a file with such a name, the outer ones first. */
-    List<Path> projects(String name) {
-        var pattern = Pattern.compile(name).asMatchPredicate();
-        return inputs.origins()
-                .stream()
-                .filter(file -> pattern.test(FileTrees.name(file)))
-                .map(file -> real(file.resolveSibling("")))
-                .filter(folder -> place(folder).isPresent())
-                .distinct()
-                .sorted(Comparator.comparingInt(Path::getNameCount).thenComparing(Comparator.naturalOrder()))
-                .toList();
+    private static String some(Collection<String> all) {
+        return joined(all.stream().limit(MAX_NAMED))
+                + (all.size() > MAX_NAMED ? " and " + (all.size() - MAX_NAMED) + " more" : "");
     }
 
-    /** The place of a user's path below the step's folder; empty if it is outside the inputs. */
-    Optional<String> place(Path path) {
-        return inputs.folders()
-                .entrySet()
-                .stream()
-                .filter(folder -> path.startsWith(folder.getKey()))
-                .findFirst()
-                .map(folder -> Path.of(Borrowed.WORK, folder.getValue())
-                        .resolve(folder.getKey().relativize(path))
-                        .toString());
-    }
-
-    /** The files and folders of the inputs that are not uploaded. */
-    List<Path> ignored() {
-        return inputs.ignored();
-    }
-
-    Set<String> uploaded() {
-        return inputs.files().keySet();
-    }
-
-    /** The folder in that variable, or else the one below the user's home. */
-    Path folder(String variable, String belowHome) {
-        var value = context.variable(variable);
-        return real(value == null ? context.home().resolve(belowHome) : context.resolve(Path.of(value)));
-    }
-
-    /** Mentions it in the summary. */
-    void name(Borrowed.Part part, Path path) {
-        name(part,
-                path.startsWith(context.directory())
-                        ? context.directory().relativize(path).toString()
-                        : path.startsWith(context.home()) ? "~/" + context.home().relativize(path) : path.toString());
-    }
-
-    @SuppressWarnings("ReferenceEquality") // Both parts are equal while they are empty.
-    void name(Borrowed.Part part, String name) {
-        (part == toolchains ? toolchainNames : dependencyNames).add(name);
-    }
-
-    /** Lets a sandbox read it. False if there is no such folder. */
-    boolean show(Borrowed.Part part, Path folder) {
-        if (!Files.isDirectory(folder)) {
-            return false;
-        }
-        part.readable().add(folder.toString());
-        name(part, folder);
-        return true;
-    }
-
-    /** Gives the step a copy of an ignored file or folder of the inputs, in the same place. */
-    void copy(Borrowed.Kind kind, Path path) {
-        if (ignored().contains(path) && !Files.isSymbolicLink(path)) {
-            dependencies.items().add(new Borrowed.Item(kind, path.toString(), place(path).orElseThrow()));
-            name(dependencies, path);
-        }
-    }
-
-    List<Path> path() {
-        return Stream.of(Objects.toString(context.variable("PATH"), "").split(":", -1))
-                .map(Path::of)
-                .filter(Path::isAbsolute)
-                .map(Path::normalize)
-                .distinct()
-                .toList();
-    }
-
-    /** The first program of that name on the PATH, outside the inputs. */
-    Optional<Path> program(String name) {
-        return path().stream()
-                .filter(folder -> place(real(folder)).isEmpty())
-                .map(folder -> folder.resolve(name))
-                .filter(Files::isExecutable)
-                .findFirst();
-    }
-
-    /** The few lines that a program prints; none if it is missing or fails. */
-    List<String> ask(Path directory, String name, String... arguments) throws InterruptedException {
-        var program = program(name);
-        if (program.isEmpty()) {
-            return List.of();
-        }
-        var builder = new ProcessBuilder(
-                Stream.concat(Stream.of(program.get().toString()), Stream.of(arguments)).toList())
-                .directory(directory.toFile())
-                .redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().putAll(context.variables());
-        try {
-            var process = builder.start();
-            if (process.waitFor(PROGRAM_TIMEOUT_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0) {
-                return process.inputReader(StandardCharsets.UTF_8).lines().toList();
-            }
-            process.destroyForcibly();
-            return List.of();
-        } catch (IOException e) {
-            return List.of();
-        }
-    }
-
-    static Path real(Path path) {
-        try {
-            return path.toRealPath();
-        } catch (IOException missing) {
-            return path;
-        }
-    }
-
-    /** Empty if there is no such file. */
-    static String text(Path file) throws IOException {
-        return Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+    private static String joined(Stream<String> parts) {
+        return parts.filter(part -> !part.isEmpty()).collect(Collectors.joining(", ")).replaceAll("\\p{Cc}", "?");
     }
 }

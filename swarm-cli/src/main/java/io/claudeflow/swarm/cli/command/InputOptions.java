@@ -18,9 +18,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options {@code --input} and {@code --borrow}. */
+/** The options for the inputs of a task, and for what it borrows. */
 final class InputOptions {
     @Option(names = "--input", paramLabel = "PATH", description = "A file or folder for the working directory of every step; may be repeated. .gitignore and .swarmignore apply.")
     private List<Path> paths = List.of();
@@ -28,7 +29,18 @@ final class InputOptions {
     @Option(names = "--borrow", negatable = true, description = "On a local swarm, let commands use the toolchains and dependencies that are installed for the inputs. Default: on, unless the task has items.")
     private @Nullable Boolean borrow;
 
+    @Mixin
+    private PrivateOptions named = new PrivateOptions();
+
+    @Option(names = "--confined", hidden = true, description = "Borrow nothing from above the current folder unless it is named. swarm mcp uses this.")
+    private boolean confined;
+
+    /** Throws Invalid if other options need inputs. */
     boolean given() {
+        if (named.given() && (paths.isEmpty() || Boolean.FALSE.equals(borrow))) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "--borrow-path and --env need --input, also with --from, and do not go with --no-borrow");
+        }
         return !paths.isEmpty();
     }
 
@@ -60,17 +72,21 @@ final class InputOptions {
             throw new SwarmException(ErrorCode.INVALID,
                     "--borrow needs a local swarm; on a cluster, install dependencies with --setup");
         }
+        if (named.given() && local.isEmpty()) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "--borrow-path and --env need a local swarm; on a cluster, add files with --input, and variables from a Secret with spec.environment");
+        }
         boolean items = spec.path("subtasks")
                 .valueStream()
                 .anyMatch(subtask -> subtask.has("items") || subtask.has("itemsFrom"));
-        if (local.isEmpty() || !Objects.requireNonNullElse(borrow, runsCommands && !items)) {
+        if (local.isEmpty() || !Objects.requireNonNullElse(borrow, named.given() || runsCommands && !items)) {
             return;
         }
         try {
-            var borrowing = new Borrowing(context, inputs);
+            var borrowing = new Borrowing(context, inputs,
+                    new Borrowing.Options(named.paths, named.variables, confined, local.get().path()));
             spec.put("borrow", borrowing.list().store(local.get().path()));
-            context.terminal()
-                    .say("borrowed: " + borrowing.summary(spec.hasNonNull("setup")) + "; --no-borrow turns that off");
+            borrowing.summary(spec.hasNonNull("setup")).forEach(context.terminal()::say);
         } catch (IOException | UncheckedIOException e) {
             throw new SwarmException(ErrorCode.INVALID,
                     "the installed dependencies cannot be borrowed (" + e + "); use --no-borrow, or --setup with it",

@@ -27,6 +27,9 @@ public final class McpCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
+    @Mixin
+    private PrivateOptions named = new PrivateOptions();
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -41,10 +44,12 @@ public final class McpCommand implements Callable<Integer> {
                 .getParseResult()
                 .matchedOptions()
                 .stream()
+                .filter(option -> !option.longestName().matches("--borrow-path|--env"))
                 .map(option -> option.longestName() + "=" + option.originalStringValues().getLast())
                 .toList();
         new McpServers(
-                new SwarmTools(new CapturedCommand(commands, context, options), this::await, context.directory()))
+                new SwarmTools(new CapturedCommand(commands, context, options), this::await, context.directory(),
+                        named.arguments()))
                 .serve(System.in, context.terminal().out());
         return ExitCode.OK;
     }

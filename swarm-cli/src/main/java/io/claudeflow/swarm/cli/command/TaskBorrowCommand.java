@@ -31,6 +31,7 @@ public final class TaskBorrowCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var spec = JsonNodeFactory.instance.objectNode();
+        var _ = inputs.given();
         inputs.borrow(inputs.read(context), spec, true, where.target(context), context);
         spec.optional("borrow").map(JsonNode::asText).ifPresent(context.terminal()::line);
         return ExitCode.OK;

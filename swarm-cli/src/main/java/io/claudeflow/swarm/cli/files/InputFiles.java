@@ -48,6 +48,7 @@ public final class InputFiles {
     private final List<Path> ignored = new ArrayList<>();
     private final Set<String> emptyFolders = new TreeSet<>();
     private final Map<String, Path> links = new TreeMap<>();
+    private boolean withholdsTracked;
     private boolean outside;
 
     /** A path below the directory keeps its place, and any other one keeps only its last name. Throws Invalid. */
@@ -79,14 +80,17 @@ public final class InputFiles {
         var tracked = repository.tracked();
 
         var excluded = repository.ignored();
+        var real = named.toRealPath();
         var scan = FolderScan.of(root, start, (path, rule) -> {
             var inside = path.substring(start.length());
+            if (rule == FolderScan.Ignored.BY_SWARM) {
+                withholdsTracked |= FolderScan.covers(tracked, inside);
+            }
             return rule == FolderScan.Ignored.INCLUDED
                     || rule != FolderScan.Ignored.BY_SWARM && (FolderScan.covers(tracked, inside)
                             || !rule.excludes() && !excluded.contains(inside) && !ENVIRONMENT.matcher(path).matches()
                                     && !Files.exists(root.resolve(path).resolve("pyvenv.cfg")));
         });
-        var real = named.toRealPath();
         folders.put(real, start);
         scan.leftOut().forEach(path -> ignored.add(real.resolve(path.substring(start.length()))));
         scan.emptyFolders().forEach(folder -> emptyFolders.add(folder + "/"));
@@ -137,6 +141,11 @@ public final class InputFiles {
     /** What is left out, below the real paths of the folders. */
     public List<Path> ignored() {
         return ignored;
+    }
+
+    /** Whether a .swarmignore leaves out a file that git tracks. */
+    public boolean withholdsTracked() {
+        return withholdsTracked;
     }
 
     public NavigableMap<String, FileVersion> files() {

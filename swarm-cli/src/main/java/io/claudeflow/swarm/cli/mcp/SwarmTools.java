@@ -23,8 +23,9 @@ import java.util.stream.Stream;
  * become an option itself.
  *
  * @param folder from below which inputs may come
+ * @param borrowed the options with which the owner has added to what tasks with inputs borrow
  */
-public record SwarmTools(CapturedCommand swarm, Waiter waiter, Path folder) {
+public record SwarmTools(CapturedCommand swarm, Waiter waiter, Path folder, List<String> borrowed) {
     /** Clients give up after 60 s. */
     private static final int LONGEST_WAIT_SECONDS = 45;
     /** No script has this exit code. */
@@ -91,11 +92,14 @@ public record SwarmTools(CapturedCommand swarm, Waiter waiter, Path folder) {
             throw new IllegalArgumentException("give either script or prompt");
         }
         var name = "mcp-" + UUID.randomUUID().toString().substring(0, 8);
-        var words = new ArrayList<>(List.of("--sandbox", "--no-stdin", "--name=" + name));
+        var words = new ArrayList<>(List.of("--sandbox", "--no-stdin", "--confined", "--name=" + name));
         options(arguments, "prompt", "each", "candidates", "check", "setup", "timeout", "reuse").forEach(words::add);
         arguments.path("items").forEach(item -> words.add("--item=" + item.asText()));
         for (var input : arguments.path("inputs")) {
             words.add("--input=" + inside(input.asText()));
+        }
+        if (!arguments.path("inputs").isEmpty()) {
+            words.addAll(borrowed);
         }
         if (arguments.has("rows")) {
             words.add("--rows=" + inside(arguments.path("rows").asText()));

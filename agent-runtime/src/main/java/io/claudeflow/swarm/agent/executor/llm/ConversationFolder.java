@@ -190,6 +190,7 @@ final class ConversationFolder implements Closeable {
         discardReplaced();
         if (copy != null || !restored.isEmpty()) {
             shell().endProcesses();
+            shell().warnOfEditsOutside();
             files.store(copy(), request.fields().protect());
         }
     }

@@ -30,12 +30,13 @@ record Bubblewrap(Volumes volumes, Path bwrap, Path bash, Path env, boolean root
         if (root) {
             all.addAll(List.of("--cap-add", "ALL"));
         }
-        return run(all, command, work);
+        return run(List.of(bwrap.toString()), all, command, work);
     }
 
-    List<String> run(List<String> options, List<String> command, Path work) {
-        var all = new ArrayList<String>(List.of(bash.toString(), "-p", "-c", "trap '' TERM; exec \"$@\"", "bash",
-                bwrap.toString()));
+    /** @param launcher the words up to the options, which begin with a program */
+    List<String> run(List<String> launcher, List<String> options, List<String> command, Path work) {
+        var all = new ArrayList<String>(List.of(bash.toString(), "-p", "-c", "trap '' TERM; exec \"$@\"", "bash"));
+        all.addAll(launcher);
         all.addAll(options);
         all.addAll(List.of("--chdir", work.toString(), "--", env.toString(), "--default-signal=TERM"));
         all.addAll(command);

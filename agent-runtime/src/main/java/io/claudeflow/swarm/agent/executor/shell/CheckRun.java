@@ -9,6 +9,7 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ final class CheckRun {
     private final StepEnvironment environment;
     private final StepCommands.Launch launch;
     private final RunOutput output;
+    private final @Nullable StepBorrowing borrowing;
 
     CheckRun(StepRequest request, RunFiles files, StepCommands commands, StepEnvironment environment,
             StepCommands.Launch launch) {
@@ -39,6 +41,7 @@ final class CheckRun {
         this.environment = environment;
         this.launch = launch;
         output = commands.listener().output();
+        borrowing = environment.borrowing();
     }
 
     /** @param plain gives the outcome that an ordinary script would have */
@@ -54,6 +57,11 @@ final class CheckRun {
         }
         var turns = new CheckTurns(commands, launch, environment);
         var exit = turns.run(program, baseline ? BASELINE_TIMEOUT : null);
+        var reason = borrowing == null ? Optional.<String>empty() : borrowing.useCopiesAfter(exit);
+        if (reason.isPresent()) {
+            commands.say("the check runs again with copies of the borrowed folders, because " + reason.get());
+            exit = turns.run(program, baseline ? BASELINE_TIMEOUT : null);
+        }
         var outcome = plain.apply(exit);
         var duration = outcome.duration().minus(turns.waited());
         if (outcome.end() == StepOutcome.End.CANCELLED) {
@@ -71,9 +79,8 @@ final class CheckRun {
             return new StepOutcome(exit.stop() == null ? StepOutcome.End.SUCCEEDED : StepOutcome.End.FAILED,
                     exit.code(), "", false, duration, exit.stop() == null ? "" : outcome.message());
         }
-        for (var path : environment.outdatedBuildOutput()) {
-            output.warn("tests that import " + path
-                    + " have used your build, which lacks the patch; add the build command to the check");
+        if (borrowing != null) {
+            borrowing.warnOfOldBuilds(files.changedEarlier());
         }
         return new StepOutcome(outcome.end(), outcome.exitCode(), outcome.value(), outcome.truncated(), duration,
                 outcome.message(), null, outcome.flaw());
@@ -88,11 +95,17 @@ final class CheckRun {
                         .code() == NOT_FOUND ? first.group(1) : null;
     }
 
+    private boolean warnOfHidden(StepCommands.Exit exit) {
+        return borrowing != null && borrowing.warnOfHidden(
+                request.script(), exit.output().excerpt().replace(environment.work() + "/", "./"),
+                launch.variables().keySet());
+    }
+
     /** The text for the user and the models. Its first line says how the check has ended. */
     private String reportBaseline(StepCommands.Exit exit) throws IOException {
         var tail = exit.output()
                 .tail()
-                .replace(launch.folder().work() + "/", "")
+                .replace(environment.work() + "/", "")
                 .replace(launch.folder().script() + ": ", "");
         if (exit.stop() == null) {
             environment.baselineEnded();
@@ -100,7 +113,7 @@ final class CheckRun {
         if (exit.succeeded()) {
             output.warn(
                     "the check has passed before any change, so it does not show that a patch does what you asked for");
-        } else if (request.fields().setup() == null && SetupAdvice.lacksDependency(tail)) {
+        } else if (!warnOfHidden(exit) && request.fields().setup() == null && SetupAdvice.lacksDependency(tail)) {
             output.warn("a dependency may be missing; if so, add " + SetupAdvice.option(files.base().keySet()));
         }
         var script = request.script().strip();

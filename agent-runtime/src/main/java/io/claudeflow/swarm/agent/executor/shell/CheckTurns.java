@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
 import io.claudeflow.swarm.agent.environment.MachineLock;
+import io.claudeflow.swarm.kit.time.AwakeClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -89,10 +90,11 @@ final class CheckTurns {
     }
 
     private boolean acquire(MachineLock lock, MachineLock.Mode mode, @Nullable Duration limit) throws IOException {
-        long begin = System.nanoTime();
+        long begin = AwakeClock.SYSTEM.nanos();
         boolean acquired = lock.acquire(mode,
-                () -> commands.stopped() == null && (limit == null || System.nanoTime() - begin < limit.toNanos()));
-        waited = waited.plusNanos(System.nanoTime() - begin);
+                () -> commands.stopped() == null
+                        && (limit == null || AwakeClock.SYSTEM.nanos() - begin < limit.toNanos()));
+        waited = waited.plusNanos(AwakeClock.SYSTEM.nanos() - begin);
         return acquired;
     }
 }

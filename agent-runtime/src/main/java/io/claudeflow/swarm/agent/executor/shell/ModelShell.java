@@ -56,7 +56,7 @@ public final class ModelShell implements Closeable {
 
     ModelShell(StepEnvironment.Shared shared, StepRequest request, StepListener listener) throws IOException {
         this.request = request;
-        folder = StepFolder.create(shared.config().workspace(), request.task(), request.attempt(), "");
+        folder = StepFolder.create(shared.config().workspace(), request, "");
         commands = new StepCommands(request, listener);
         environment = new StepEnvironment(shared, request, folder, commands);
         presence = environment.lock();
@@ -155,6 +155,11 @@ public final class ModelShell implements Closeable {
         var text = output.result().value().stripTrailing();
         output = new ScriptOutput(commands.listener());
         current.complete(new Result(failure.isEmpty() ? text : (text + "\n" + failure).strip(), !failure.isEmpty()));
+    }
+
+    /** Call it once the model has answered, and its processes have ended. */
+    public void warnOfEditsOutside() throws IOException {
+        environment.warnOfEditsOutside();
     }
 
     /** Those of $HOME and $TMPDIR that have files. */

@@ -1,15 +1,20 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import io.claudeflow.swarm.agent.environment.FileTrees;
-import io.claudeflow.swarm.agent.files.Folder;
+import io.claudeflow.swarm.agent.environment.Borrowed;
+import io.claudeflow.swarm.agent.environment.CredentialFiles;
+import io.claudeflow.swarm.agent.environment.Layout;
+import io.claudeflow.swarm.agent.environment.StepMount;
+import io.claudeflow.swarm.agent.environment.StepView;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -23,19 +28,74 @@ final class Sandbox {
 
     private final ShellConfig config;
     private boolean tried;
+    /** The way that has worked last. */
+    private volatile Overlays overlays = Overlays.OUTER_NAMESPACE;
 
     Sandbox(ShellConfig config) {
         this.config = config;
     }
 
+    /** Finds the programs of the system that make a sandbox. */
+    interface Programs {
+        Path find(String name) throws IOException;
+    }
+
+    /** The best view that this machine can give a step of a local swarm. Overlays are tried for each step, because they depend on the file systems. */
+    StepView.Mode mode(Borrowed list, Layout layout, StepFolder folder) throws IOException {
+        var ownPaths = Stream.of(layout.home(), layout.root()).filter(Objects::nonNull).map(Path::of).toList();
+        if (Files.isExecutable(SEATBELT) || ownPaths.isEmpty() || config.volumes()
+                .paths()
+                .stream()
+                .anyMatch(volume -> ownPaths.stream().anyMatch(volume::startsWith))) {
+            return StepView.Mode.OTHER_PATH;
+        }
+        var samples = samples(list, folder);
+        for (var way : Stream.concat(Stream.of(overlays), Stream.of(Overlays.values())).distinct().toList()) {
+            if (works(way, samples, folder)) {
+                overlays = way;
+                return StepView.Mode.OVERLAYS;
+            }
+        }
+        return StepView.Mode.OWN_PATH;
+    }
+
+    /** An overlay for one borrowed folder on each file system. */
+    private static List<StepMount> samples(Borrowed list, StepFolder folder) throws IOException {
+        var byDevice = new HashMap<Object, Path>();
+        var sources = Stream.of(list.toolchains(), list.project(), list.dependencies(), list.withOverlays())
+                .flatMap(part -> part.items().stream())
+                .filter(item -> item.kind() != Borrowed.Kind.TEXT)
+                .map(item -> Path.of(item.from()));
+        for (var source : Stream.concat(sources, Stream.of(folder.work())).filter(Files::isDirectory).toList()) {
+            byDevice.putIfAbsent(Files.getAttribute(source, "unix:dev"), source);
+        }
+        return byDevice.values()
+                .stream()
+                .map(source -> new StepMount(StepMount.Access.OVERLAY, source, source))
+                .toList();
+    }
+
+    private boolean works(Overlays way, List<StepMount> samples, StepFolder folder) throws IOException {
+        // The layers of the test are apart from those of the step's commands.
+        var step = Files.createDirectories(StepMount.layers(folder.root()).resolve("test"));
+        try {
+            var command = new ArrayList<>(way.launcher(samples, step, this::program));
+            command.addAll(List.of("--unshare-pid", "--ro-bind", "/", "/", "--proc", "/proc"));
+            for (var sample : samples) {
+                command.addAll(way.options(sample, step));
+            }
+            command.add("true");
+            return IsolationProbe.failure(command, config.path(), TEST_LIMIT).isEmpty();
+        } catch (IOException missingProgram) {
+            return false;
+        }
+    }
+
     /**
-    * Plans the sandbox for all commands of a step, and adapts their variables. Call it before the first one runs. Fails if this machine cannot make a
-    * sandbox. The agent's token is not in it, so a step submits tasks only through its agent, and these get a sandbox too.
-    *
-    * @param hidden the user's projects, of which only the borrowed paths can be read
-    */
-    Isolation of(StepFolder folder, Map<String, String> variables, List<Path> hidden, List<Path> borrowed)
-            throws IOException {
+     * Plans the sandbox for all commands of a step, and adapts their variables. Call it before the first one runs. Fails if this machine cannot make a
+     * sandbox. The agent's token is not in it, so a step submits tasks only through its agent, and these get a sandbox too.
+     */
+    Isolation of(StepFolder folder, Map<String, String> variables, StepView view) throws IOException {
         variables.keySet().removeAll(Set.of(AgentVariables.SHARED_WORKSPACE, AgentVariables.SCRIPT_TOKEN_FILE));
         variables.putIfAbsent("CLAUDE_CODE_TMPDIR", folder.temporary().toString());
         if (!config.local()) {
@@ -44,20 +104,25 @@ final class Sandbox {
                     () -> "check that the pod's seccomp profile allows Landlock, and that its volumes are folders");
             return pod;
         }
-        // The inner folders are mounts of their own, so that they cannot be replaced by links.
-        var writable = new ArrayList<>(
-                List.of(folder.root(), folder.work(), Files.createDirectory(folder.sandboxTemporary())));
+        Files.createDirectory(folder.sandboxTemporary());
+        // The folder behind /tmp is a mount of its own, so that it cannot be replaced by a link.
+        var writable = new ArrayList<>(List.of(folder.root(), folder.sandboxTemporary()));
         config.volumes().paths().forEach(volume -> writable.add(config.volumes().real(volume.toString())));
-        var plan = SandboxPlan.of(Stream.concat(config.privateFolders().stream(), hidden.stream()).toList(),
+        var plan = SandboxPlan.of(Stream.concat(config.privateFolders().stream(), view.projects().stream()).toList(),
                 variables.getOrDefault("PATH", ""),
-                Stream.concat(Stream.of(CaBundle.file(config.workspace())), borrowed.stream()).toList(), writable);
-
+                Stream.concat(Stream.of(CaBundle.file(config.workspace())), view.readable().stream()).toList(),
+                writable,
+                path -> view.replaces(path) && !path.startsWith(config.machineFolder()));
+        view.readable().addAll(plan.readable());
+        plan.readable().forEach(path -> view.concealed().addAll(CredentialFiles.in(path)));
         if (Files.isExecutable(SEATBELT)) {
             var programs = Files.createDirectory(folder.root().resolve("bin"));
             ScriptRuntime.writeCommand("mktemp", programs, config.path());
             variables.put("PATH", programs + ":" + variables.get("PATH"));
+            variables.put(SeatbeltProfile.FOLDER_VARIABLE, SeatbeltProfile.folderName(folder));
         }
-        Isolation local = (command, _, _) -> wrap(command, plan, folder);
+        var way = overlays;
+        Isolation local = (command, _, _) -> wrap(command, plan, view, way, folder);
         tryOnce(local, "true", folder, () -> advice(Path.of("/")));
         return local;
     }
@@ -75,20 +140,17 @@ final class Sandbox {
         }
     }
 
-    private List<String> wrap(List<String> command, SandboxPlan plan, StepFolder folder) throws IOException {
+    private List<String> wrap(List<String> command, SandboxPlan plan, StepView view, Overlays way, StepFolder folder)
+            throws IOException {
         if (Files.isExecutable(SEATBELT)) {
-            return Stream.concat(Stream.of(SEATBELT.toString(), "-p", plan.seatbeltProfile()), command.stream())
-                    .toList();
+            var profile = SeatbeltProfile.of(plan, folder, view.concealed(), SandboxMounts.pinned(view, folder));
+            return Stream.concat(Stream.of(SEATBELT.toString(), "-p", profile), command.stream()).toList();
         }
-        var options = plan.bubblewrapOptions(config.volumes(), folder);
-        // Bubblewrap creates its mount points, and would follow a link that an earlier command has left in their place.
-        for (var option : options) {
-            if (option.startsWith("/tmp/")) {
-                FileTrees.remove(new Folder(folder.sandboxTemporary()).resolve(Path.of(option).getName(1).toString()));
-            }
-        }
-        return new Bubblewrap(config.volumes(), program("bwrap"), program("bash"), program("env"), false)
-                .run(options, command, folder.work());
+        var mounts = new SandboxMounts(plan, view, config.volumes(), folder);
+        mounts.removeLinks();
+        return new Bubblewrap(config.volumes(), program("bwrap"), program("bash"), program("env"), false).run(
+                way.launcher(mounts.overlays(), folder.root(), this::program), mounts.options(way), command,
+                view.work());
     }
 
     private Path program(String name) throws IOException {

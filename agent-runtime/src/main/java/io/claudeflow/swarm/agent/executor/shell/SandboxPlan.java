@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import io.claudeflow.swarm.agent.volume.Volumes;
-import io.claudeflow.swarm.kit.text.JsonText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,7 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,8 +26,13 @@ record SandboxPlan(List<Path> system, List<Path> hidden, List<Path> readable, Li
     private static final List<String> INSTALLATIONS = List.of("conda-meta", "lib/jrt-fs.jar", "go.env", "bin/m2.conf");
     private static final int MAX_LINKS = 8;
 
-    /** Blocks. */
-    static SandboxPlan of(List<Path> privateFolders, String path, List<Path> files, List<Path> writable) {
+    /**
+     * Blocks.
+     *
+     * @param replaced whether the step has files of its own at a path, so that the user's are not shown there
+     */
+    static SandboxPlan of(List<Path> privateFolders, String path, List<Path> files, List<Path> writable,
+            Predicate<Path> replaced) {
         var machine = new HostFiles();
         var hidden = privateFolders.stream()
                 .map(machine::real)
@@ -49,11 +51,11 @@ record SandboxPlan(List<Path> system, List<Path> hidden, List<Path> readable, Li
                 // The links in these folders may be from a model.
                 .filter(folder -> writable.stream().noneMatch(folder::startsWith))
                 .filter(Files::isDirectory)
-                .forEach(folder -> {
-                    wanted.add(folder);
-                    wanted.addAll(installation(folder));
-                    machine.list(folder).forEach(program -> wanted.addAll(targets(program, machine)));
-                });
+                .flatMap(folder -> Stream.of(Stream.of(folder), installation(folder).stream(),
+                        machine.list(folder).stream().flatMap(program -> targets(program, machine).stream())))
+                .flatMap(paths -> paths)
+                .filter(replaced.negate())
+                .forEach(wanted::add);
         var readable = new ArrayList<Path>();
         for (var file : wanted) {
             if (Files.exists(file) && !visible.test(file)
@@ -89,56 +91,5 @@ record SandboxPlan(List<Path> system, List<Path> hidden, List<Path> readable, Li
         return programs.endsWith(".bin") || INSTALLATIONS.stream().map(parent::resolve).anyMatch(Files::exists)
                 ? List.of(parent)
                 : BESIDE_PROGRAMS.stream().map(parent::resolve).toList();
-    }
-
-    /** The options of bubblewrap. The command gets no capabilities, sees only its own processes, and keeps the network. */
-    List<String> bubblewrapOptions(Volumes volumes, StepFolder folder) {
-        var options = new ArrayList<>(List.of("--unshare-pid", "--unshare-ipc", "--cap-drop", "ALL", "--proc", "/proc",
-                "--dev", "/dev", "--bind", folder.sandboxTemporary().toString(), "/tmp"));
-        if (!folder.shortRoot().equals(folder.root())) {
-            options.addAll(List.of("--symlink", folder.root().toString(), folder.shortRoot().toString()));
-        }
-        system.forEach(path -> options.addAll(List.of("--ro-bind", path.toString(), path.toString())));
-        hidden.stream()
-                .filter(path -> system.stream().anyMatch(path::startsWith))
-                .forEach(path -> options.addAll(List.of("--tmpfs", path.toString())));
-        readable.forEach(path -> options.addAll(List.of("--ro-bind", path.toString(), path.toString())));
-        writable.forEach(path -> options.addAll(List.of("--bind", path.toString(), path.toString())));
-        volumes.paths()
-                .forEach(path -> options
-                        .addAll(List.of("--bind", volumes.real(path.toString()).toString(), path.toString())));
-        options.addAll(List.of("--remount-ro", "/"));
-        return options;
-    }
-
-    /** The profile for macOS's sandbox-exec, in which the last matching rule applies. Of the system's services, commands reach only those for users' names, the network and certificates. */
-    String seatbeltProfile() {
-        return """
-                (version 1)
-                (deny default)
-                (allow process-fork process-exec sysctl-read ipc-posix-sem pseudo-tty system-socket file-read* file-map-executable)
-                (allow signal process-info* (target same-sandbox))
-                (deny sysctl-read (sysctl-name-prefix "kern.procargs"))
-                (allow sysctl-write (sysctl-name "kern.grade_cputype"))
-                (allow mach-lookup (global-name-prefix "com.apple.system.opendirectoryd.") (global-name-prefix "com.apple.SystemConfiguration.")
-                  (global-name-prefix "com.apple.trustd") (global-name "com.apple.networkd") (global-name "com.apple.bsd.dirhelper"))
-                (allow network*)
-                (deny network-outbound (remote unix-socket))
-                (allow network-outbound (remote unix-socket (path-literal "/private/var/run/mDNSResponder")))
-                (deny file-read-data (subpath "/dev") (subpath "/Users") (subpath "/Volumes") (subpath "/private/tmp") (subpath "/private/var/folders")%s)
-                (allow file-read-data (literal "/dev") (literal "/dev/random") (literal "/dev/urandom")%s)
-                (allow file-read-data file-write* file-ioctl (literal "/dev/null") (literal "/dev/zero") (literal "/dev/ptmx") (subpath "/dev/fd")
-                  (require-all (subpath "/dev") (extension "com.apple.sandbox.pty"))%s)
-                """
-                .formatted(subpaths(hidden), subpaths(readable), subpaths(writable))
-                + writable.stream()
-                        .map(path -> "(allow network-outbound (remote unix-socket" + subpaths(List.of(path)) + "))\n")
-                        .collect(Collectors.joining());
-    }
-
-    private static String subpaths(List<Path> paths) {
-        return paths.stream()
-                .map(path -> " (subpath " + JsonText.quoted(new HostFiles().real(path).toString()) + ")")
-                .collect(Collectors.joining());
     }
 }

@@ -14,12 +14,14 @@ final class ScriptOutput {
     private static final int LAST_LINES = 3;
     private static final int LAST_LINES_CHARS = 600;
     private static final int TAIL_CHARS = 4_000;
+    private static final int HEAD_CHARS = 100_000;
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]");
     private static final Pattern PORT_IN_USE = Pattern
             .compile("(?i)(?<!mail )address (already )?in use|\\bport \\d+ .{0,12}in use|ADDRINUSE|BindException");
 
     private final StepListener listener;
     private final BoundedResult result = new BoundedResult();
+    private final StringBuilder head = new StringBuilder();
     private final StringBuilder tail = new StringBuilder();
     private boolean portInUse;
     private String lastErrorLine = "";
@@ -78,13 +80,20 @@ final class ScriptOutput {
                 .anyMatch(line -> (line.contains("in use") || line.contains("INUSE") || line.contains("BindEx"))
                         && PORT_IN_USE.matcher(line).find());
         if (tail.length() > TAIL_CHARS) {
-            tail.delete(0, tail.offsetByCodePoints(tail.length() - TAIL_CHARS, 1));
+            int end = tail.offsetByCodePoints(tail.length() - TAIL_CHARS, 1);
+            head.append(tail, 0, Math.min(end, HEAD_CHARS - head.length()));
+            tail.delete(0, end);
         }
     }
 
     /** The end of both streams as plain text. */
     synchronized String tail() {
         return COLOUR.matcher(tail).replaceAll("").replaceAll("[\\p{Cc}&&[^\n\t]]", "").strip();
+    }
+
+    /** The beginning and the end of both streams, to search them for the cause of a failure. */
+    synchronized String excerpt() {
+        return COLOUR.matcher(head.toString() + tail).replaceAll("");
     }
 
     /** The last few lines of both streams on one line, because test runners report on either. */

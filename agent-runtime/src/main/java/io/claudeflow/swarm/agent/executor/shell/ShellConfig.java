@@ -44,7 +44,7 @@ public record ShellConfig(Path workspace, String path, String language, String a
     }
 
     /** The folder that the agents on this machine share: the data directory of a local swarm, or else one of this agent alone. */
-    Path machineFolder() {
+    public Path machineFolder() {
         return local() ? privateFolders.getLast() : workspace.toAbsolutePath().resolve(".swarm");
     }
 

@@ -11,6 +11,7 @@ import io.claudeflow.swarm.agent.workspace.ProtectedFileException;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
+import io.claudeflow.swarm.kit.time.AwakeClock;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ final class ShellRun {
     private final @Nullable RunFiles files;
     private final StepRequest request;
     private final StepCommands commands;
-    private final long begin = System.nanoTime();
+    private final long begin = AwakeClock.SYSTEM.nanos();
     private final String script;
 
     ShellRun(StepEnvironment.Shared shared, StepRequest request, StepCommands commands) {
@@ -49,7 +50,7 @@ final class ShellRun {
         }
         StepFolder folder;
         try {
-            folder = StepFolder.create(config.workspace(), request.task(), request.attempt(), script);
+            folder = StepFolder.create(config.workspace(), request, script);
         } catch (IOException e) {
             return StepOutcome.notStarted("no folder could be made for the step below " + config.workspace() + " ("
                     + e + "); check that the agent's workspace is there, writable and not full");
@@ -132,7 +133,11 @@ final class ShellRun {
         }
         try (var lock = environment.lock()) {
             var _ = step.startsWith(StepKey.CANDIDATE) && lock.acquire(MachineLock.Mode.PRESENT, () -> false);
-            return outcome(commands.run(launch, "script", program, null), launch);
+            var exit = commands.run(launch, "script", program, null);
+            environment.warnOfEditsOutside();
+            var borrowing = environment.borrowing();
+            var _ = borrowing != null && exit.code() != 0 && borrowing.warnOfLeftOut(script, exit.output().excerpt());
+            return outcome(exit, launch);
         }
     }
 
@@ -142,7 +147,8 @@ final class ShellRun {
         var end = files != null && files.isCheck() && !files.step().startsWith(StepKey.INVALID)
                 ? StepOutcome.End.NOT_STARTED
                 : StepOutcome.End.FAILED;
-        var outcome = new StepOutcome(end, failure.exitCode(), "", false, Duration.ofNanos(System.nanoTime() - begin),
+        var outcome = new StepOutcome(end, failure.exitCode(), "", false,
+                Duration.ofNanos(AwakeClock.SYSTEM.nanos() - begin),
                 String.valueOf(failure.getMessage()));
         return why == null ? outcome : outcome.as(why.end(), why.reason());
     }
@@ -194,7 +200,7 @@ final class ShellRun {
                 : exit == 0 && problem.isEmpty() ? StepOutcome.End.SUCCEEDED : StepOutcome.End.FAILED;
         var message = why != null ? why.reason() : exit != 0 ? failure(exit, ended.output(), folder) : problem;
         return new StepOutcome(end, exit, result.value(), result.truncated(),
-                Duration.ofNanos(System.nanoTime() - begin), message, null, result.flaw());
+                Duration.ofNanos(AwakeClock.SYSTEM.nanos() - begin), message, null, result.flaw());
     }
 
     private String failure(int exit, ScriptOutput output, StepFolder folder) {

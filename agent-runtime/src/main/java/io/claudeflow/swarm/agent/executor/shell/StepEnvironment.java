@@ -1,12 +1,10 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import io.claudeflow.swarm.agent.environment.Borrowed;
-import io.claudeflow.swarm.agent.environment.BorrowedFiles;
 import io.claudeflow.swarm.agent.environment.DownloadCache;
-import io.claudeflow.swarm.agent.environment.FileTrees;
+import io.claudeflow.swarm.agent.environment.Layout;
 import io.claudeflow.swarm.agent.environment.MachineLock;
+import io.claudeflow.swarm.agent.environment.StepView;
 import io.claudeflow.swarm.agent.executor.StepRequest;
-import io.claudeflow.swarm.agent.files.TemporaryRepository;
 import io.claudeflow.swarm.agent.files.WorkingCopy;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
@@ -16,9 +14,7 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -44,9 +40,8 @@ final class StepEnvironment {
     private final @Nullable RunFiles files;
     private final @Nullable String setup;
     private final Map<String, String> defaults = new HashMap<>();
-    private final List<Path> projects = new ArrayList<>();
-    private final List<Path> readable = new ArrayList<>();
-    private @Nullable BorrowedFiles borrowed;
+    private @Nullable StepBorrowing borrowing;
+    private StepView view;
 
     /** What all steps of an agent share. */
     record Shared(ShellConfig config, ScriptRuntime runtime, Sandbox sandbox) {
@@ -68,6 +63,7 @@ final class StepEnvironment {
         sandboxed = shared.config().offersSandbox() && request.inputs().sandboxed();
         files = request.inputs().files();
         setup = cleansUp() ? null : request.fields().setup();
+        view = new StepView(folder.root());
     }
 
     /** onExit has to run also when the set-up is what has failed. */
@@ -79,18 +75,22 @@ final class StepEnvironment {
     StepCommands.Launch prepare(@Nullable WorkingCopy copy, boolean resumes) throws IOException, InterruptedException {
         if (setup != null || request.fields().borrow() != null) {
             cache().restore();
+            borrow(copy);
             // Java does not take its home folder from $HOME.
-            var home = folder.shortRoot().resolve("home");
+            var home = view.mode() == StepView.Mode.OVERLAYS && !view.home().toString().contains(" ")
+                    ? view.home()
+                    : folder.shortRoot().resolve(Layout.HOME);
             defaults.put("MAVEN_OPTS",
                     (shared.config().inherited().getOrDefault("MAVEN_OPTS", "") + " -Duser.home=" + home).strip());
-            defaults.put("GRADLE_USER_HOME", home + "/.gradle");
-            borrow();
+            defaults.put("GRADLE_USER_HOME", view.home() + "/.gradle");
+            defaults.put("HOME", view.home().toString());
         }
-        if (copy != null && borrowed != null && borrowed.hasWorkFiles()) {
-            copy.keepOutOfChanges();
+        if (borrowing != null) {
+            borrowing.addVariables(defaults, shared.config());
         }
-        if (copy != null) {
-            createRepository(copy);
+        if (copy != null && files != null && needsRepository(files)) {
+            new StepRepositories(shared.config(), folder, view, output).create(files, copy,
+                    borrowing == null || cleansUp() ? List.of() : borrowing.list().repository().histories());
         }
         var variables = variables(resumes);
         if (request.inputs().sandboxed() && !sandboxed) {
@@ -98,7 +98,7 @@ final class StepEnvironment {
                     "its commands ran without a sandbox, and could read the agent's token; set spec.sandbox: true in the SwarmCluster, or accept this with --no-sandbox or spec.sandbox: false in the task");
         }
         var isolation = sandboxed
-                ? shared.sandbox().of(folder, variables, projects, readable)
+                ? shared.sandbox().of(folder, variables, view)
                 : shared.runtime().isolation();
         notes(LongVariables.move(variables, folder.variables()));
         var launch = new StepCommands.Launch(folder, isolation.variables(variables), isolation, sandboxed,
@@ -108,59 +108,53 @@ final class StepEnvironment {
         if (copy != null && setup != null) {
             copy.keepOutOfChanges();
         }
+        if (borrowing != null) {
+            borrowing.ready();
+        }
         return ready;
     }
 
-    private void borrow() throws IOException {
-        var name = request.fields().borrow();
-        if (name == null) {
-            return;
-        }
-        var list = shared.config().local() ? Borrowed.read(shared.config().machineFolder(), name).orElse(null) : null;
+    private void borrow(@Nullable WorkingCopy copy) throws IOException {
+        var list = request.inputs().borrowed();
         if (list == null) {
-            output.warn(
-                    "nothing is borrowed, because spec.borrow is from another swarm; submit the task again with --input, or with --setup");
+            if (request.fields().borrow() != null) {
+                output.warn(
+                        "nothing is borrowed, because spec.borrow is from another swarm or no longer stored; submit the task again with --input, or with --setup");
+            }
             return;
         }
-        var installer = new BorrowedFiles(folder.root(), list.projects(), sandboxed);
-        borrowed = installer;
-        list.projects().keySet().forEach(project -> projects.add(Path.of(project)));
-        boolean onProject = files != null && files.workspace().hasFiles() && !cleansUp();
-        boolean all = setup == null && onProject;
-        var swarms = List.of(shared.config().path().split(":", -1));
-        var path = new LinkedHashSet<>(onProject ? List.of() : swarms);
-        for (var part : all ? List.of(list.dependencies(), list.toolchains()) : List.of(list.toolchains())) {
-            for (var item : part.items()) {
-                installer.add(item);
+        var lent = new StepBorrowing(list, request, folder, sandboxed ? shared.sandbox() : null,
+                files != null && files.workspace().hasFiles() && !cleansUp(), output);
+        borrowing = lent;
+        view = lent.view();
+        for (var path : lent.install(files == null || files.isCheck() ? List.of() : files.artifactPaths())) {
+            if (copy != null && path.startsWith(folder.work())) {
+                copy.keepOutOfChanges(folder.work().relativize(path).toString());
             }
-            path.addAll(part.path());
-            part.readable().forEach(file -> readable.add(Path.of(file)));
-            part.variables()
-                    .forEach((variable, value) -> defaults.merge(variable, value, (first, more) -> first + " " + more));
         }
-        path.addAll(swarms);
-        defaults.put("PATH", String.join(":", path));
-        defaults.replaceAll((_, value) -> value.replace(Borrowed.STEP, folder.root().toString()));
+    }
+
+    /** Null: the step borrows nothing. Call it after {@link #prepare}. */
+    @Nullable
+    StepBorrowing borrowing() {
+        return borrowing;
+    }
+
+    /** The working directory, as commands see it. Call it after {@link #prepare}. */
+    Path work() {
+        return view.work();
+    }
+
+    void warnOfEditsOutside() throws IOException {
+        if (borrowing != null) {
+            borrowing.warnOfEditsOutside();
+        }
     }
 
     /** A script that neither borrows nor has a set-up gets none, because each of thousands of items would pay for it. */
-    private void createRepository(WorkingCopy copy) throws IOException {
-        if (files == null || files.commit().isEmpty() || setup == null && borrowed == null && request.llm() == null
-                && !files.isCheck() && !files.step().startsWith(StepKey.CANDIDATE)) {
-            return;
-        }
-        var git = Executables.find("git", shared.config().path());
-        try {
-            if (git.isPresent()) {
-                new TemporaryRepository(git.get(), folder.work()).create(files.commit().orElseThrow(),
-                        copy.installed());
-                copy.keepOutOfChanges(".git");
-            }
-        } catch (IOException e) {
-            FileTrees.remove(folder.work().resolve(".git"));
-            output.warn("the working directory is no git repository: " + e.getMessage());
-        }
-
+    private boolean needsRepository(RunFiles inputs) {
+        return setup != null || borrowing != null || request.llm() != null || inputs.isCheck()
+                || inputs.step().startsWith(StepKey.CANDIDATE);
     }
 
     private Map<String, String> variables(boolean resumes) throws IOException {
@@ -168,6 +162,9 @@ final class StepEnvironment {
         defaults.putAll(ResultFiles.write(request.inputs().results(), folder.results()));
         var variables = ScriptEnvironment.of(shared.config(), shared.runtime().verbs(), request.with(defaults), folder,
                 resumes);
+        if (borrowing != null) {
+            borrowing.translateNamed(variables);
+        }
         PodHostResolver.replace(variables);
         var item = files == null ? null : files.items().item();
         if (item != null) {
@@ -235,7 +232,7 @@ final class StepEnvironment {
 
     /** Without a set-up, it is the baseline that fills the caches of Go and Maven. */
     void baselineEnded() {
-        if (setup == null && borrowed != null) {
+        if (setup == null && borrowing != null) {
             saveDownloads();
         }
     }
@@ -253,13 +250,11 @@ final class StepEnvironment {
 
     /** What a sandbox has written never runs outside one. */
     private DownloadCache cache() {
+        var list = request.inputs().borrowed();
+        var borrowed = list == null ? "" : list.projects().keySet() + " " + list.named().variables().keySet();
         return new DownloadCache(shared.config().machineFolder(),
-                sandboxed + " " + (setup == null ? "borrow " + request.fields().borrow() : "setup " + setup),
+                sandboxed + " " + (setup == null ? "borrow " + borrowed : "setup " + setup),
                 folder.root(), DownloadCache.MAX_BYTES);
-    }
-
-    List<String> outdatedBuildOutput() throws IOException {
-        return borrowed == null || files == null ? List.of() : borrowed.outdated(files.changedEarlier());
     }
 
     /** The lock between the steps that work on the same inputs, and so may use the same ports. */

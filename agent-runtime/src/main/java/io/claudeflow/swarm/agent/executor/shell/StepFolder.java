@@ -1,9 +1,14 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
+import io.claudeflow.swarm.agent.environment.FileTrees;
+import io.claudeflow.swarm.agent.environment.Layout;
+import io.claudeflow.swarm.agent.environment.StepMount;
+import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.files.Folder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
@@ -14,20 +19,21 @@ import java.util.regex.Pattern;
  * @param marker a UUID, unique per run
  * @param shortRoot the root, or a link to it if its path is long or has a space
  */
-record StepFolder(Path root, String marker, Path shortRoot) {
+record StepFolder(Path root, String marker, Path shortRoot, Path work) {
     /** Programs create sockets below $TMPDIR, and the path of a socket has at most 104 bytes. */
     private static final Pattern SHORT = Pattern.compile("[!-~]{1,48}");
     private static final int NAME = 40;
 
-    static StepFolder create(Path workspace, String task, int attempt, String script) throws IOException {
+    static StepFolder create(Path workspace, StepRequest request, String script) throws IOException {
         var marker = UUID.randomUUID().toString();
-        var name = task.replaceAll("[^A-Za-z0-9.-]", "_");
+        var name = request.task().replaceAll("[^A-Za-z0-9.-]", "_");
         var root = Files.createDirectories(workspace.toAbsolutePath()
-                .resolve(name.substring(0, Math.min(NAME, name.length())) + "-" + attempt + "-"
+                .resolve(name.substring(0, Math.min(NAME, name.length())) + "-" + request.attempt() + "-"
                         + marker.substring(0, 8)));
-        var folder = new StepFolder(root, marker, shorten(root, marker));
-        Files.createDirectory(folder.work());
+        var folder = new StepFolder(root, marker, shorten(root, marker),
+                root.resolve(StepBorrowing.layout(request).work()));
         Files.createDirectory(folder.home());
+        Files.createDirectories(folder.work());
         Files.createDirectory(folder.temporary());
         Files.writeString(folder.script(), script);
         return folder;
@@ -47,12 +53,13 @@ record StepFolder(Path root, String marker, Path shortRoot) {
         return root.resolve("task.sh");
     }
 
-    Path work() {
-        return root.resolve("work");
+    /** A time before that of all inputs, which are written after the script and dated back by two seconds. */
+    FileTime beforeSources() throws IOException {
+        return FileTime.from(Files.getLastModifiedTime(script()).toInstant().minusSeconds(3));
     }
 
     Path home() {
-        return root.resolve("home");
+        return root.resolve(Layout.HOME);
     }
 
     Path temporary() {
@@ -88,6 +95,7 @@ record StepFolder(Path root, String marker, Path shortRoot) {
         if (!shortRoot.equals(root)) {
             Files.deleteIfExists(shortRoot);
         }
+        FileTrees.remove(StepMount.layers(root));
         new Folder(root).remove();
     }
 }

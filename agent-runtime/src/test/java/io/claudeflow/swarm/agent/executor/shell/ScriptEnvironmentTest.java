@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class ScriptEnvironmentTest {
     private static final String TRACE = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 
-    private static final StepFolder FOLDER = new StepFolder(Path.of("/work/step"), "marker", Path.of("/work/step"));
+    private static final StepFolder FOLDER = new StepFolder(Path.of("/work/step"), "marker", Path.of("/work/step"),
+            Path.of("/work/step/work"));
 
     @Test
     void aScriptFindsACleanSetAndWhatItsTaskSays() {

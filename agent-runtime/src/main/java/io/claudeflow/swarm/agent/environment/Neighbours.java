@@ -1,0 +1,62 @@
+package io.claudeflow.swarm.agent.environment;
+
+import io.claudeflow.swarm.agent.files.FileVersion;
+import io.claudeflow.swarm.agent.files.Folder;
+import io.claudeflow.swarm.agent.files.FolderScan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The sources of a repository that are outside a task's inputs. A step gets copies, and its changes to them are no part of its patch. */
+public final class Neighbours {
+    private final Folder top;
+    private final Path work;
+    private final Set<Path> borrowed = new HashSet<>();
+    private Map<String, FolderScan.Stamp> initial = Map.of();
+
+    /** @param top the step's folder for the top of the repository */
+    public Neighbours(Path top, Path work) {
+        this.top = new Folder(top);
+        this.work = work;
+    }
+
+    /** The copies are new files, so they are newer than all build output. Files that the user has deleted since are left out. */
+    public void copy(Path root, List<String> paths) throws IOException {
+        var user = new Folder(root);
+        for (var path : paths) {
+            var file = user.resolve(path);
+            if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || Files.isSymbolicLink(file)) {
+                var _ = top.write(path, FileVersion.of(file));
+            }
+        }
+    }
+
+    /** Takes the present state as unchanged, and ignores those borrowed paths from now on. */
+    public void begin(List<Path> others) throws IOException {
+        borrowed.addAll(others);
+        initial = scan();
+    }
+
+    /** The files that have been added, changed or deleted since then, relative to the working directory. */
+    public List<String> changed() throws IOException {
+        var now = scan();
+        var paths = new TreeSet<>(initial.keySet());
+        paths.addAll(now.keySet());
+        return paths.stream()
+                .filter(path -> !Objects.equals(initial.get(path), now.get(path)))
+                .map(path -> work.relativize(top.root().resolve(path)).toString())
+                .toList();
+    }
+
+    private Map<String, FolderScan.Stamp> scan() throws IOException {
+        return FolderScan.of(top.root(), "", (path, ignored) -> !ignored.excludes()
+                && !top.root().resolve(path).equals(work) && !borrowed.contains(top.root().resolve(path))).stamps();
+    }
+}

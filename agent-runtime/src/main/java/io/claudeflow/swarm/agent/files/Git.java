@@ -1,0 +1,47 @@
+package io.claudeflow.swarm.agent.files;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** Runs git in a folder of the agent, without the user's settings. Blocks. */
+public record Git(Path program, Path folder) {
+    /** Writes the standard input of a command. */
+    public interface Input {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /** @param objectId any name of an object, whose length tells the hash function */
+    public void init(String objectId, String... options) throws IOException {
+        var format = objectId.length() > 40 ? Stream.of("--object-format=sha256") : Stream.<String>empty();
+        run(Stream.of(Stream.of("init", "--quiet", "--template="), format, Stream.of(options))
+                .flatMap(words -> words)
+                .toArray(String[]::new));
+    }
+
+    public void run(String... arguments) throws IOException {
+        run(_ -> {}, arguments);
+    }
+
+    public void run(Input input, String... arguments) throws IOException {
+        var builder = new ProcessBuilder(Stream.concat(Stream.of(program.toString()), Stream.of(arguments)).toList())
+                .directory(folder.toFile())
+                .redirectErrorStream(true);
+        builder.environment().clear();
+        builder.environment().put("GIT_CONFIG_NOSYSTEM", "1");
+        var process = builder.start();
+        try (var out = process.getOutputStream()) {
+            input.writeTo(out);
+        }
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IOException("git: " + output.strip());
+        }
+    }
+
+    public static void write(OutputStream out, String text) throws IOException {
+        out.write(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,56 @@
+package io.claudeflow.swarm.cli.borrow;
+
+import io.claudeflow.swarm.agent.files.FolderScan;
+import io.claudeflow.swarm.cli.files.UserRepository;
+import io.claudeflow.swarm.kit.text.TextDecoder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The .swarmignore files of a project. What they name must not reach a step through a history or a build folder either. */
+final class SwarmIgnore {
+    private static final String NAME = ".swarmignore";
+
+    private final Map<Path, Predicate<String>> byFolder = new HashMap<>();
+
+    /** @param files all files and ignored paths of the project */
+    SwarmIgnore(Collection<Path> files) throws IOException {
+        for (var file : files) {
+            if (file.endsWith(NAME) && Files.isRegularFile(file)) {
+                byFolder.put(file.resolveSibling(""),
+                        FolderScan.matcher(
+                                TextDecoder.plain(TextDecoder.read(Files.readAllBytes(file))).lines().toList()));
+            }
+        }
+    }
+
+    private boolean names(Path file) {
+        return byFolder.entrySet()
+                .stream()
+                .anyMatch(rules -> file.startsWith(rules.getKey())
+                        && rules.getValue().test(rules.getKey().relativize(file).toString()));
+    }
+
+    /** Whether they name that file, or one in that folder. */
+    boolean namesAnyOf(Path path) {
+        if (byFolder.isEmpty()) {
+            return false;
+        }
+        try (var files = Files.walk(path)) {
+            return files.anyMatch(this::names);
+        } catch (IOException | UncheckedIOException unknown) {
+            return true;
+        }
+    }
+
+    /** Whether they name a file that a commit of this repository has. */
+    boolean namesCommitted(UserRepository repository) throws InterruptedException {
+        return !byFolder.isEmpty()
+                && repository.everTracked().stream().map(repository.folder()::resolve).anyMatch(this::names);
+    }
+}
