@@ -12,7 +12,9 @@ import io.claudeflow.swarm.cli.task.NamedTask;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,6 +83,16 @@ public final class TaskDiffCommand implements Callable<Integer> {
                 .write(changes);
         if (changes.isEmpty()) {
             context.terminal().say(name + " has changed no file.");
+        }
+        // The patch is against the content of such a file, whereas git apply compares it with what the filter makes of that.
+        var options = new UserRepository(context.directory()).filters(fromTop ? List.of() : changes.paths())
+                .stream()
+                .map(" -c filter.%1$s.process= -c filter.%1$s.clean= -c filter.%1$s.smudge= -c filter.%1$s.required=false"::formatted)
+                .collect(Collectors.joining());
+        if (!options.isEmpty()) {
+            context.terminal()
+                    .say("swarm: the patch changes a file of Git LFS or another filter, so apply it with: git" + options
+                            + " apply");
         }
     }
 }
