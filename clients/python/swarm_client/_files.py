@@ -26,12 +26,20 @@ def listed(paths: StrPath | Iterable[StrPath]) -> list[StrPath]:
     return list(paths)
 
 
-def borrow(paths: list[StrPath]) -> str | None:
-    """The value of the field `borrow`; None on a cluster, and without a folder among the inputs."""
-    folders = [f"--input={os.fspath(path)}" for path in paths if os.path.isdir(path)]
-    if not folders:
+def borrow(paths: list[StrPath], more: StrPath | Iterable[StrPath] = (), env: str | Iterable[str] = ()) -> str | None:
+    """The value of the field `borrow`; None on a cluster, and without a folder among the inputs.
+
+    Raises SwarmError if the further paths and the variables cannot be borrowed.
+    """
+    if isinstance(env, Mapping):
+        raise TypeError("env takes the names of variables in os.environ, whose values are then not stored in the task")
+    named = [f"--borrow-path={os.fspath(path)}" for path in listed(more)] + [f"--env={name}" for name in listed(env)]
+    inputs = [f"--input={os.fspath(path)}" for path in paths if named or os.path.isdir(path)]
+    if not inputs and not named:
         return None
-    answer = subprocess.run(["swarm", "task", "borrow", *folders], stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    answer = subprocess.run(["swarm", "task", "borrow", *inputs, *named], stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    if answer.returncode and named:
+        raise SwarmError(f"borrow_paths and env: {answer.stderr.strip()}")
     if answer.returncode:
         warnings.warn(f"nothing is borrowed: {answer.stderr.strip()}", SwarmWarning, stacklevel=3)
     logging.getLogger("swarm_client").info("%s", answer.stderr.strip())

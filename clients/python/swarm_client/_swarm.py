@@ -53,15 +53,19 @@ class Swarm:
         self._connection.close()
 
     def submit(self, task: str | None = None, *, inputs: Inputs = (), key: str | None = None, borrow: bool | None = None,
-               **fields: Any) -> Task:
+               borrow_paths: Inputs = (), env: str | Iterable[str] = (), **fields: Any) -> Task:
         """Starts a task with the `fields` of a SwarmTask's spec. The same work with the same `key` is the same task.
 
         On a local swarm, its commands use the dependencies that are installed for the inputs, unless `borrow` is false.
+        They also get the files and folders in `borrow_paths`, and the variables of this process that `env` names.
         """
         paths = _files.listed(inputs)
         runs_commands = fields.get("executor") != "llm" or "shell" in fields.get("tools", ()) or "consensus" in fields
         wanted = self._borrows and runs_commands if borrow is None else borrow
-        return self._submit({"task": task, "inputs": self._upload(paths), **fields}, key, borrow=_files.borrow(paths) if wanted else None)
+        if borrow is False and (borrow_paths or env):
+            raise TypeError("borrow_paths and env do not go with borrow=False")
+        borrowed = _files.borrow(paths, borrow_paths, env) if wanted or borrow_paths or env else None
+        return self._submit({"task": task, "inputs": self._upload(paths), **fields}, key, borrow=borrowed)
 
     def run(self, script: str, **options: Any) -> str:
         """Runs a script with the options of `submit`, and returns its output. Raises TaskFailed."""
@@ -89,14 +93,15 @@ class Swarm:
     def map(self, items: Iterable[object], *, answer: dict[str, Any], **options: Any) -> Results[Any]: ...
     def map(self, items: Iterable[object], *, prompt: str = "", script: str = "", answer: Answer = None, inputs: Inputs = (),
             key: str | None = None, progress: Callable[[int, int], object] = _items.show_progress, on_approval: Approver | None = None,
-            borrow: bool = False, parallelism: int | None = None, **fields: Any) -> Results[Any]:
+            borrow: bool = False, borrow_paths: Inputs = (), env: str | Iterable[str] = (), parallelism: int | None = None, **fields: Any) -> Results[Any]:
         """Runs a prompt or a script for each item, and returns the results in their order. Raises ItemsFailed when all have ended."""
         if bool(prompt) == bool(script) or isinstance(items, str):
             raise TypeError("map needs a list of items, and either prompt= or script=")
         paths = _files.listed(inputs)
         files = _inputs.files(paths)
         listed = _items.read(items, bool(prompt), bool(fields.get("reuse")), files)
-        shared, borrowed = [_files.upload(self._connection, files)] if files else [], _files.borrow(paths) if borrow else None
+        borrowed = _files.borrow(paths, borrow_paths, env) if borrow or borrow_paths or env else None
+        shared = [_files.upload(self._connection, files)] if files else []
         step: dict[str, Any] = {"task": prompt, "executor": "llm", "answer": schema(answer)} if prompt else {"task": script}
         if parallelism is not None:
             step["parallelism"] = parallelism

@@ -9,7 +9,7 @@ from pathlib import Path
 import numpy
 import pandas
 from pydantic import BaseModel
-from swarm_client import ItemsFailed, Swarm
+from swarm_client import ItemsFailed, Swarm, SwarmError
 
 
 class Invoice(BaseModel):
@@ -60,4 +60,12 @@ Path("project/.swarmignore").write_text("notes\r\n", "utf-16")
 with warnings.catch_warnings(record=True) as caught:
     assert swarm.run("LC_ALL=C ls -A project", inputs="project", borrow=False).split() == [".env.example", ".gitignore", ".swarmignore"]
 assert "tracked.log" in str(caught[0].message)
+
+os.environ["SHOP_REGION"] = "north-east"
+on_cluster = not subprocess.check_output(["swarm", "task", "borrow", "--input=project"], stderr=subprocess.DEVNULL)
+try:
+    borrowed = swarm.run("test -e project/.env && echo ${#SHOP_REGION}", inputs="project", borrow_paths="project/.env", env=["SHOP_REGION"])
+except SwarmError as refusal:
+    borrowed = str(refusal)
+assert "need a local swarm" in borrowed if on_cluster else borrowed.strip() == "10", borrowed
 print("the items work")
