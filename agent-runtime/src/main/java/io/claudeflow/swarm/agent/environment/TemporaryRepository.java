@@ -10,7 +10,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.eclipse.jgit.util.QuotedString;
 
 /**
  * Makes a git repository for the commands of a step. Its index has the inputs, so {@code git diff} shows the step's own changes. The agent never
@@ -62,12 +61,12 @@ public record TemporaryRepository(Git git, Collection<String> ignored) {
                 history.refs().entrySet().stream().map(ref -> ref.getValue() + " " + ref.getKey()).toList());
         git.run("update-ref", "HEAD", history.head());
         commit(INPUTS, "from " + history.head() + "\n"
-                + (prefix.isEmpty() ? "deleteall" : "D " + QuotedString.GIT_PATH.quote(prefix.replaceFirst("/$", "")))
+                + (prefix.isEmpty() ? "deleteall" : "D " + Git.quote(prefix.replaceFirst("/$", "")))
                 + "\n"
                 + submodules.entrySet()
                         .stream()
                         .map(module -> "M 160000 " + module.getValue() + " "
-                                + QuotedString.GIT_PATH.quote(module.getKey()) + "\n")
+                                + Git.quote(module.getKey()) + "\n")
                         .collect(Collectors.joining()),
                 prefix, inputs);
         git.run("read-tree", INPUTS);
@@ -92,7 +91,7 @@ public record TemporaryRepository(Git git, Collection<String> ignored) {
                     "commit " + ref + "\ncommitter Swarm <swarm@localhost> 946684800 +0000\ndata 6\nInputs\n" + start);
             for (var file : files.entrySet()) {
                 Git.write(out, "M " + Integer.toOctalString(file.getValue().mode().bits()) + " inline "
-                        + QuotedString.GIT_PATH.quote(prefix + file.getKey()) + "\ndata " + file.getValue().size()
+                        + Git.quote(prefix + file.getKey()) + "\ndata " + file.getValue().size()
                         + "\n");
                 file.getValue().copyTo(out);
                 Git.write(out, "\n");

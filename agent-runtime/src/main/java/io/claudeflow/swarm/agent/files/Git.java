@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.eclipse.jgit.util.QuotedString;
 
 /** Runs git in a folder of the agent, without the user's settings. Blocks. */
 public record Git(Path program, Path folder) {
@@ -39,6 +40,11 @@ public record Git(Path program, Path folder) {
         if (process.onExit().join().exitValue() != 0) {
             throw new IOException("git: " + output.strip());
         }
+    }
+
+    /** A path as git's commands read it. */
+    public static String quote(String path) {
+        return QuotedString.GIT_PATH.quote(path);
     }
 
     public static void write(OutputStream out, String text) throws IOException {

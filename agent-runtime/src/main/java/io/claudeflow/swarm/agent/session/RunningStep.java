@@ -12,7 +12,6 @@ import io.claudeflow.swarm.agent.executor.StepExecutor;
 import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepLog;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
-import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.executor.StepRun;
 import io.claudeflow.swarm.agent.knowledge.RunKnowledge;
 import io.claudeflow.swarm.agent.message.Inbox;
@@ -32,7 +31,6 @@ import io.claudeflow.swarm.agent.workspace.InputSources;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.AttemptLog;
@@ -50,7 +48,6 @@ import io.vertx.core.Promise;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -86,8 +83,6 @@ final class RunningStep implements ScriptCalls {
     private Duration lastWords = Duration.ZERO;
     private boolean handedBack;
     private volatile boolean hurried;
-    private SecretMask mask = SecretMask.NONE;
-    private volatile @Nullable Borrowed borrowed;
 
     /** Starts the step. */
     RunningStep(Context context, StepDependencies tools, StepExecutor executor, Assign assign, String agent,
@@ -123,6 +118,7 @@ final class RunningStep implements ScriptCalls {
                 || !assign.getAgentFields().isEmpty()
                         ? files(context, key)
                         : null;
+        var values = new PrivateValues(tools, output);
         var request = Frames.request(assign, agent, trace, activity, scriptApi, new StepInputs() {
             @Override
             public Optional<CheckpointData> prepare() throws IOException {
@@ -141,7 +137,7 @@ final class RunningStep implements ScriptCalls {
 
             @Override
             public @Nullable Borrowed borrowed() {
-                return borrowed;
+                return values.borrowed();
             }
 
             @Override
@@ -151,12 +147,9 @@ final class RunningStep implements ScriptCalls {
         }, assign.hasLlm() ? new LlmStep(assign.getLlm(), this, checkpoints::take) : null);
 
         this.run = assign.getReferencedVariables() || request.fields().borrow() != null
-                ? new DeferredRun(readBorrowed(context, request.fields().borrow())
-                        .compose(_ -> assign.getReferencedVariables()
-                                ? variables.read(output::say)
-                                : Future.succeededFuture(Variables.getDefaultInstance()))
-                        .map(found -> completed(request, found)), whole -> executor.start(whole, reports))
-                : executor.start(completed(request, Variables.getDefaultInstance()), reports);
+                ? new DeferredRun(values.read(context, request, assign.getReferencedVariables() ? variables : null),
+                        whole -> executor.start(whole, reports))
+                : executor.start(values.add(request, Variables.getDefaultInstance()), reports);
         this.outcome = run.outcome()
                 .map(this::explained)
                 .compose(this::learned)
@@ -172,30 +165,6 @@ final class RunningStep implements ScriptCalls {
                 .getInputsMap();
         return new RunFiles(key, assign, memory,
                 new InputSources(tools.inputs(), memory, AttemptLog.owner(key.taskUid()), referenced, output), output);
-    }
-
-    private Future<Void> readBorrowed(Context context, @Nullable String name) {
-        var directory = tools.dataDirectory();
-        if (name == null || directory == null) {
-            return Future.succeededFuture();
-        }
-        return context.executeBlocking(() -> {
-            borrowed = Borrowed.read(directory, name).orElse(null);
-            return true;
-        }, false).mapEmpty();
-    }
-
-    /** The task's own variables overrule those that it borrows. */
-    private StepRequest completed(StepRequest request, Variables found) {
-        var list = borrowed;
-        var secrets = new HashMap<>(list == null ? Map.of() : list.named().secrets());
-        secrets.putAll(found.getSecretsMap());
-        mask = tools.mask(secrets);
-        output.mask(mask);
-        return request.with(list == null ? Map.of() : list.named().variables())
-                .with(request.environment())
-                .with(found.getPlainMap())
-                .with(found.getSecretsMap(), mask);
     }
 
     private static CheckpointFolders folders(StepDependencies tools, Assign assign) {
@@ -334,7 +303,7 @@ final class RunningStep implements ScriptCalls {
     @Override
     public void progress(Percent percent, String message) {
         activity.beat();
-        reports.progress(percent.value(), mask.on(message));
+        reports.progress(percent.value(), output.mask().on(message));
     }
 
     @Override
