@@ -60,7 +60,7 @@ class StoredSwarmIT {
         }
     }
 
-    /** It has uploads, changes, logs, the pin of a ConfigMap that is deleted, and a candidate that waits for approval with a saved folder. */
+    /** It has uploads, changes, the pin of a ConfigMap that is deleted, and a candidate that waits for approval with a saved folder. */
     @Tag("fault")
     @Test
     void aSwarmOfC98a341cKeepsItsFilesAndFinishesItsVote(@TempDir Path folder) throws URISyntaxException, IOException {
@@ -71,10 +71,10 @@ class StoredSwarmIT {
             swarm.bash("""
                     exec 2>&1; KEY=%s swarm llm use scripted --endpoint %s --key-env KEY --wait-timeout 2m
                     kubectl wait --for=condition=Ready swarmcluster/kept --timeout=2m
-                    swarm task diff voted; swarm task logs pinned; swarm task retry pinned --all --wait
+                    swarm task diff voted; swarm task retry pinned --all --wait
                     swarm task approve paused; swarm task wait paused; swarm task diff paused | tail -n 1
                     """.formatted(ScriptedProvider.KEY, provider.endpoint()))
-                    .inOrder("-wrong\n+right", "wrong\nbrief", "runs again", "wrong\nbrief", "900 long", "is complete",
+                    .inOrder("-wrong\n+right", "runs again", "wrong\nbrief", "900 long", "is complete",
                             "+900");
         }
     }
@@ -91,13 +91,14 @@ class StoredSwarmIT {
 
             swarm.bash("""
                     exec 2>&1; cd '%s'
+                    swarm task logs rows
                     swarm task retry checked --wait --check 'grep -q right shop/answer'; swarm task diff checked
                     swarm task submit --wait --from rows --name again || true
                     echo 'echo "$ITEM" | grep -o Ulm' > city.sh
                     swarm task retry rows --wait -f city.sh; swarm task items rows -o csv
                     """.formatted(folder))
                     .ok()
-                    .inOrder("-wrong\n+right", "2 reused, 1 run", "Dresden,01067,01067", "Köln,50667,50667",
+                    .inOrder("01067", "-wrong\n+right", "2 reused, 1 run", "Dresden,01067,01067", "Köln,50667,50667",
                             "Ulm,,Ulm");
         }
     }
