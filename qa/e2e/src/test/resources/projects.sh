@@ -11,7 +11,8 @@ python_project() { # ENVIRONMENT
   python3 -m venv --without-pip "$1"
   site=$(echo "$1"/lib/*/site-packages)
   echo 'BASE = 41' >"$site/dep.py"
-  printf '#!%s/bin/python\nimport shop\nassert shop.ANSWER == 42\n' "$1" >"$1/bin/run-tests"
+  # pip writes these first lines if the path has a space.
+  printf '#!/bin/sh\n"exec" "%s/bin/python" "$0"\nimport shop\nassert shop.ANSWER == 42\n' "$1" >"$1/bin/run-tests"
   chmod +x "$1/bin/run-tests"
   source=src/shop/__init__.py check=run-tests
 }
@@ -77,7 +78,7 @@ tagged() {
   source=answer.sh check='bash answer.sh'
 }
 
-home_folders() { # a program behind a shim of mise, and a package at a path relative to the project, as with Yarn's Plug'n'Play
+shims() { # a program behind a shim of mise, and a package at a path relative to the project, as with Yarn's Plug'n'Play
   mkdir -p ~/{shop,.yarn/berry/cache,.local/share/mise/{shims,installs/calc/1}}
   cd ~/shop || return
   touch yarn.lock

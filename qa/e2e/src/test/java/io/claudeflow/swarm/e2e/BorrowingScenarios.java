@@ -56,14 +56,14 @@ abstract class BorrowingScenarios extends RetryScenarios {
         "installed, python3, --sandbox", "poetry, python3, --no-sandbox", "maven, mvn, --no-sandbox",
         "golang, go, --no-sandbox", "rust, cargo, --no-sandbox", "subfolder, node, --no-sandbox",
         "tagged, git, --sandbox",
-        "tagged, git, --no-sandbox", "home_folders, bash, --sandbox", "home_folders, bash, --no-sandbox"})
+        "tagged, git, --no-sandbox", "shims, bash, --sandbox", "shims, bash, --no-sandbox"})
     void soDoTheChecksOfOtherStacks(String shape, String program, String sandbox) throws IOException {
         aCheckUsesTheInstalledDependenciesAndTheCopysSources(shape, program, sandbox);
     }
 
     @Test
     void borrowingShowsNoCredentialsAndSaysWhenItsFolderIsGone() {
-        var search = "echo found: $(grep -Rhs marker- " + folder + " . ~ | sort -u).";
+        var search = "echo found: $(grep -Rhs --exclude-dir=.rustup marker- " + folder + " . ~ | sort -u).";
         provider.model = turn -> turn.outputs().isEmpty()
                 ? shell(search)
                 : turn.outputs().size() == 1 && !turn.prompt().startsWith("Child")
