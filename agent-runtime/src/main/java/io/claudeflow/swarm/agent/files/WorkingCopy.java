@@ -115,6 +115,16 @@ public final class WorkingCopy {
         return Collections.unmodifiableSet(installed);
     }
 
+    /** A borrowed folder may also have an input, such as a .gitkeep. */
+    private boolean isInstalled(String path) {
+        for (int end = path.indexOf('/'); end > 0; end = path.indexOf('/', end + 1)) {
+            if (installed.contains(path.substring(0, end))) {
+                return true;
+            }
+        }
+        return installed.contains(path);
+    }
+
     private static String withoutSlash(String path) {
         return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
     }
@@ -131,7 +141,7 @@ public final class WorkingCopy {
             lastTracked = tracked;
         }
         var ignored = new TreeSet<>(lastScan.leftOut());
-        ignored.removeIf(path -> installed.contains(withoutSlash(path)));
+        ignored.removeIf(this::isInstalled);
         return new State(lastScan.stamps(), ignored, lastScan.emptyFolders());
     }
 
@@ -140,7 +150,7 @@ public final class WorkingCopy {
         return FolderScan.of(folder.root(), "", new FolderScan.Filter() {
             @Override
             public boolean includes(String path, FolderScan.Ignored ignored) {
-                return !ignored.excludes() && !installed.contains(withoutSlash(path))
+                return !ignored.excludes() && !isInstalled(path)
                         || FolderScan.covers(further, path) || FolderScan.covers(base.navigableKeySet(), path)
                         || FolderScan.covers(given, path);
             }
