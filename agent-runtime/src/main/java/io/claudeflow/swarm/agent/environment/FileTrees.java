@@ -81,9 +81,9 @@ public final class FileTrees {
         Files.getFileAttributeView(file, BasicFileAttributeView.class).setTimes(changed, read, null);
     }
 
-    /** Whether a file has been read since that time, and none has been written. */
+    /** Whether a file has been read since that time, and none has been written. A single file counts as read. */
     static boolean isReadOnlySince(Path folder, FileTime time) throws IOException {
-        boolean read = false;
+        boolean read = !Files.isDirectory(folder);
         for (var file : files(folder)) {
             var attributes = Files.readAttributes(file, BasicFileAttributes.class);
             if (attributes.lastModifiedTime().compareTo(time) > 0 && attributes.size() > 0) {
