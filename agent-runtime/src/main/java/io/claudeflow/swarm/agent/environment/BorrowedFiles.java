@@ -62,6 +62,8 @@ public final class BorrowedFiles {
         for (var item : items) {
             if (item.kind() == Kind.REPLACED || item.kind() == Kind.VIRTUAL_ENVIRONMENT && !isUsedAsItIs(item)) {
                 relocation.add(item.from(), step.root().resolve(item.to()));
+                // A project inside that folder stays at its own path.
+                view.projects().stream().filter(view::replaces).forEach(path -> relocation.add(path.toString(), path));
             }
             if (item.kind() != Kind.REPLACED && isFree(item) && exists(item)) {
                 wanted.add(item);
@@ -96,6 +98,9 @@ public final class BorrowedFiles {
     }
 
     private boolean isUsedAsItIs(Item environment) {
+        if (environment.to().equals(Layout.ENVIRONMENT)) {
+            return false;
+        }
         return view.mode() == Mode.OVERLAYS || view.mode() == Mode.OWN_PATH
                 && (view.isAtOwnPath(environment.to()) || view.replaces(Path.of(environment.from())));
     }
@@ -173,7 +178,8 @@ public final class BorrowedFiles {
             if (view.mode() == Mode.OVERLAYS && !quick && mountable) {
                 view.replace(folder.source, item.to());
                 overlay(folder);
-            } else if (folder.isBuildOutput() && (folder.isHuge() || relocation.isNamedIn(folder.source))) {
+            } else if (folder.isBuildOutput()
+                    && (folder.isHuge() || view.mode() == Mode.OTHER_PATH && relocation.isNamedIn(folder.source))) {
                 leftOut.put(item.to(),
                         folder.isHuge()
                                 ? "it is too large to copy"

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 public record Layout(@Nullable String home, @Nullable String root, String work) {
     public static final String HOME = "home";
     public static final String WORK = "work";
+    /** The place of a virtual environment whose folder has other files too. The step gets a new one there, which imports from it. */
+    public static final String ENVIRONMENT = HOME + "/.swarm-venv";
     public static final Layout PLAIN = new Layout(null, null, WORK);
     private static final String DISK = "disk";
 

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.borrow;
 
 import io.claudeflow.swarm.agent.environment.Borrowed;
 import io.claudeflow.swarm.agent.environment.FileTrees;
+import io.claudeflow.swarm.agent.environment.Layout;
 import io.claudeflow.swarm.agent.environment.VirtualEnvironments;
 import io.claudeflow.swarm.cli.adapter.http.Json;
 import io.claudeflow.swarm.kit.text.JsonText;
@@ -27,6 +28,8 @@ final class PythonStack {
     private static final Pattern PATH_IN_FILE = Pattern.compile("(?m)^(/.*)$|'(/[^']*)'");
     /** A line of a .pth file that puts folders before site-packages, which has old copies of the sources after {@code pip install .}. */
     private static final String SOURCES_FIRST = "import sys; at = [p.endswith('site-packages') for p in sys.path].index(True); sys.path[at:at] = %s\n";
+    private static final Pattern ENVIRONMENT_PART = Pattern
+            .compile("bin|lib(64)?|include|share|etc|man|pyvenv\\.cfg|CACHEDIR\\.TAG|\\.(gitignore|lock|project)");
     private static final int POETRY_HASH_CHARS = 8;
 
     private final Borrowing borrowing;
@@ -110,7 +113,11 @@ final class PythonStack {
     private void add(Path environment, boolean activated) throws IOException {
         var real = UserShell.real(environment);
         var own = scope.contains(environment) ? environment : real;
-        part.items().add(new Borrowed.Item(Borrowed.Kind.VIRTUAL_ENVIRONMENT, real.toString(), scope.place(own)));
+        var place = scope.contains(environment)
+                || FileTrees.children(real).stream().map(FileTrees::name).allMatch(ENVIRONMENT_PART.asMatchPredicate())
+                        ? scope.place(own)
+                        : Layout.ENVIRONMENT;
+        part.items().add(new Borrowed.Item(Borrowed.Kind.VIRTUAL_ENVIRONMENT, real.toString(), place));
         borrowing.mention(part, shell.display(environment));
         for (var packages : VirtualEnvironments.sitePackages(real)) {
             var sources = sources(List.of(packages));
@@ -118,7 +125,7 @@ final class PythonStack {
                 part.items()
                         .add(new Borrowed.Item(Borrowed.Kind.TEXT,
                                 SOURCES_FIRST.formatted(sources.stream().map(JsonText::quoted).toList()),
-                                scope.place(own) + "/" + real.relativize(packages) + "/00-sources.pth"));
+                                place + "/" + real.relativize(packages) + "/00-sources.pth"));
             }
         }
         // A sandbox shows the installations on the PATH.
