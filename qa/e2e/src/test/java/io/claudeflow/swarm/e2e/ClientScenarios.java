@@ -61,7 +61,8 @@ abstract class ClientScenarios {
                 pip install -q --no-compile --target libraries "$repository/clients/python"
                 cat >bin/swarm <<'END'
                 #!/bin/sh
-                exec '%s' "$@" -n clients
+                [ "$2" = borrow ] || set -- "$@" -n clients
+                exec '%s' "$@"
                 END
                 chmod +x bin/swarm
                 k wait --for=condition=Ready swarmcluster/clients --timeout=5m

@@ -159,7 +159,7 @@ abstract class UserFilesScenarios {
                 mkdir project; cd project
                 echo 'echo 0' > sum.sh; echo false > test.sh; echo old > old.txt; seq 9 > moved.txt; printf 'a\\r\\n' > dos.txt; head -c 9000 /dev/urandom > logo.bin
                 echo 'Keep it short.' > AGENTS.md; commit
-                echo '[ "$(bash sum.sh)" = 3 ] && [ ! -e .env ] && [ "$(git log --format=%%s)" = Inputs ]' > test.sh; echo SECRET=1 > .env
+                echo '[ "$(bash sum.sh)" = 3 ] && [ ! -e .env ] && [ "$(git rev-list --count HEAD)" = 1 ]' > test.sh; echo SECRET=1 > .env
                 cp -a . ../expected; (cd ../expected; %s; echo 'echo $((1 + 2))' > sum.sh)
                 tree() { git -C "$1" add -A; git -C "$1" write-tree; }
                 %s[ "$(tree .)" = "$(tree ../expected)" ] && echo exact
