@@ -34,7 +34,7 @@ Path("project/build").mkdir(parents=True)
 for name, text in {".gitignore": "build/\n*.log", ".swarmignore": "!kept.log", ".env": "", "build/a": "", "a.log": "", "kept.log": ""}.items():
     Path("project", name).write_text(text)
 os.symlink("kept.log", "project/link")
-assert swarm.run("cd project; ls -A | LC_ALL=C sort; readlink link", inputs="project").split() == \
+assert swarm.run("cd project; ls -A | LC_ALL=C sort; readlink link", inputs="project", borrow=False).split() == \
     [".gitignore", ".swarmignore", "kept.log", "link", "kept.log"]
 
 for call, status in (lambda: swarm.run("ls", timeuot="1s"), 400), (lambda: swarm.task("none").status(), 404):
