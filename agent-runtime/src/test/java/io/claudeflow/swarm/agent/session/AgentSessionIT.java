@@ -178,6 +178,7 @@ class AgentSessionIT {
 
     @Test
     void withoutGrantsTheAgentFencesItselfAndTheOtherWorkRunsOn() throws Exception {
+        gateway.answer = _ -> TestGateway.welcome(2, gateway.sessions.size() == 1 ? 3_000 : 60_000);
         connect();
         gateway.assign(
                 shell(step("never", 1), "echo $$ > " + folder.resolve("never") + "; sleep 60").setFenceKills(true));

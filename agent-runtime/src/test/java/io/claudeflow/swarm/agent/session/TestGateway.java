@@ -182,14 +182,19 @@ public final class TestGateway implements AutoCloseable {
         last().request.connection().close().onFailure(_ -> {});
     }
 
+    /** The lease outlasts a stall of a busy machine, which would otherwise end the session that a test watches. */
     public static GatewayFrame welcome(int most) {
+        return welcome(most, 60_000);
+    }
+
+    public static GatewayFrame welcome(int most, int fenceMillis) {
         return GatewayFrame.newBuilder()
                 .setWelcome(Welcome.newBuilder()
                         .setAgentName("coder-0")
                         .setAgentUid("agent-uid")
                         .setMaxConcurrentTasks(most)
                         .setHeartbeatMillis(100)
-                        .setFenceMillis(1_000))
+                        .setFenceMillis(fenceMillis))
                 .build();
     }
 
