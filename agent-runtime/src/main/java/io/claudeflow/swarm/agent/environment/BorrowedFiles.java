@@ -26,6 +26,7 @@ public final class BorrowedFiles {
     /** Up to these totals, folders are copied although they could have an overlay. */
     private static final int QUICK_COPY_FILES = 3_000;
     private static final long QUICK_COPY_BYTES = 128 << 20;
+    private static final String TOO_LARGE = "it is too large to copy";
 
     private final Folder step;
     private final StepView view;
@@ -182,7 +183,7 @@ public final class BorrowedFiles {
                     && (folder.isHuge() || view.mode() == Mode.OTHER_PATH && relocation.isNamedIn(folder.source))) {
                 leftOut.put(item.to(),
                         folder.isHuge()
-                                ? "it is too large to copy"
+                                ? TOO_LARGE
                                 : "it names the path of your folder, which this step cannot have");
             } else if (folder.isHuge() && sandboxed && view.mode() == Mode.OTHER_PATH) {
                 PackageLinks.ofProject(readable(item), target(item), relocation);
@@ -272,7 +273,9 @@ public final class BorrowedFiles {
     public void useCopies() throws IOException {
         for (var folder : overlaid) {
             view.mounts().removeAll(Set.copyOf(overlays(folder)));
-            if (isReachable(folder.item.to()) && !(folder.isBuildOutput() && folder.isHuge())) {
+            if (folder.isBuildOutput() && folder.isHuge()) {
+                leftOut.put(folder.item.to(), TOO_LARGE);
+            } else if (isReachable(folder.item.to())) {
                 copy(folder);
             }
         }

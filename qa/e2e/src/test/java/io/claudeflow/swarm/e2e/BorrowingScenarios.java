@@ -72,7 +72,7 @@ abstract class BorrowingScenarios extends RetryScenarios {
         prints(project("editable; maven")
                 + """
                         mkdir -p ~/.cargo/bin ~/private; touch Cargo.toml package.json; printf '.npmrc\\nnode_modules\\n' >> .gitignore; ln -s ~/private node_modules
-                        for file in .env .npmrc .venv/pip.conf ~/{.npmrc,private/key,.m2/settings.xml,.cargo/credentials.toml}; do echo "marker-$file" > $file; done
+                        for file in .env .npmrc .venv/pip.conf ~/{.npmrc,.cargo/bin/.env,private/key,.m2/settings.xml,.cargo/credentials.toml}; do echo "marker-$file" > $file; done
                         echo marker-dependency > "$site/readable"; PATH=$PATH:$PWD:$HOME:$HOME/.cargo/bin
                         fix secrets --tool tasks; rm -r .venv; swarm task submit --wait --from secrets --retries 0
                         """,
@@ -94,6 +94,7 @@ abstract class BorrowingScenarios extends RetryScenarios {
                 project("tagged")
                         + """
                                 printf '.env\\ndata/\\n' > .gitignore; mkdir data; echo rows > data/rows; echo 'DB_URL=db://shop:marker-file@host' > .env
+                                seq -f '# line %g' 9000 >> .env
                                 export SHOP_REGION=marker-variable UV_PYTHON_DOWNLOADS=never UV_PUBLISH_TOKEN=marker-token
                                 check='. ./.env; cat data/rows; echo "$UV_PYTHON_DOWNLOADS.$UV_PUBLISH_TOKEN"x; echo ${DB_URL:?} ${SHOP_REGION:?}; test -e new'
                                 try() { swarm task submit --wait --input . --check "$check" --name "$@" -- sh -c 'touch new; echo $SHOP_REGION'; }
@@ -101,7 +102,8 @@ abstract class BorrowingScenarios extends RetryScenarios {
                                 k get swarmtask named -o yaml; swarm task logs named; swarm task submit --input . --env NOT_SET -- true
                                 """,
                 "hidden: .env, data/", "submit the task again with --borrow-path .env --env SHOP_REGION",
-                "0 of 1 candidates passed", "borrowed: .env, data, $SHOP_REGION", "rows", "never.x", "*** ***",
+                "0 of 1 candidates passed", "borrowed: .env, data, $SHOP_REGION", "not masked: secrets in data;",
+                "rows", "never.x", "*** ***",
                 "is complete",
                 "your terminal has no such variable");
         assertFalse(output.contains("marker-"), output);
@@ -131,11 +133,11 @@ abstract class BorrowingScenarios extends RetryScenarios {
                         swarm task diff outside | git apply --numstat
                         swarm task submit --wait --confined --sandbox --input . -- sh -c 'ls ..; git rev-list --count HEAD'
                         mkdir ~/../other; cd ~/../other; built
-                        swarm task submit --wait --no-sandbox --input . --check "$check" -- true
+                        swarm task submit --wait --no-sandbox --input . --check true -- true
                         """,
                 "changed ../core/source.js outside the inputs", "1\t0\tpackages/app/own", "hidden: ../../",
                 "\napp\n1\n",
-                "your build is left out, because it names the path of your folder");
+                "warning: baseline: your build is left out, because it names the path of your folder");
     }
 
     @Tag("thorough")

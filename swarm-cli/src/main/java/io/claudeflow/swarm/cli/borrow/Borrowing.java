@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -41,6 +40,7 @@ public final class Borrowing {
             Comparator.comparingInt(Path::getNameCount).thenComparing(Comparator.naturalOrder()));
     private final Set<Path> taken = new HashSet<>();
     private final Set<String> names = new LinkedHashSet<>();
+    private final Set<String> unmasked = new LinkedHashSet<>();
     private final Set<String> toolchainNames = new LinkedHashSet<>();
     /** The names of what a set-up replaces. */
     private final Set<String> dependencyNames = new LinkedHashSet<>();
@@ -119,7 +119,9 @@ public final class Borrowing {
                                 project.items().add(item);
                             });
                     add(project, Kind.DEPENDENCIES, path);
-                    named.mask(path);
+                    if (!named.mask(path)) {
+                        unmasked.add(shell.display(path));
+                    }
                     hidden.removeIf(
                             inner -> inner.startsWith(path) && (inner.equals(path) || !CredentialFiles.matches(inner)));
                 }
@@ -191,20 +193,22 @@ public final class Borrowing {
     /** @param setup whether a set-up replaces the dependencies */
     public List<String> summary(boolean setup) {
         var borrowed = Stream.of(joined(names.stream()),
-                some(Stream.concat(setup ? Stream.empty() : dependencyNames.stream(), toolchainNames.stream())
-                        .toList()),
+                InputFiles.some(MAX_NAMED,
+                        Stream.concat(setup ? Stream.empty() : dependencyNames.stream(), toolchainNames.stream())
+                                .toList()),
                 repository.neighbours().isEmpty() ? "" : "the rest of the repository",
                 repository.histories().isEmpty() ? "" : "the git history", "the programs on your PATH");
-        var others = Stream.of(some(hiddenNames().toList()),
+        var others = Stream.of(InputFiles.some(MAX_NAMED, hiddenNames().toList()),
                 scope.hasDirectory() ? "the rest of your home folder" : "all that is outside the inputs",
                 "your other variables");
-        return List.of("borrowed: " + joined(borrowed) + "; --no-borrow turns that off",
-                "hidden: " + joined(others) + "; --borrow-path PATH and --env NAME add them");
-    }
-
-    private static String some(Collection<String> all) {
-        return joined(all.stream().limit(MAX_NAMED))
-                + (all.size() > MAX_NAMED ? " and " + (all.size() - MAX_NAMED) + " more" : "");
+        return Stream.of("borrowed: " + joined(borrowed) + "; --no-borrow turns that off",
+                "hidden: " + joined(others) + "; --borrow-path PATH and --env NAME add them",
+                unmasked.isEmpty()
+                        ? ""
+                        : "not masked: secrets in " + InputFiles.some(MAX_NAMED, unmasked)
+                                + "; only small text files that you name one by one are searched for them")
+                .filter(line -> !line.isEmpty())
+                .toList();
     }
 
     private static String joined(Stream<String> parts) {

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.borrow;
 
 import io.claudeflow.swarm.agent.environment.Borrowed;
+import io.claudeflow.swarm.agent.environment.CredentialFiles;
 import io.claudeflow.swarm.agent.environment.FileTrees;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -17,8 +18,8 @@ import java.util.UUID;
 
 /** What {@code --borrow-path} and {@code --env} add. The methods throw Invalid for what cannot be borrowed. */
 final class NamedByUser {
-    /** A longer file is data, in which many values would look like secrets. */
-    private static final int MAX_SETTINGS_CHARS = 64 << 10;
+    /** A longer file is taken for data, in which many values would look like secrets, unless it has the name of a settings file. */
+    private static final int MAX_SETTINGS_BYTES = 64 << 10;
 
     private final Map<String, String> variables = new TreeMap<>();
     private final Map<String, String> secrets = new TreeMap<>();
@@ -85,11 +86,12 @@ final class NamedByUser {
                 : List.of(path);
     }
 
-    /** Masks the values in a file that look like secrets. */
-    void mask(Path file) throws IOException {
+    /** Masks the values in a file that look like secrets. Returns false for a folder, and for a file that is binary or too long for that. */
+    boolean mask(Path file) throws IOException {
         var text = UserShell.text(file);
-        if (text.contains("\0") || text.length() > MAX_SETTINGS_CHARS) {
-            return;
+        if (Files.isDirectory(file) || text.contains("\0") || file.toFile()
+                .length() > (CredentialFiles.matches(file) ? UserShell.MAX_TEXT_BYTES : MAX_SETTINGS_BYTES)) {
+            return false;
         }
         var settings = Secrets.assignments(text);
         settings.forEach((name, value) -> {
@@ -101,6 +103,7 @@ final class NamedByUser {
         if (text.contains("PRIVATE KEY-----") || settings.isEmpty() && text.strip().matches("\\S{16,4096}")) {
             Secrets.add(secrets, FileTrees.name(file), text);
         }
+        return true;
     }
 
     Borrowed.Private values() throws IOException {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** The shell from which a task is submitted: its variables, its home folder and its programs. */
 final class UserShell {
     private static final int PROGRAM_TIMEOUT_SECONDS = 10;
-    private static final int MAX_TEXT_BYTES = 1 << 20;
+    static final int MAX_TEXT_BYTES = 1 << 20;
     /** The usual folders that a variable of the XDG specification moves. */
     private static final Map<String, String> XDG = Map.of(".cache/", "XDG_CACHE_HOME", ".local/share/",
             "XDG_DATA_HOME");

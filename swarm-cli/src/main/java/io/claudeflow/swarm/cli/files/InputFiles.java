@@ -162,8 +162,8 @@ public final class InputFiles {
                 .toList();
         return Phrases.counted(origins.size(), "file") + ", "
                 + Progress.size(files.values().stream().mapToLong(FileVersion::size).sum())
-                + (missing.isEmpty() ? "" : "; left out: " + some(missing))
-                + (leaving.isEmpty() ? "" : "; links whose targets are not among the inputs: " + some(leaving))
+                + (missing.isEmpty() ? "" : "; left out: " + some(NAMED, missing))
+                + (leaving.isEmpty() ? "" : "; links whose targets are not among the inputs: " + some(NAMED, leaving))
                 + (outside
                         ? "; a path outside this folder keeps its last name, so apply a patch in it with: git apply -p2"
                         : "");
@@ -174,9 +174,10 @@ public final class InputFiles {
                 || FolderScan.covers(files.navigableKeySet(), path + "/");
     }
 
-    private static String some(Collection<String> paths) {
-        return paths.stream().limit(NAMED).collect(Collectors.joining(", ")).replaceAll("\\p{Cc}", "?")
-                + (paths.size() > NAMED ? " and " + (paths.size() - NAMED) + " more" : "");
+    /** The first {@code limit} paths, and the number of the others. */
+    public static String some(int limit, Collection<String> paths) {
+        return paths.stream().limit(limit).collect(Collectors.joining(", ")).replaceAll("\\p{Cc}", "?")
+                + (paths.size() > limit ? " and " + (paths.size() - limit) + " more" : "");
     }
 
     /**
@@ -194,17 +195,18 @@ public final class InputFiles {
                 .filter(path -> anyCase.test(path.toLowerCase(Locale.ROOT)))
                 .toList();
         if (!otherCase.isEmpty()) {
-            notices.accept("swarm: warning: --each tells upper from lower case, so it leaves out " + some(otherCase)
-                    + "; a pattern such as '*.{txt,TXT}' matches both");
+            notices.accept(
+                    "swarm: warning: --each tells upper from lower case, so it leaves out " + some(NAMED, otherCase)
+                            + "; a pattern such as '*.{txt,TXT}' matches both");
         }
         var metadata = found.stream().filter(METADATA).toList();
         if (!metadata.isEmpty()) {
             notices.accept("swarm: these files hold only the data of a file manager or an editor, and are no items: "
-                    + some(metadata));
+                    + some(NAMED, metadata));
         }
         if (found.size() == metadata.size()) {
             throw new SwarmException(ErrorCode.INVALID,
-                    "--each " + glob + " matches none of the inputs, which are: " + some(files.keySet()));
+                    "--each " + glob + " matches none of the inputs, which are: " + some(NAMED, files.keySet()));
         }
         return found.stream().filter(METADATA.negate()).toList();
     }

@@ -135,8 +135,6 @@ final class ShellRun {
             var _ = step.startsWith(StepKey.CANDIDATE) && lock.acquire(MachineLock.Mode.PRESENT, () -> false);
             var exit = commands.run(launch, "script", program, null);
             environment.warnOfEditsOutside();
-            var borrowing = environment.borrowing();
-            var _ = borrowing != null && exit.code() != 0 && borrowing.warnOfLeftOut(script, exit.output().excerpt());
             return outcome(exit, launch);
         }
     }

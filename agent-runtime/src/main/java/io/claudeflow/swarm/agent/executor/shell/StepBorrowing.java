@@ -115,7 +115,7 @@ final class StepBorrowing {
                 Files.delete(new Folder(folder.work()).resolve(artifact.toString()));
             }
         }
-        files.leftOut().keySet().forEach(place -> output.say(whyLeftOut(place)));
+        warnOfLeftOut();
         return filled;
     }
 
@@ -131,8 +131,10 @@ final class StepBorrowing {
         return folder.work().relativize(folder.root().resolve(place)).toString();
     }
 
-    private String whyLeftOut(String place) {
-        return "your " + relative(place) + " is left out, because " + files.leftOut().get(place);
+    private void warnOfLeftOut() {
+        files.leftOut()
+                .forEach((place, reason) -> output.warn("your " + relative(place) + " is left out, because " + reason
+                        + "; a command that needs it has to create it"));
     }
 
     /** Adds the PATH and the variables of the user's tools. The swarm's own settings for certificates stay. */
@@ -186,6 +188,7 @@ final class StepBorrowing {
                         : null;
         if (reason != null) {
             files.useCopies();
+            warnOfLeftOut();
         }
         return Optional.ofNullable(reason);
     }
@@ -207,26 +210,12 @@ final class StepBorrowing {
         }
     }
 
-    /** Warns of the build output that a failing command names, and that was left out. Returns whether there is any. */
-    boolean warnOfLeftOut(String script, String text) {
-        var missing = files.leftOut()
-                .keySet()
-                .stream()
-                .filter(place -> !Files.exists(folder.root().resolve(place))
-                        && Pattern.compile("(?<![\\w.-])" + Pattern.quote(relative(place)) + "(?![\\w-])")
-                                .matcher(HiddenAdvice.missing(script, text))
-                                .find())
-                .toList();
-        missing.forEach(place -> output.warn(whyLeftOut(place) + "; add the command that creates it"));
-        return !missing.isEmpty();
-    }
-
     /** Warns of all that a failing baseline names and does not have. Returns whether there is any. */
     boolean warnOfHidden(String script, String text, Set<String> variables) {
         var advice = HiddenAdvice.of(list.hidden(), script, text, variables,
                 path -> path.isAbsolute() ? isHiddenInHome(path) : isMissing(folder.work().resolve(path)));
         advice.ifPresent(output::warn);
-        return warnOfLeftOut(script, text) || advice.isPresent();
+        return advice.isPresent();
     }
 
     /** The check may have created it. A folder that git only keeps has none of the user's files. */
