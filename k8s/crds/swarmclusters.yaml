@@ -1585,6 +1585,13 @@ spec:
                     - irv
                     - schulze
                     type: string
+                  repairs:
+                    description: 'For a prompt with inputs: how often the candidates
+                      go on with the output of their checks when no patch has passed.
+                      Default 2, and 0 without a baseline.'
+                    maximum: 10.0
+                    minimum: 0.0
+                    type: integer
                   rounds:
                     description: Maximum number of rounds, 1 to 3; a further round
                       is a run-off between the top two options. Default 1.

@@ -291,6 +291,13 @@ spec:
                     - irv
                     - schulze
                     type: string
+                  repairs:
+                    description: 'For a prompt with inputs: how often the candidates
+                      go on with the output of their checks when no patch has passed.
+                      Default 2, and 0 without a baseline.'
+                    maximum: 10.0
+                    minimum: 0.0
+                    type: integer
                   rounds:
                     description: Maximum number of rounds, 1 to 3; a further round
                       is a run-off between the top two options. Default 1.
@@ -783,6 +790,13 @@ spec:
                       those of the same names.
                     maxProperties: 256
                     type: object
+                  repairs:
+                    description: 'How often the candidates may repair their patches
+                      in this rerun. Default: 0 if stored patches are checked again,
+                      else consensus.repairs.'
+                    maximum: 10.0
+                    minimum: 0.0
+                    type: integer
                 required:
                 - number
                 type: object

@@ -19,7 +19,8 @@ export function candidates(path, place, task, version) {
       <tr>
         <td><a href=${withQuery({ candidate: open ? '' : one.name })} aria-expanded=${String(open)}>${one.name}</a>
           ${one.name === winner ? html`<span class="badge good">Winner</span>` : nothing}</td>
-        <td>${badge(one.check || one.phase)}</td>
+        <td>${badge(one.check || one.phase)}
+          ${one.failedRounds.length ? html`<span class="muted">round ${one.failedRounds.length + 1}</span>` : nothing}</td>
         <td>${one.patchBytes ? changedFiles(path, task, one) : activity(one)}</td>
         <td>${one.turns ? grouped(one.tokens) : nothing}</td>
       </tr>
@@ -41,8 +42,8 @@ const activity = one => one.phase === 'Running' && one.turns
   ? html`<span class="muted">Turn ${one.turns}: <code>${one.lastCommand.slice(0, 80)}</code></span>`
   : html`<span class="muted">none</span>`;
 
-/** A patch changes only in a retry. @param {string} path @param {Task} task @param {Candidate} one */
-const patch = (path, task, one) => patchOf(path, one.name, `${task.uid} ${task.status.generation} ${one.patchBytes}`);
+/** A patch changes only in a retry or a repair. @param {string} path @param {Task} task @param {Candidate} one */
+const patch = (path, task, one) => patchOf(path, one.name, `${task.uid} ${task.status.generation} ${one.failedRounds.length} ${one.patchBytes}`);
 
 /** @param {string} path @param {Task} task @param {Candidate} one */
 function changedFiles(path, task, one) {
@@ -54,6 +55,8 @@ function changedFiles(path, task, one) {
 /** @param {string} path @param {Task} task @param {Candidate} one @param {string} version */
 const details = (path, task, one, version) => html`
   ${one.message ? html`<p class="error">${one.message}</p>` : nothing}
+  ${one.failedRounds.length ? html`<h3>Why its earlier patches have failed</h3>
+    ${block(one.failedRounds.map((why, index) => `Round ${index + 1}: ${why}`).join('\n'), 'Earlier rounds')}` : nothing}
   ${one.patchBytes ? html`<h3>Patch</h3>${patchView(patch(path, task, one))}` : nothing}
   ${one.check ? html`<h3>Output of its check</h3>${lastLines(path, one.name.replace('candidate', 'check'), version)}` : nothing}
   <h3>${one.turns ? 'Conversation' : 'Output'} <small>${one.agent}</small></h3>

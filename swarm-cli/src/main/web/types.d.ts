@@ -56,6 +56,7 @@ export interface Line { speaker: string; text: string }
 
 export interface Candidate {
   name: string; agent: string; phase: string; check: string; message: string; patchBytes: number; turns: number; tokens: number; lastCommand: string;
+  failedRounds: string[];
 }
 
 export interface Patch { text: string; bytes: number; files: string[]; fileCount: number }

@@ -77,6 +77,10 @@ final class UnusedFields {
                 && !(spec.votesOnPatches() && spec.checked())) {
             warnings.add("consensus.baseline has no effect without inputs and consensus.check");
         }
+        if (mayVote(spec) && !spec.canRepair() && !spec.consensus().fields().getOrDefault("repairs", "0").equals("0")) {
+            warnings.add(
+                    "consensus.repairs has no effect, because only a prompt with inputs and consensus.check can repair its patch");
+        }
         if (spec.place().job() && (spec.timeouts().queue() != null || !spec.matching().selector().isEmpty()
                 || !spec.matching().capabilities().isEmpty())) {
             warnings.add(

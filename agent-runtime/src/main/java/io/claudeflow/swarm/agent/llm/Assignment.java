@@ -16,15 +16,17 @@ import org.jspecify.annotations.Nullable;
  * @param pauseEnd how the last pause has ended; its id is empty if there was none
  * @param retried whether a person has just retried the task, possibly with a larger budget
  * @param attachment goes with the first message; null: none
+ * @param checkReport how the check of the model's last patch has failed; empty: this is no repair
  */
 public record Assignment(Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNode answer, int turns,
-        @Nullable Integer context, PauseEnd pauseEnd, boolean retried, Document.@Nullable Attachment attachment) {
+        @Nullable Integer context, PauseEnd pauseEnd, boolean retried, Document.@Nullable Attachment attachment,
+        String checkReport) {
     private static final int LONGEST_OUTPUT = 16_000;
 
-    /** Without an attachment. */
+    /** Without an attachment and a failed check. */
     public Assignment(Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNode answer, int turns,
             @Nullable Integer context, PauseEnd pauseEnd, boolean retried) {
-        this(prompt, tools, answer, turns, context, pauseEnd, retried, null);
+        this(prompt, tools, answer, turns, context, pauseEnd, retried, null, "");
     }
 
     /** The most characters of a tool's output: as many as the context has tokens, which is about a quarter of it. */

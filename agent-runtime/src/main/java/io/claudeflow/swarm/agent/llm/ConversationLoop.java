@@ -17,6 +17,8 @@ public final class ConversationLoop {
     /** At this share of a budget, the model is told to finish. */
     private static final double NEARLY_SPENT = 0.9;
     private static final int MOST_INCOMPLETE = 3;
+    private static final String CHECK_FAILED = "Your patch has failed the check, which ran in a fresh copy with your changes. Your files are as you left them."
+            + " Find the cause and fix it. If the environment and not the code is at fault, change nothing, and say what is missing.\n\n";
 
     private final Conversation conversation;
     private final Assignment work;
@@ -24,6 +26,7 @@ public final class ConversationLoop {
     private final Turns turns;
     private final ToolRunner runner;
     private boolean asked;
+    private @Nullable String unfinishedRepair;
 
     /** Why the loop has stopped. */
     public sealed interface End {}
@@ -51,7 +54,7 @@ public final class ConversationLoop {
         var end = Optional.<End>empty();
         while (end.isEmpty()) {
             int known = conversation.entries().size();
-            end = step();
+            end = stepOrEarlierAnswer();
             conversation.entries().stream().skip(known).forEach(added);
         }
         return end.get();
@@ -63,7 +66,29 @@ public final class ConversationLoop {
         if (hurried()) {
             warnings.add("the model was told to answer with what it had, because the budget was nearly spent");
         }
+        if (unfinishedRepair != null) {
+            warnings.add("its repair of the patch has ended early: " + unfinishedRepair);
+        }
         return warnings;
+    }
+
+    /** A repair that runs out of budget ends with the answer before it, so that the candidate keeps its patch. */
+    private Optional<End> stepOrEarlierAnswer() {
+        try {
+            return step();
+        } catch (SwarmException e) {
+            if (work.checkReport().isEmpty() || !e.code().equals(GatewayProtocol.BUDGET_SPENT)) {
+                throw e;
+            }
+            unfinishedRepair = e.getMessage();
+            return Optional.of(answered(conversation.recent(Entry.Reply.class)
+                    .toList()
+                    .reversed()
+                    .stream()
+                    .filter(reply -> reply.calls().isEmpty() && reply.raw() != null && misfit(reply.text()).isEmpty())
+                    .findFirst()
+                    .orElseThrow(() -> e)));
+        }
     }
 
     private Optional<End> step() {
@@ -71,6 +96,14 @@ public final class ConversationLoop {
         if (entries.isEmpty()) {
             conversation.add(work.prompt());
             return Optional.empty();
+        }
+        if (!work.checkReport().isEmpty()) {
+            var report = new Entry.Notice(Entry.Notice.Kind.CONTINUE,
+                    CHECK_FAILED + PromptData.block("result of the check", work.checkReport()));
+            if (conversation.recent(Entry.Notice.class).noneMatch(report::equals)) {
+                conversation.add(report);
+                return Optional.empty();
+            }
         }
         int at = entries.size() - 1;
         while (at > 0 && !(entries.get(at) instanceof Entry.Reply)) {
@@ -149,9 +182,7 @@ public final class ConversationLoop {
         }
         var problem = misfit(reply.text());
         if (problem.isEmpty()) {
-            return Optional.of(new Answered(work.answer() == null
-                    ? reply.text().strip()
-                    : JsonValues.inAnswer(reply.text()).orElseThrow().toString()));
+            return Optional.of(answered(reply));
         }
         if (notices(Entry.Notice.Kind.REPAIR) > 0 && !justRetried()) {
             throw new NoAnswerException("the model's answer does not fit the schema in answer: " + problem.get());
@@ -160,6 +191,12 @@ public final class ConversationLoop {
                 "Your answer does not fit the schema: " + problem.get()
                         + ". Reply with only JSON that fits this schema: " + work.answer()));
         return Optional.empty();
+    }
+
+    private Answered answered(Entry.Reply reply) {
+        return new Answered(work.answer() == null
+                ? reply.text().strip()
+                : JsonValues.inAnswer(reply.text()).orElseThrow().toString());
     }
 
     private Optional<String> misfit(String text) {
@@ -175,8 +212,15 @@ public final class ConversationLoop {
         }
     }
 
+    /** Counts those since the user's last message or the last failed check. */
     private long notices(Entry.Notice.Kind kind) {
-        return conversation.recent(Entry.Notice.class).filter(notice -> notice.kind() == kind).count();
+        return conversation.recent(Entry.Notice.class)
+                .toList()
+                .reversed()
+                .stream()
+                .takeWhile(notice -> !notice.text().startsWith(CHECK_FAILED))
+                .filter(notice -> notice.kind() == kind)
+                .count();
     }
 
     /** Whether the model was told to finish early. */

@@ -47,7 +47,7 @@ public sealed interface Entry {
             INCOMPLETE,
             /** The budget is nearly spent. */
             FINISH,
-            /** The task was retried after a FINISH. */
+            /** The task was retried, or the check of the patch has failed. It ends a FINISH. */
             CONTINUE,
             /** The last answer does not fit the schema. */
             REPAIR,

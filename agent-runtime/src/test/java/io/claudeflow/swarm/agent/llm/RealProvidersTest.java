@@ -119,7 +119,8 @@ class RealProvidersTest {
     void aPlainQuestionHasNoSystemPrompt() {
         var model = new AgentModel(new AgentModel.Choice("p", null, ModelApi.CHAT, null), null, null, List.of(), null);
         assertEquals("",
-                Prompts.of(model, "specialist", "What is the capital of France?", Map.of(), null, false).system());
+                Prompts.of(model, "specialist", "What is the capital of France?", Map.of(), null,
+                        Prompts.Work.WITHOUT_TOOLS).system());
     }
 
     @Test

@@ -43,6 +43,7 @@ final class World implements ConversationStore, Model {
     boolean memory = true;
     boolean approves = true;
     boolean retried;
+    String checkReport = "";
     /** Answers that come before those of the script. */
     final Queue<Answer> canned = new ArrayDeque<>();
     int turns = 40;
@@ -83,7 +84,8 @@ final class World implements ConversationStore, Model {
                 var work = new Assignment(new Entry.Prompt(api, "system", task, choice),
                         List.of(tool("read", true), tool("write", false), tool("docs.delete", false).approved(),
                                 tool("delegate", false)),
-                        answer == null ? null : json(answer), turns, context, pauseEnd, retried, attachment);
+                        answer == null ? null : json(answer), turns, context, pauseEnd, retried, attachment,
+                        checkReport);
                 var loop = new ConversationLoop(new Conversation(this, checkpoint), work, this, new JsonSchemas());
                 switch (loop.run(_ -> {})) {
                     case ConversationLoop.Answered(var text) -> {

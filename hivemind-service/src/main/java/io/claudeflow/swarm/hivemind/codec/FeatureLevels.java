@@ -19,11 +19,13 @@ final class FeatureLevels {
             case LedgerCommand.Update update when update.budget() != null -> LedgerEntry.DATA_LEVEL;
             case LedgerCommand.Update update when update.spec() != null ->
                 Math.max(LedgerEntry.REGISTER_LEVEL, level(update.spec()));
+            case LedgerCommand.Rerun rerun when rerun.setsRepairs() -> LedgerEntry.REPAIR_LEVEL;
             case LedgerCommand.Rerun rerun when rerun.needsBaselineLevel() -> LedgerEntry.BASELINE_LEVEL;
             case LedgerCommand.Rerun rerun when !rerun.again().isEmpty() || rerun.budget() != null ->
                 LedgerEntry.DATA_LEVEL;
             case LedgerCommand.Rerun _,LedgerCommand.ListItems _ -> LedgerEntry.RERUN_LEVEL;
             case LedgerCommand.Evict _ -> LedgerEntry.DATA_LEVEL;
+            case LedgerCommand.Elect elect when elect.rules().repairs() > 0 -> LedgerEntry.REPAIR_LEVEL;
             case LedgerCommand.Elect elect when elect.rules().hasCheckRules() -> LedgerEntry.BASELINE_LEVEL;
             case LedgerCommand.Elect elect when elect.rules().judgedByModels() -> LedgerEntry.DATA_LEVEL;
             case LedgerCommand.WriteRegister write when write.name().equals(Registers.CONVERSATIONS) ->
@@ -53,6 +55,9 @@ final class FeatureLevels {
 
     /** The feature level that a reader needs for that image. */
     static int level(LedgerImage image) {
+        if (image.decisions().decisions().stream().anyMatch(decision -> decision.rules().repairs() > 0)) {
+            return LedgerEntry.REPAIR_LEVEL;
+        }
         if (image.decisions().decisions().stream().anyMatch(decision -> decision.rules().hasCheckRules())) {
             return LedgerEntry.BASELINE_LEVEL;
         }

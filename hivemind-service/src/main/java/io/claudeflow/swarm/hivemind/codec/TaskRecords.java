@@ -137,6 +137,11 @@ final class TaskRecords {
         if (step.last() != null) {
             record.setLastMillis(step.last().millis()).setLastFailure(step.last().failure());
         }
+        step.work()
+                .failedPatches()
+                .forEach(patch -> record.addFailedPatchesBuilder()
+                        .setContent(patch.content())
+                        .setFailure(patch.failure()));
         if (step.output() != null) {
             record.setOutput(OutputRecords.write(step.output()));
         }
@@ -172,7 +177,11 @@ final class TaskRecords {
                 : null;
         var count = new Step.Count(record.getBegun(), record.getStored(), record.getCharged(), record.getResumed());
         var work = new Step.Work(checkpoint, record.hasSince() ? record.getSince() : Step.NEVER,
-                record.getLostMillis());
+                record.getLostMillis(),
+                record.getFailedPatchesList()
+                        .stream()
+                        .map(patch -> new Step.FailedPatch(patch.getContent(), patch.getFailure()))
+                        .toList());
         return new Step(record.getPath(), phase, count, record.getDeadline(),
                 record.hasAssignment() ? AgentRecords.read(record.getAssignment()) : null, progress, work,
                 record.hasStartedMillis() ? Instant.ofEpochMilli(record.getStartedMillis()) : null,

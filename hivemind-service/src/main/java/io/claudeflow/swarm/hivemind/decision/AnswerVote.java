@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.decision;
 
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.List;
 import java.util.Map;
@@ -50,12 +51,18 @@ public final class AnswerVote {
 
     /** The leader casts all ballots, and a single patch that passes is enough. The rules of the SwarmCluster are about agents, and do not apply. */
     private static VotingRules onPatches(DecisionSettings own) {
-        var allowed = List.of(CANDIDATES, "check.task", VotingRules.JUDGE, VotingRules.BASELINE, "compareField",
+        var allowed = List.of(CANDIDATES, "check.task", VotingRules.JUDGE, VotingRules.BASELINE, VotingRules.REPAIRS,
+                "compareField",
                 DEADLINE);
-        own.fields().keySet().stream().filter(field -> !allowed.contains(field)).findFirst().ifPresent(field -> {
-            throw new IllegalArgumentException(
-                    field + ": does not apply to a task with inputs, which may have " + allowed);
-        });
+        own.fields()
+                .keySet()
+                .stream()
+                .filter(field -> !allowed.contains(field) && !field.equals(TaskScripts.RETRY_REPAIRS))
+                .findFirst()
+                .ifPresent(field -> {
+                    throw new IllegalArgumentException(
+                            field + ": does not apply to a task with inputs, which may have " + allowed);
+                });
         var sized = own.or(CANDIDATES, MODEL_CANDIDATES);
         return VotingRules.of(new DecisionSettings(
                 Map.of(VotingRules.JUDGE, "true", "quorum", "0", MOST, sized.fields().getOrDefault(CANDIDATES, "")))

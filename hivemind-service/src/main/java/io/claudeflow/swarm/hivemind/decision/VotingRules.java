@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.decision;
 
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,8 +42,9 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
     public static final int MAX_VOTERS = 10_000;
     public static final String JUDGE = "judge";
     public static final String BASELINE = "baseline";
+    public static final String REPAIRS = "repairs";
     private static final String COMPARE_FIELD = "compareField";
-    /** In the log, the three fields above have this prefix, under which earlier releases accept any field. */
+    /** In the log, the four fields above have this prefix, under which earlier releases accept any field. */
     private static final String LOGGED = "candidates.";
     static final String FAIL = "fail";
     static final String QUEEN = "queen";
@@ -64,7 +66,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
     /** Fields without a default, and prefixes of fields with free names. */
     private static final List<String> FURTHER = List.of("threshold", "voters.types", "voters.selector.",
             "weights.types.",
-            "veto.selector.", "candidates", "check.task", "ballot.task", JUDGE, BASELINE, COMPARE_FIELD);
+            "veto.selector.", "candidates", "check.task", "ballot.task", JUDGE, BASELINE, REPAIRS, COMPARE_FIELD);
 
     /**
      * The field with the edition of the rules; absent: the first. Replicas of the previous release know only the first edition, and accept
@@ -129,6 +131,9 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         Stream.of(JUDGE, BASELINE)
                 .filter(all.fields()::containsKey)
                 .forEach(field -> reader.text(field, Set.of("true", "false")));
+        if (all.fields().containsKey(REPAIRS)) {
+            var _ = reader.number(REPAIRS, 0, TaskScripts.MAX_REPAIRS);
+        }
         Electorate.check(reader);
         all.fields().keySet().stream().filter(field -> !known(field)).forEach(reader::unknown);
         reader.finish();
@@ -144,6 +149,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         var fields = new HashMap<>(said.fields());
         fields.remove(EDITION);
         fields.remove(CHECK_RULES);
+        fields.keySet().removeAll(List.of(REPAIRS, LOGGED + REPAIRS, TaskScripts.RETRY_REPAIRS));
         List.of(JUDGE, BASELINE, COMPARE_FIELD)
                 .forEach(field -> Optional.ofNullable(fields.remove(field))
                         .ifPresent(value -> fields.put(LOGGED + field, value)));
@@ -156,6 +162,18 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
     /** A copy for a vote on patches that follows the rules of feature level 8. A vote of release 0.2.0 has to be replayed without them. */
     public VotingRules withCheckRules() {
         return of(settings.or(CHECK_RULES, "true"));
+    }
+
+    /** A copy with the limit of repairs, which needs feature level 9 unless it is 0. */
+    public VotingRules withRepairs(int limit) {
+        return limit == 0 ? this : of(settings.or(LOGGED + REPAIRS, Integer.toString(limit)));
+    }
+
+    /** How often each candidate may repair its patch. A vote of an earlier release has no repairs. */
+    public int repairs() {
+
+        var limit = settings.fields().get(LOGGED + REPAIRS);
+        return limit != null && hasCheckRules() ? Integer.parseInt(limit) : 0;
     }
 
     public boolean hasCheckRules() {

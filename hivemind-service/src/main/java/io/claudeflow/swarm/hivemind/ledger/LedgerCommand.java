@@ -216,6 +216,10 @@ public sealed interface LedgerCommand {
             return TaskScripts.corrected(spec, corrections).withParameters(parameters);
         }
 
+        public boolean setsRepairs() {
+            return corrections.containsKey(TaskScripts.REPAIRS);
+        }
+
         public boolean needsBaselineLevel() {
             return reopensVote || !corrections.isEmpty();
         }

@@ -26,8 +26,10 @@ public record LedgerEntry(int featureLevel, long epoch, long time, long wallMill
     public static final int DATA_LEVEL = 7;
     /** The first level whose votes on patches run a baseline, rank changed tests last, and stop candidates that cannot win. Its reruns may correct scripts and reopen votes. */
     public static final int BASELINE_LEVEL = 8;
+    /** The first level whose votes on patches let the candidates repair patches that have failed. */
+    public static final int REPAIR_LEVEL = 9;
     /** The highest level that this release reads. */
-    public static final int FEATURE_LEVEL = BASELINE_LEVEL;
+    public static final int FEATURE_LEVEL = REPAIR_LEVEL;
     /** The level of entries without newer features, so that replicas of the previous release can read them too. */
     public static final int COMMON_LEVEL = 2;
 

@@ -11,6 +11,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import io.claudeflow.swarm.hivemind.ledger.rules.Ledger;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
+import io.claudeflow.swarm.hivemind.ledger.step.Blob;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
@@ -199,6 +200,39 @@ class GoldenTest {
     }
 
     @Test
+    void aVoteWithRepairsNeedsLevel9() throws IOException {
+        var spec = TaskSpec.builder()
+                .script("fix")
+                .executor("llm")
+                .strategy(Strategy.CONSENSUS)
+                .consensus(new DecisionSettings(Map.of("check.task", "test", "candidates", "1", "baseline", "false")))
+                .workspace(new Workspace(List.of(new Workspace.Input("", "sha256:0", null, null, null)), null, null))
+                .build();
+        var rules = AnswerVote.rules(spec, DecisionSettings.NONE).withCheckRules().withRepairs(2);
+        var candidate = new StepKey("t", "candidate/0", 1);
+        var check = new StepKey("t", "check/0", 1);
+        var entry = new LedgerEntry(9, 1, 1, 1, 1, List.of(
+                new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 1)), null),
+                Samples.submit("t", TaskOrigin.KUBERNETES, spec),
+                new LedgerCommand.Elect("t", rules, PatchVote.electorate(rules)),
+                new LedgerCommand.Assign(candidate, Samples.assignment("a")),
+                new LedgerCommand.StepCheckpoint(candidate, "a", 1, Blob.of(new byte[1])),
+                new LedgerCommand.StepFinished(candidate, "a", LedgerCommand.Ending.SUCCEEDED, 0, "x", false, 7, ""),
+                new LedgerCommand.Assign(check, Samples.assignment("a")),
+                new LedgerCommand.StepFinished(check, "a", LedgerCommand.Ending.FAILED, 1, "red", false, 7, ""),
+                new LedgerCommand.Rerun("other", 2, false, Map.of(), List.of(), null, Map.of("repairs", "1"), true)));
+        assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-9.bin", EntryCodec.write(entry)))));
+        assertEquals(2, entry.commands().stream().filter(command -> FeatureLevels.level(command) == 9).count());
+        var ledger = new Ledger(LedgerImage.empty(1));
+        ledger.apply(entry);
+        var image = SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-9.bin", bytes(ledger.image()))));
+        assertEquals(ledger.image(), image);
+        assertEquals(9, FeatureLevels.level(image));
+        assertEquals(1,
+                Objects.requireNonNull(image.tasks().getFirst().step("candidate/0")).work().failedPatches().size());
+    }
+
+    @Test
     void aRerunWithCorrectionsNeedsLevel8() throws IOException {
         var entry = new LedgerEntry(8, 1, 1, 1, 1, List.of(
                 Samples.submit("t", TaskOrigin.CLIENT, Samples.SPEC.toBuilder().warnings(List.of("unused")).build()),
@@ -325,10 +359,10 @@ class GoldenTest {
 
     @Test
     void aLaterLevelIsRefusedWithASentence() {
-        var later = EntryRecord.newBuilder().setFeatureLevel(9).build();
+        var later = EntryRecord.newBuilder().setFeatureLevel(10).build();
         var refused = assertThrows(UnreadableException.class,
                 () -> EntryCodec.read(ByteBuffer.wrap(later.toByteArray())));
-        assertEquals("the log entry has feature level 9, this release reads 1 to 8: start the release that wrote it",
+        assertEquals("the log entry has feature level 10, this release reads 1 to 9: start the release that wrote it",
                 refused.getMessage());
     }
 

@@ -13,6 +13,11 @@ public final class TaskScripts {
     public static final String CHECK = "check";
     public static final String SETUP = "setup";
     public static final String ON_EXIT = "onExit";
+    /** The only correction that is no script: how often the candidates may repair their patches in this retry. */
+    public static final String REPAIRS = "repairs";
+    /** The field of a task's consensus in which the last retry has left its {@link #REPAIRS}. */
+    public static final String RETRY_REPAIRS = "candidates.retryRepairs";
+    public static final int MAX_REPAIRS = 10;
     /** It is followed by the name of a subtask. */
     public static final String SUBTASK = "subtasks.";
 
@@ -44,7 +49,16 @@ public final class TaskScripts {
         var known = of(spec).keySet();
         for (var correction : corrections.entrySet()) {
             var key = correction.getKey();
-            if (!known.contains(key)) {
+            if (key.equals(REPAIRS)) {
+                if (!spec.canRepair()) {
+                    return "repairs: only a prompt with inputs and a check can repair its patch";
+                }
+                if (!correction.getValue().matches("\\d{1,2}")
+                        || Integer.parseInt(correction.getValue()) > MAX_REPAIRS) {
+                    return "repairs: is '" + correction.getValue() + "', allowed are whole numbers from 0 to "
+                            + MAX_REPAIRS;
+                }
+            } else if (!known.contains(key)) {
                 return "corrections: the task has no " + key + "; a retry can correct " + String.join(", ", known);
             }
             if (correction.getValue().isEmpty() && (key.equals(TASK) || key.startsWith(SUBTASK))) {
@@ -64,12 +78,13 @@ public final class TaskScripts {
                         .map(subtask -> subtask
                                 .withScript(corrections.getOrDefault(SUBTASK + subtask.name(), subtask.script())))
                         .toList(), spec.workflow().failFast()));
+        var settings = new TreeMap<>(spec.consensus().fields());
+        settings.compute(RETRY_REPAIRS, (_, _) -> corrections.get(REPAIRS));
         var check = corrections.get(CHECK);
         if (check != null) {
-            var settings = new TreeMap<>(spec.consensus().fields());
             settings.compute(TaskSpec.CHECK, (_, _) -> check.isEmpty() ? null : check);
-            next.consensus(new DecisionSettings(settings));
         }
+        next.consensus(new DecisionSettings(settings));
         var setup = corrections.get(SETUP);
         if (setup != null) {
             var fields = agentFields(spec);

@@ -245,6 +245,11 @@ public record TaskSpec(String executor, String script, Map<String, String> param
         return strategy == Strategy.CONSENSUS && workspace.hasFiles();
     }
 
+    /** Whether its candidates are conversations whose patches have to pass a check. */
+    public boolean canRepair() {
+        return votesOnPatches() && checked() && usesLlm();
+    }
+
     /** Whether it has fields that release 0.1.0 would ignore. */
     public boolean hasLaterFields() {
         return !agentFields.isEmpty() || !onExit.isEmpty() || !workspace.equals(Workspace.NONE);

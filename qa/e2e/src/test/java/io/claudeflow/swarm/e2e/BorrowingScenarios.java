@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What docs/environments.md says about borrowing, with the small projects of projects.sh. Only a local swarm borrows. */
-abstract class BorrowingScenarios extends RetryScenarios {
+abstract class BorrowingScenarios extends RepairScenarios {
     BorrowingScenarios() throws IOException {
         super(InetAddress.getLoopbackAddress());
     }
@@ -137,7 +137,7 @@ abstract class BorrowingScenarios extends RetryScenarios {
                         """,
                 "changed ../core/source.js outside the inputs", "1\t0\tpackages/app/own", "hidden: ../../",
                 "\napp\n1\n",
-                "warning: baseline: your build is left out, because it names the path of your folder");
+                "your build is left out, because it names the path of your folder");
     }
 
     @Tag("thorough")

@@ -19,7 +19,7 @@ abstract class RetryScenarios extends UserFilesScenarios {
     void aCorrectedCheckGivesThePatchAndRepeatsNoConversation() {
         candidates("echo wrong > f", "echo right > f", "echo other > g");
         prints("""
-                touch f; fix recheck --candidates 3 --check 'echo no tests ran; exit 5'
+                touch f; fix recheck --repairs 0 --candidates 3 --check 'echo no tests ran; exit 5'
                 swarm task items recheck; swarm task logs recheck --prefix | grep -c 'check/.*] no tests ran$'
                 swarm task retry recheck --wait --check 'grep right f' > result; cat result; swarm task diff recheck
                 for n in 0 1 2; do swarm task diff recheck --step candidate/$n; done | grep '^+[a-z]' | sort

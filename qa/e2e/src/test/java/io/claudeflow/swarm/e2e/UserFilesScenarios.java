@@ -200,7 +200,7 @@ abstract class UserFilesScenarios {
                 """
                 .formatted(outside, folder), "3 files", "red\r\ngreen\r\nmarker");
         assertLinesMatch(List.of("link is a symbolic link.*", "up is a symbolic link.*", ".*symbolic link",
-                ".*relative path.*", ".*relative path.*", "dos.txt:1: red\n", "Written."),
+                ".*relative path.*", ".*relative path.*", "dos.txt:1: red\n", "Replaced at line 1."),
                 provider.served.getLast().outputs());
     }
 

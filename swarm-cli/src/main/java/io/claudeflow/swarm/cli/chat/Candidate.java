@@ -12,9 +12,10 @@ import java.util.Locale;
  *
  * @param check passed or failed
  * @param tokens the input and the output of all its turns, as its provider has counted them
+ * @param failedRounds why its check has failed in each earlier round
  */
 public record Candidate(String name, String agent, String phase, String check, String message, long patchBytes,
-        int turns, long tokens, String lastCommand) {
+        int turns, long tokens, String lastCommand, List<String> failedRounds) {
     private static final int MAX_SHOWN_CHARS = 200;
 
     /** None if the task has no candidates, or the ledger no longer has it. */
@@ -45,7 +46,8 @@ public record Candidate(String name, String agent, String phase, String check, S
                         .flatMap(reply -> reply.calls().reversed().stream())
                         .findFirst()
                         .map(Candidate::command)
-                        .orElse(""));
+                        .orElse(""),
+                json.path("failedRounds").valueStream().map(JsonNode::asText).toList());
     }
 
     private static String command(Entry.Call call) {
@@ -59,6 +61,7 @@ public record Candidate(String name, String agent, String phase, String check, S
     public String line() {
         var detail = (message.isEmpty() ? lastCommand : message).strip().replaceAll("[\\s\\p{Cc}\\p{Cf}]+", " ");
         return name + ": " + (check.isEmpty() ? phase : "check " + check)
+                + (failedRounds.isEmpty() ? "" : ", round " + (failedRounds.size() + 1))
                 + (turns == 0 ? "" : String.format(Locale.ROOT, ", turn %d, %,d tokens", turns, tokens))
                 + (detail.isEmpty()
                         ? ""

@@ -197,7 +197,8 @@ final class TaskOutput {
         status.path("warnings")
                 .valueStream()
                 .map(JsonNode::asText)
-                .filter(warned::add)
+                // More steps may have the same warning by the end of the task.
+                .filter(warning -> warned.add(warning.replaceFirst("^(check|candidate)/[^:]*: ", "")))
                 .forEach(warning -> terminal.say("swarm: warning: " + warning.replaceAll("\\p{Cc}", " ")));
     }
 

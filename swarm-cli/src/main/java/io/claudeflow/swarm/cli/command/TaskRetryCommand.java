@@ -60,6 +60,9 @@ public final class TaskRetryCommand implements Callable<Integer> {
     private @Nullable String file;
     @Option(names = "--check", paramLabel = "SCRIPT", description = "A corrected check. The stored patches are checked again.")
     private @Nullable String check;
+    @Option(names = "--repairs", paramLabel = "N", description = "How often the models may repair patches that fail. Default: 0 if stored patches are checked again, else as in the task.")
+    private @Nullable Integer repairs;
+
     @Option(names = "--setup", paramLabel = "SCRIPT", description = "A corrected set-up.")
     private @Nullable String setup;
     @Option(names = {"-w", "--wait"}, description = "Wait until the task has ended.")
@@ -111,7 +114,7 @@ public final class TaskRetryCommand implements Callable<Integer> {
                 corrections.put(onlyScript(task), ScriptFile.script(file, text));
             }
         }
-        return new TaskRetry(all, parameters, budget, corrections, manifest);
+        return new TaskRetry(all, parameters, budget, corrections, manifest, repairs);
     }
 
     private static ObjectNode spec(String file, String text, String name) {

@@ -82,6 +82,9 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     @Option(names = "--no-baseline", description = "Run the check only on the candidates' patches, for a check with side effects.")
     private boolean noBaseline;
 
+    @Option(names = "--repairs", paramLabel = "N", description = "How often the models go on with the output of their checks when no patch passes. Default: 2, and 0 with --no-baseline.")
+    private @Nullable Integer repairs;
+
     @Option(names = "--protect", paramLabel = "GLOB", description = "Reject a patch that adds, changes or deletes such a file, written as in .gitignore; may be repeated.")
     private List<String> protect = List.of();
 
@@ -221,6 +224,9 @@ public final class TaskSubmitCommand implements Callable<Integer> {
             throw new SwarmException(ErrorCode.INVALID,
                     "--protect needs --input, and --no-baseline needs --input and --check");
         }
+        if (repairs != null && (check == null || files == null || !model.given())) {
+            throw new SwarmException(ErrorCode.INVALID, "--repairs needs --prompt, --input and --check");
+        }
         model.addTo(fields);
         specialization.forEach(subject -> fields.withArrayProperty("preferredSpecialization").add(subject));
         protect.forEach(glob -> fields.withArrayProperty("protect").add(glob));
@@ -230,6 +236,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
                     .putObject("consensus")
                     .put("candidates", Objects.requireNonNullElse(candidates, files == null ? 3 : 1))
                     .put("judge", model.given());
+            Optional.ofNullable(repairs).ifPresent(limit -> consensus.put("repairs", limit));
             if (noBaseline) {
                 consensus.put("baseline", false);
             }

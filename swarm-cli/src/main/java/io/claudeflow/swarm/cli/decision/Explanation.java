@@ -71,7 +71,13 @@ public final class Explanation {
         var rules = decision.path("consensus");
         var lines = new ArrayList<String>();
         decision.path("baseline").asText().lines().limit(1).forEach(lines::add);
-        decision.path("candidates").forEach(candidate -> lines.add(candidate(candidate)));
+        for (var candidate : decision.path("candidates")) {
+            lines.add(candidate(candidate));
+            var failed = candidate.path("failedRounds");
+            for (int round = 0; round < failed.size(); round++) {
+                lines.add("  its check in round " + (round + 1) + ": " + failed.path(round).asText());
+            }
+        }
         if (decision.has("candidates")) {
             var chosen = decision.path("option").asText("no patch");
             if (tally.path("cast").asInt() > 0) {
@@ -103,7 +109,8 @@ public final class Explanation {
 
     private static String candidate(JsonNode candidate) {
         long bytes = candidate.path("patchBytes").asLong();
-        return candidate.path("name").asText() + " on " + candidate.path("agent").asText("no agent") + ": "
+        return candidate.path("name").asText() + " on " + candidate.path("agent").asText("no agent")
+                + (candidate.has("failedRounds") ? ", round " + (candidate.path("failedRounds").size() + 1) : "") + ": "
                 + (bytes == 0 ? "no patch" : "a patch of " + bytes + " bytes")
                 + (candidate.has("changedTest")
                         ? " that changes tests in " + candidate.path("changedTest").asText().replaceAll("\\p{Cc}", "?")

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param budget the limits that change
  * @param corrections see {@link TaskScripts}
  * @param manifest the corrected spec; null: the task's own
+ * @param repairs how often the candidates may repair their patches; null: the default
  */
 public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode budget, Map<String, String> corrections,
-        @Nullable ObjectNode manifest) {
+        @Nullable ObjectNode manifest, @Nullable Integer repairs) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final int MAX_POLLS = 300;
     /** The command may have added these fields to a manifest. */
@@ -46,6 +47,9 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
         }
         (manifest == null ? corrections : SpecScripts.of(SpecScripts.corrected(manifest, corrections)))
                 .forEach((key, script) -> body.withObjectProperty("corrections").put(key, script));
+        if (repairs != null) {
+            body.withObjectProperty("corrections").put(TaskScripts.REPAIRS, repairs.toString());
+        }
         if (!budget.isEmpty()) {
             body.set("budget", budget);
         }
@@ -101,7 +105,12 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
         var path = TaskPaths.one(task.namespace(), task.name());
         int number = task.number("status.rerun", 0) + 1;
         var patch = JsonNodeFactory.instance.objectNode();
-        var rerun = patch.putObject("spec").putObject("rerun").put("number", number).put("all", all).put("from", copy);
+        var rerun = patch.putObject("spec")
+                .putObject("rerun")
+                .put("number", number)
+                .put("all", all)
+                .put("from", copy)
+                .put("repairs", repairs);
         parameters.forEach(rerun.putObject("parameters")::put);
         if (!budget.isEmpty()) {
             patch.withObjectProperty("spec").set("budget", budget);

@@ -234,7 +234,7 @@ final class TaskEndpoints {
             return swarm.post(named.path() + "/retry", call.body());
         }
         new TaskRetry(call.body().path("all").asBoolean(), Map.of(), JsonNodeFactory.instance.objectNode(), corrections,
-                null).send(swarm.api(), named.resource());
+                null, null).send(swarm.api(), named.resource());
         return Map.of();
     }
 

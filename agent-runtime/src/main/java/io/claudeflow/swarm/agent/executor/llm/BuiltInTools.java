@@ -15,11 +15,13 @@ import io.claudeflow.swarm.mesh.agent.v1.Colleague;
 import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -35,15 +37,18 @@ final class BuiltInTools {
     static final Set<String> GROUPS = Set.of(SHELL, FILES, IMPLIED_FILES, "memory", "findings", LlmSettings.AGENTS,
             LlmSettings.TASKS);
     private static final int RECALLED = 5;
+    private static final int DEFAULT_TIMEOUT_SECONDS = 120;
+    private static final int MAX_TIMEOUT_SECONDS = 3_600;
     private static final int MOST_TASKS = 16;
 
     private final ContextCalls agent;
     private final LlmStep step;
     private final @Nullable SharedEntries memory;
-    private final Function<String, Tool.Output> shell;
+    private final BiFunction<String, Duration, Tool.Output> shell;
     private final FileTools files;
 
-    BuiltInTools(ContextCalls agent, LlmStep step, @Nullable SharedEntries memory, Function<String, Tool.Output> shell,
+    BuiltInTools(ContextCalls agent, LlmStep step, @Nullable SharedEntries memory,
+            BiFunction<String, Duration, Tool.Output> shell,
             FileTools files) {
         this.files = files;
         this.agent = agent;
@@ -55,11 +60,7 @@ final class BuiltInTools {
     /** Throws NoAnswerException if the swarm lacks what the group needs. */
     List<Tool> of(String group) {
         return switch (group) {
-            case SHELL -> List.of(
-                    tool(SHELL,
-                            ModelShell.DESCRIPTION,
-                            false,
-                            texts("command"), arguments -> shell.apply(arguments.path("command").asText())));
+            case SHELL -> List.of(shell(), files.editTool());
             case LlmSettings.AGENTS ->
                 List.of(tool("ask_agent",
                         "Asks another agent, which does not see your edits, and returns its answer. The agents are: "
@@ -74,6 +75,19 @@ final class BuiltInTools {
             }
             default -> Stream.concat(entries(memory(group)).stream(), findings().stream()).toList();
         };
+    }
+
+    private Tool shell() {
+        var schema = texts("command");
+        schema.withObject("/properties/timeout")
+                .put("type", "integer")
+                .put("description", "Seconds until it is stopped. Default: " + DEFAULT_TIMEOUT_SECONDS + ", at most "
+                        + MAX_TIMEOUT_SECONDS + ".");
+        return tool(SHELL, ModelShell.DESCRIPTION, false, schema, arguments -> {
+            long seconds = arguments.path("timeout").asLong();
+            return shell.apply(arguments.path("command").asText(), Duration
+                    .ofSeconds(seconds <= 0 ? DEFAULT_TIMEOUT_SECONDS : Math.min(seconds, MAX_TIMEOUT_SECONDS)));
+        });
     }
 
     private SharedEntries memory(String group) {

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -85,14 +86,19 @@ final class ConversationFolder implements Closeable {
         return shell().work();
     }
 
+    /** The working directory, as the model's commands see it. */
+    Path shownWork() throws IOException {
+        return shell().shownWork();
+    }
+
     /** Call it before the model is asked, so that a set-up that fails costs no tokens. */
     void prepareShell() throws IOException {
         var _ = copy(true);
     }
 
-    Tool.Output run(String command) {
+    Tool.Output run(String command, Duration timeout, int maxOutput) {
         return use(() -> {
-            var result = shell().run(command);
+            var result = shell().run(command, timeout, maxOutput - note.length());
             return new Tool.Output(result.text(), result.failed());
         });
     }

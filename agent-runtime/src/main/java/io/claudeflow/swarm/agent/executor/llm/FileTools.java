@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
 
 /** Reads, searches and changes the files of a conversation. The tools are repeatable, because a crash undoes the call that it interrupts. */
 final class FileTools {
+    static final String EDIT = "edit_file";
+
+    private static final int MAX_NAMED_LINES = 10;
     private static final int MAX_FILE_BYTES = 4 << 20;
     private static final int MAX_FOUND_LINE_CHARS = 300;
     private static final int NOTE_CHARS = 200;
@@ -48,12 +52,18 @@ final class FileTools {
                         paged("text"), this::search),
                 tool("write_file", "Creates or replaces a file.", BuiltInTools.texts("path", "text"),
                         arguments -> replace(path(arguments), arguments.path("text").asText())),
-                tool("edit_file", "Replaces the text old, which has to occur exactly once in the file, with new.",
-                        BuiltInTools.texts("path", "old", "new"), this::edit),
+                editTool(),
                 tool("delete_file", "Deletes a file.", BuiltInTools.texts("path"), arguments -> {
                     file(path(arguments)).delete();
                     return "Deleted.";
                 }));
+    }
+
+    /** A model with a shell gets this one too. */
+    Tool editTool() {
+        return tool(EDIT,
+                "Replaces the text old, which has to occur exactly once in the file, with new. An empty old creates a file.",
+                BuiltInTools.texts("path", "old", "new"), this::edit);
     }
 
     private Tool tool(String name, String description, JsonNode schema, Action action) {
@@ -94,7 +104,8 @@ final class FileTools {
     private String path(JsonNode arguments) throws IOException {
         return arguments.path("path")
                 .asText()
-                .replaceFirst("^" + Pattern.quote(folder.work().toString()) + "(/|$)", "")
+                .replaceFirst("^(" + Pattern.quote(folder.work().toString()) + "|"
+                        + Pattern.quote(folder.shownWork().toString()) + ")(/|$)", "")
                 .replaceFirst("^\\.(/|$)", "");
     }
 
@@ -164,20 +175,51 @@ final class FileTools {
     /** The model sees no carriage returns, so its texts get those of the file. */
     private String edit(JsonNode arguments) throws IOException {
         var path = path(arguments);
+        var given = arguments.path("old").asText();
+        if (given.isEmpty()) {
+            if (resolve(path).toFile().length() > 0) {
+                throw new IOException("old is empty, but " + path + " exists; give the text to replace");
+            }
+            return replace(path, arguments.path("new").asText());
+        }
         var _ = read(path);
         var text = new String(file(path).version().bytes(), StandardCharsets.UTF_8);
-        var given = arguments.path("old").asText();
         var newline = text.contains("\r\n") && text.contains(given.replaceAll("\r?\n", "\r\n")) ? "\r\n" : "\n";
         var old = given.replaceAll("\r?\n", newline);
         if (text.indexOf('\0') >= 0) {
             throw new IOException(path + " is not UTF-8; replace it with write_file");
         }
-        if (!text.contains(old) || text.indexOf(old) != text.lastIndexOf(old)) {
-            throw new IOException("old occurs " + (text.contains(old)
-                    ? "more than once; add the lines around it"
-                    : "nowhere in the file; read it again"));
+        int at = text.indexOf(old);
+        if (at < 0) {
+            throw new IOException("old occurs nowhere in the file; " + nearMiss(text, old));
         }
-        return write(path, text.replace(old, arguments.path("new").asText().replaceAll("\r?\n", newline))
+        if (at != text.lastIndexOf(old)) {
+            throw new IOException("old occurs more than once, in the lines "
+                    + IntStream.iterate(at, found -> found >= 0, found -> text.indexOf(old, found + 1))
+                            .limit(MAX_NAMED_LINES)
+                            .mapToObj(found -> line(text, found))
+                            .distinct()
+                            .toList()
+                    + "; add the lines around it");
+        }
+        var _ = write(path, text.replace(old, arguments.path("new").asText().replaceAll("\r?\n", newline))
                 .getBytes(StandardCharsets.UTF_8));
+        return "Replaced at line " + line(text, at) + ".";
+    }
+
+    /** Models often get tabs and indentation wrong. */
+    private static String nearMiss(String text, String old) {
+        int at = Collections.indexOfSubList(squeezed(text), squeezed(old.strip()));
+        return at < 0 || old.isBlank()
+                ? "read it again"
+                : "the text from line " + (at + 1) + " on differs only in its spaces or tabs";
+    }
+
+    private static List<String> squeezed(String text) {
+        return text.lines().map(line -> line.replaceAll("\\s+", "")).toList();
+    }
+
+    private static long line(String text, int index) {
+        return 1 + text.chars().limit(index).filter(character -> character == '\n').count();
     }
 }

@@ -206,9 +206,10 @@ final class LlmRun implements StepRun {
 
     private List<Tool> tools(LlmWork work, ConversationFolder folder) throws IOException {
 
+        int maxOutput = Assignment.maxOutput(parts.model().context());
         var builtIn = new BuiltInTools(agent, step, parts.entries(),
-                folder::run,
-                new FileTools(folder, request.mask(), Assignment.maxOutput(parts.model().context())));
+                (command, timeout) -> folder.run(command, timeout, maxOutput),
+                new FileTools(folder, request.mask(), maxOutput));
         var tools = new Toolbox(work, builtIn, this::exchange).tools(files.workspace().hasFiles(),
                 listener.output()::warn);
         for (var tool : tools) {
@@ -254,7 +255,8 @@ final class LlmRun implements StepRun {
         var folder = new ConversationFolder(this::openShell, request, files, conversation, listener.output());
         folders.add(folder);
         var assignment = new Assignment(prompt, tools(work, folder), JsonValues.parse(work.getAnswer()).orElse(null),
-                work.getTurns(), parts.model().context(), work.getPauseEnd(), work.getRetried(), attachment);
+                work.getTurns(), parts.model().context(), work.getPauseEnd(), work.getRetried(), attachment,
+                work.getCheckReport());
         var loop = new ConversationLoop(conversation, assignment,
                 (api, body) -> files.items().isItem()
                         ? guard.call(step.calls().gateway().step(), () -> call(api, body.toString()))

@@ -82,7 +82,7 @@ final class PromptFiles {
                         .toList()
                 : List.<String>of();
         if (!names.isEmpty()) {
-            lines.add("Your working directory has a copy of the user's files, without their history: "
+            lines.add("Your working directory has a copy of the user's files:  "
                     + JsonText.array(names)
                     + (names.size() > LISTED ? " and more." : "."));
         }

@@ -32,7 +32,10 @@ record StepPrompt(LlmExecutor.Parts parts, StepRequest request, RunFiles files, 
 
     Entry.Prompt of(LlmWork work, List<EarlierResult> results, @Nullable Document document) throws IOException {
         var plain = Prompts.of(parts.model(), type(), request.script(), data(results, document),
-                JsonValues.parse(work.getAnswer()).orElse(null), work.getToolsCount() > 0);
+                JsonValues.parse(work.getAnswer()).orElse(null),
+                work.getChecked() && work.getToolsList().contains(BuiltInTools.SHELL)
+                        ? Prompts.Work.ON_CODE
+                        : work.getToolsCount() > 0 ? Prompts.Work.WITH_TOOLS : Prompts.Work.WITHOUT_TOOLS);
         var system = Stream
                 .concat(Stream.of(plain.system()),
                         PromptFiles.instructions(work, request.fields(), files, output).stream())

@@ -50,6 +50,7 @@ final class Toolbox {
                 });
         var withheld = tools.values()
                 .stream()
+                .filter(tool -> !tool.name().equals(FileTools.EDIT) || tools.containsKey("read_file"))
                 .filter(tool -> work.getOnlyRepeatable() && (!tool.repeatable() || tool.approve()))
                 // A candidate with inputs changes only its own copy of them.
                 .filter(tool -> !ownCopy || !tool.name().equals(BuiltInTools.SHELL) && !tool.repeatable())
@@ -63,6 +64,9 @@ final class Toolbox {
                             : ""));
         }
         withheld.forEach(tools::remove);
+        if (withheld.contains(BuiltInTools.SHELL) && !tools.containsKey("read_file")) {
+            tools.remove(FileTools.EDIT);
+        }
         return List.copyOf(tools.values());
     }
 

@@ -21,6 +21,8 @@ final class CheckRun {
 
     private static final Pattern FIRST_PROGRAM = Pattern
             .compile("\\s*(?:\\w+=[\\w./:-]* +)*+([\\w.+-]++)(?![ \t]*\\()(?:[\\s;|&]|$)");
+    /** A model is told the duration of a slower check, so that it gives its own run a longer timeout. */
+    private static final Duration SLOW_CHECK = Duration.ofMinutes(1);
     private static final int NOT_FOUND = 127;
     private static final int TIMED_OUT = 124;
     private static final int MAX_SHOWN_SCRIPT = 2_000;
@@ -69,7 +71,7 @@ final class CheckRun {
         }
         if (baseline) {
             return new StepOutcome(StepOutcome.End.SUCCEEDED, exit.stop() == null ? exit.code() : TIMED_OUT,
-                    reportBaseline(exit), false, duration, "");
+                    reportBaseline(exit, duration), false, duration, "");
         }
         if (files.step().startsWith(StepKey.INVALID)) {
             if (exit.succeeded()) {
@@ -82,8 +84,11 @@ final class CheckRun {
         if (borrowing != null) {
             borrowing.warnOfOldBuilds(files.changedEarlier());
         }
-        return new StepOutcome(outcome.end(), outcome.exitCode(), outcome.value(), outcome.truncated(), duration,
-                outcome.message(), null, outcome.flaw());
+        return exit.succeeded()
+                ? new StepOutcome(outcome.end(), outcome.exitCode(), outcome.value(), outcome.truncated(), duration,
+                        outcome.message(), null, outcome.flaw())
+                : new StepOutcome(outcome.end(), outcome.exitCode(), "It " + verdict(exit) + ".\n" + transcript(exit),
+                        false, duration, outcome.message());
     }
 
     private @Nullable String missingProgram() throws IOException, InterruptedException {
@@ -102,27 +107,34 @@ final class CheckRun {
     }
 
     /** The text for the user and the models. Its first line says how the check has ended. */
-    private String reportBaseline(StepCommands.Exit exit) throws IOException {
-        var tail = exit.output()
-                .tail()
-                .replace(environment.work() + "/", "")
-                .replace(launch.folder().script() + ": ", "");
+    private String reportBaseline(StepCommands.Exit exit, Duration duration) throws IOException {
         if (exit.stop() == null) {
             environment.baselineEnded();
         }
         if (exit.succeeded()) {
             output.warn(
                     "the check has passed before any change, so it does not show that a patch does what you asked for");
-        } else if (!warnOfHidden(exit) && request.fields().setup() == null && SetupAdvice.lacksDependency(tail)) {
+        } else if (!warnOfHidden(exit) && request.fields().setup() == null
+                && SetupAdvice.lacksDependency(exit.output().tail())) {
             output.warn("a dependency may be missing; if so, add " + SetupAdvice.option(files.base().keySet()));
         }
+        return "Before any change, the check " + verdict(exit) + ". It has to pass with the patch."
+                + (exit.stop() == null && duration.compareTo(SLOW_CHECK) > 0
+                        ? " It took " + duration.toSeconds() + " s."
+                        : "")
+                + "\n" + transcript(exit);
+    }
+
+    private static String verdict(StepCommands.Exit exit) {
+        return exit.stop() != null
+                ? "was stopped, because " + exit.stop().reason()
+                : exit.code() == 0 ? "passes" : "fails with exit code " + exit.code();
+    }
+
+    /** The check's command and its output. */
+    private String transcript(StepCommands.Exit exit) {
         var script = request.script().strip();
-        return "Before any change, the check "
-                + (exit.stop() != null
-                        ? "was stopped, because " + exit.stop().reason()
-                        : exit.code() == 0 ? "passes" : "fails with exit code " + exit.code())
-                + ". It has to pass with the patch.\n$ "
-                + (script.length() > MAX_SHOWN_SCRIPT ? script.substring(0, MAX_SHOWN_SCRIPT) + "…" : script) + "\n"
-                + tail;
+        return "$ " + (script.length() > MAX_SHOWN_SCRIPT ? script.substring(0, MAX_SHOWN_SCRIPT) + "…" : script) + "\n"
+                + new ShownOutput(launch.folder(), environment.work(), request.mask()).ofCheck(exit.output());
     }
 }

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.files.WorkingCopy;
+import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import java.io.Closeable;
 import java.io.IOException;
@@ -27,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * its background processes. Blocks; {@link #stop} and {@link #kill} may be called on any thread.
  */
 public final class ModelShell implements Closeable {
-    public static final String DESCRIPTION = "Runs a bash command of up to 10 minutes without input, and returns its output. Each command begins in the working directory,"
-            + " and its cd and variables do not last. Files there stay. Processes in the background, git's stashes and commits, packages that you install, $HOME and temporary files (use $TMPDIR) stay only until"
-            + " you wait for an approval or for other agents, or are interrupted.";
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    public static final String DESCRIPTION = "Runs a bash command without input. Returns its output, of a long one the beginning and the end, and its exit code unless that is 0."
+            + " Each command begins in the working directory, and its cd and variables do not last. Files there stay. Background processes, git's stashes and commits,"
+            + " packages that you install and temporary files (use $TMPDIR) are lost when the conversation pauses.";
+
     private static final Duration LAST_OUTPUT = Duration.ofSeconds(2);
     /** The line after a command. It has no letters or digits that could be a masked secret, apart from the exit code. */
     private final String endMark = ThreadLocalRandom.current()
@@ -47,9 +48,13 @@ public final class ModelShell implements Closeable {
     private @Nullable Session session;
     /** It also gets what background processes print between two commands. */
     private ScriptOutput output;
-    private volatile CompletableFuture<Result> current = new CompletableFuture<>();
+    private volatile CompletableFuture<Ended> current = new CompletableFuture<>();
+    private int commandCount;
 
     public record Result(String text, boolean failed) {}
+
+    /** @param failure empty: the command has succeeded */
+    private record Ended(InlineResult output, String failure) {}
 
     private record Session(StepProcesses processes, OutputReader out, OutputReader err,
             CompletableFuture<Process> exit) {}
@@ -67,6 +72,11 @@ public final class ModelShell implements Closeable {
         return folder.work();
     }
 
+    /** The working directory, as commands see it. */
+    public Path shownWork() {
+        return environment.work();
+    }
+
     /** Call it once before the first command. Fails if the set-up does, or if this machine cannot make a sandbox that is needed. */
     public void prepare(WorkingCopy copy) throws IOException {
         try {
@@ -76,20 +86,24 @@ public final class ModelShell implements Closeable {
         }
     }
 
-    /** Fails if the step is stopped meanwhile. */
-    public Result run(String command) throws IOException {
+    /**
+     * Fails if the step is stopped meanwhile.
+     *
+     * @param maxChars a longer output loses its middle
+     */
+    public Result run(String command, Duration timeout, int maxChars) throws IOException {
         if (command.contains("\0")) {
             return new Result("A command cannot contain a NUL character.", true);
         }
         try {
             var running = session();
-            var result = new CompletableFuture<Result>();
+            var result = new CompletableFuture<Ended>();
             current = result;
             OutputReader.THREADS
                     .execute(() -> send(running.processes().main().getOutputStream(), TextDecoder.plain(command)));
-            var why = commands.await(CompletableFuture.anyOf(result, running.exit()), TIMEOUT, () -> true);
+            var why = commands.await(CompletableFuture.anyOf(result, running.exit()), timeout, () -> true);
             if (why == null && result.isDone()) {
-                return result.join();
+                return shown(result.join().output(), result.join().failure(), maxChars);
             }
             running.processes().terminate(why == null ? Duration.ZERO : why.grace());
             endProcesses();
@@ -97,11 +111,22 @@ public final class ModelShell implements Closeable {
                 throw new InterruptedIOException("the step was stopped");
             }
             finish("");
-            return new Result((result.join().text() + "\n" + (why == null ? "The shell was killed" : why.reason())
-                    + ". All background processes have ended.").strip(), true);
+            return shown(result.join().output(),
+                    (why == null
+                            ? "The shell was killed."
+                            : "The command was stopped, because " + why.reason()
+                                    + ". If it needs longer, set the argument timeout.")
+                            + " All background processes have ended.",
+                    maxChars);
         } catch (InterruptedException e) {
             throw interrupted(e);
         }
+    }
+
+    private Result shown(InlineResult whole, String failure, int maxChars) {
+        var text = new ShownOutput(folder, environment.work(), request.mask()).ofCommand(whole, ++commandCount,
+                maxChars);
+        return new Result(failure.isEmpty() ? text : (text + "\n" + failure).strip(), !failure.isEmpty());
     }
 
     private Session session() throws IOException {
@@ -152,9 +177,9 @@ public final class ModelShell implements Closeable {
     }
 
     private synchronized void finish(String failure) {
-        var text = output.result().value().stripTrailing();
+        var whole = output.result();
         output = new ScriptOutput(commands.listener());
-        current.complete(new Result(failure.isEmpty() ? text : (text + "\n" + failure).strip(), !failure.isEmpty()));
+        current.complete(new Ended(whole, failure));
     }
 
     /** Call it once the model has answered, and its processes have ended. */

@@ -13,9 +13,9 @@ final class ScriptOutput {
     private static final int LAST_LINE = 1_024;
     private static final int LAST_LINES = 3;
     private static final int LAST_LINES_CHARS = 600;
-    private static final int TAIL_CHARS = 4_000;
+    private static final int TAIL_CHARS = 8_000;
     private static final int HEAD_CHARS = 100_000;
-    private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]");
+
     private static final Pattern PORT_IN_USE = Pattern
             .compile("(?i)(?<!mail )address (already )?in use|\\bport \\d+ .{0,12}in use|ADDRINUSE|BindException");
 
@@ -88,12 +88,12 @@ final class ScriptOutput {
 
     /** The end of both streams as plain text. */
     synchronized String tail() {
-        return COLOUR.matcher(tail).replaceAll("").replaceAll("[\\p{Cc}&&[^\n\t]]", "").strip();
+        return TerminalText.of(tail.toString()).strip();
     }
 
     /** The beginning and the end of both streams, to search them for the cause of a failure. */
     synchronized String excerpt() {
-        return COLOUR.matcher(head.toString() + tail).replaceAll("");
+        return TerminalText.of(head + (head.length() == HEAD_CHARS ? "\n" : "") + tail);
     }
 
     /** The last few lines of both streams on one line, because test runners report on either. */

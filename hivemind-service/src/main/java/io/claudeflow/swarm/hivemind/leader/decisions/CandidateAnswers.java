@@ -9,6 +9,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.task.Repairs;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
 import io.claudeflow.swarm.hivemind.scheduler.AgentRequirements;
@@ -114,13 +115,17 @@ public final class CandidateAnswers {
             return false;
         }
         var logged = VotingRules.of(decisions.edition(rules.settings()));
-        if (logged.judgedByModels() && !releases.readDataLevel()) {
+        boolean repairs = task.spec().canRepair() && releases.readRepairLevel();
+        if (logged.judgedByModels() && !releases.readDataLevel() || !repairs && Repairs.requested(task)) {
             // It is tried again after each entry, until the last replica has been updated.
             due = true;
             return false;
         }
         log.insist(new LedgerCommand.Elect(task.uid(),
-                patches && releases.readBaselineLevel() ? logged.withCheckRules() : logged, electorate));
+                patches && releases.readBaselineLevel()
+                        ? logged.withCheckRules().withRepairs(repairs ? Repairs.limit(task) : 0)
+                        : logged,
+                electorate));
         return true;
     }
 

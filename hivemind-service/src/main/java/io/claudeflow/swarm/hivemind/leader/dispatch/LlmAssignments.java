@@ -6,6 +6,7 @@ import io.claudeflow.swarm.hivemind.ledger.llm.Account;
 import io.claudeflow.swarm.hivemind.ledger.llm.Pause;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Agent;
+import io.claudeflow.swarm.hivemind.ledger.task.Repairs;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.topology.TopologyShape;
 import io.claudeflow.swarm.hivemind.topology.Tree;
@@ -31,11 +32,14 @@ final class LlmAssignments {
             return frame;
         }
         var settings = task.spec().at(step.path()).llm();
+        var report = Repairs.checkReport(task, step);
         var work = LlmWork.newBuilder()
                 .addAllTools(settings.tools())
                 .addAllApprove(settings.approve())
-                // Only a rerun leaves a checkpoint without a start.
-                .setRetried(step.checkpoint() != null && step.startedAt() == null)
+                // Only a rerun and a repair leave a checkpoint without a start.
+                .setRetried(step.checkpoint() != null && step.startedAt() == null && report.isEmpty())
+                .setChecked(task.spec().canRepair())
+                .setCheckReport(report)
                 .setAnswer(Objects.toString(settings.answer(), ""))
                 .setTurns(Objects.requireNonNullElse(settings.turns(),
                         task.spec().workspace().hasFiles() && settings.tools().contains(LlmSettings.SHELL)
@@ -55,8 +59,10 @@ final class LlmAssignments {
         var pause = view.llm().pause(task.uid(), step.path());
         var checkpoint = step.checkpoint();
         if (pause != null && checkpoint != null) {
-            // A conversation continues after a pause even if the task does not resume after failures.
             work.setPauseEnd(end(pause));
+        }
+        if (checkpoint != null && (pause != null || !report.isEmpty())) {
+            // A conversation continues after a pause or a failed check even if the task does not resume after failures.
             assign.setResume(true).setCheckpoint(ByteString.copyFrom(checkpoint.data().bytes()));
         }
         return GatewayFrame.newBuilder().setAssign(assign.setLlm(work)).build();

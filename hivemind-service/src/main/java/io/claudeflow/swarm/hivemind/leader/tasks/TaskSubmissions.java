@@ -158,6 +158,9 @@ public final class TaskSubmissions {
     }
 
     private Future<LedgerResult> write(LedgerCommand.Rerun rerun) {
+        if (rerun.setsRepairs() && !releases.readRepairLevel()) {
+            return Future.failedFuture(needsThisRelease("a retry with repairs"));
+        }
         if (rerun.needsBaselineLevel() && !releases.readBaselineLevel()) {
             return Future
                     .failedFuture(needsThisRelease(rerun.reopensVote() ? "a retry of a vote" : "a corrected script"));

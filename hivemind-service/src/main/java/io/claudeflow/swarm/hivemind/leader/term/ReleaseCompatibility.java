@@ -88,6 +88,12 @@ public final class ReleaseCompatibility {
                 || view.decisions().stream().anyMatch(decision -> decision.rules().hasCheckRules());
     }
 
+    /** Whether all voters are known to read {@link LedgerEntry#REPAIR_LEVEL}: they say so, or the ledger has such a vote already. */
+    public boolean readRepairLevel() {
+        return List.of().equals(below(LedgerEntry.REPAIR_LEVEL))
+                || view.decisions().stream().anyMatch(decision -> decision.rules().repairs() > 0);
+    }
+
     /** The error while {@link #readLlm} is false. */
     public static SwarmException llmUnreadable() {
         return new SwarmException(ErrorCode.UNAVAILABLE,

@@ -189,7 +189,13 @@ final class AnswerRules {
             boolean lost = step.path().startsWith(StepKey.CANDIDATE) && voter != null && voter.lost();
             return !step.path().isEmpty() && !lost;
         });
-        return working ? decision : state.transitions().judge(decision, answered(task, decision));
+        if (working) {
+            return decision;
+        }
+        int answered = answered(task, decision);
+        return answered == 0 && task.termination() == null && checks.repair(task, decision.rules())
+                ? decision
+                : state.transitions().judge(decision, answered);
     }
 
     /** How many agents have given an answer that counts. */

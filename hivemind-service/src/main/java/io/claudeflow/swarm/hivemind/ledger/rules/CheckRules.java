@@ -5,6 +5,7 @@ import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.task.Repairs;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The order of steps in a vote on patches of feature level 8. The check runs on the unchanged inputs first. Then the candidates run, each
- * followed by its check. If the first run has passed, the check runs once more with the winner's files made invalid. The agents report what these
+ * followed by its check. If the first run has passed, the check runs once more with the winner's files made invalid. From level 9 on, {@link Repairs} may add rounds. The agents report what these
  * two further runs have shown.
  */
 final class CheckRules {
@@ -55,6 +56,18 @@ final class CheckRules {
         } else {
             state.put(task.and(candidates(task, rules)));
         }
+    }
+
+    /** Call it when no patch has passed and no step is open. Returns whether a further round has begun. */
+    boolean repair(Task task, VotingRules rules) {
+        var next = Repairs.next(task, rules.repairs());
+        if (!next.isEmpty()) {
+            state.put(state.note(task.and(next.stream().map(step -> attempts.ready(task, step)).toList()), "Retrying",
+                    null, 0,
+                    "no patch has passed the check, so round " + (next.getFirst().work().failedPatches().size() + 1)
+                            + " begins"));
+        }
+        return !next.isEmpty();
     }
 
     /** The run with the winner's files made invalid, if it is needed. */

@@ -128,6 +128,7 @@ final class Reruns {
             task.steps()
                     .stream()
                     .skip(1)
+                    .map(step -> step.with(step.work().with(List.of())))
                     .map(step -> !step.path().startsWith(StepKey.CANDIDATE) || needsNewAnswers
                             ? step.reset(false).ended(NOT_RUN)
                             : keepsPatches && stays.test(step) ? step : reset.apply(step).ended(NOT_RUN))

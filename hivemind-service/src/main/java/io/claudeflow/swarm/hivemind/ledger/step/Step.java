@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.ledger.step;
 
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,26 +58,49 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
      *
      * @param since      logged milliseconds since which the present attempt runs without a new checkpoint; {@link #NEVER}: no attempt runs
      * @param lostMillis run time of attempts that ended without a result, each since its last checkpoint
+     * @param failedPatches of a candidate, one for each round of the present vote after which it went on
      */
-    public record Work(@Nullable Checkpoint checkpoint, long since, long lostMillis) {
+    public record Work(@Nullable Checkpoint checkpoint, long since, long lostMillis, List<FailedPatch> failedPatches) {
         static final Work NONE = new Work(null, NEVER, 0);
 
+        public Work {
+            failedPatches = List.copyOf(failedPatches);
+        }
+
+        /** Without failed patches. */
+        public Work(@Nullable Checkpoint checkpoint, long since, long lostMillis) {
+            this(checkpoint, since, lostMillis, List.of());
+        }
+
+        public Work with(List<FailedPatch> failed) {
+            return new Work(checkpoint, since, lostMillis, failed);
+        }
+
         public Work begun(long time) {
-            return new Work(checkpoint, time, lostMillis);
+            return new Work(checkpoint, time, lostMillis, failedPatches);
         }
 
         public Work saved(Checkpoint next, long time) {
-            return new Work(next, since == NEVER ? NEVER : time, lostMillis);
+            return new Work(next, since == NEVER ? NEVER : time, lostMillis, failedPatches);
         }
 
         public Work kept() {
-            return new Work(checkpoint, NEVER, lostMillis);
+            return new Work(checkpoint, NEVER, lostMillis, failedPatches);
         }
 
         public Work lost(long time) {
-            return new Work(checkpoint, NEVER, lostMillis + (since == NEVER ? 0 : Math.max(0, time - since)));
+            return new Work(checkpoint, NEVER, lostMillis + (since == NEVER ? 0 : Math.max(0, time - since)),
+                    failedPatches);
         }
     }
+
+    /**
+     * A patch of an earlier round.
+     *
+     * @param content the same for equal patches
+     * @param failure why its check has failed
+     */
+    public record FailedPatch(String content, String failure) {}
 
     /**
      * How a subtask's step ended.

@@ -36,9 +36,11 @@ public final class PatchVote {
      * @param check passed or failed; null: none has ended
      * @param message why the candidate or its check has failed
      * @param phase that of its check, or its own until it has one
+     * @param failedRounds why its check has failed in each earlier round; null: it has had one round
      */
     public record Candidate(String name, @Nullable String agent, long patchBytes, @Nullable String check,
-            @Nullable String message, @Nullable String changedTest, String phase) {}
+            @Nullable String message, @Nullable String changedTest, String phase,
+            @Nullable List<String> failedRounds) {}
 
     public static List<Voter> electorate(VotingRules rules) {
         return IntStream.range(0, Integer.parseInt(rules.settings().fields().getOrDefault("candidates", "1")))
@@ -132,8 +134,12 @@ public final class PatchVote {
         return last != null && last.end() != null && last.end().kind() == Step.End.Kind.COMPLETED;
     }
 
-    private static @Nullable Step check(Task task, String candidate) {
-        return current(task, candidate.replace(StepKey.CANDIDATE, StepKey.CHECK));
+    /** The check of a candidate's present patch. Until a repair has completed, the step of the check is still about the patch before it. */
+    static @Nullable Step check(Task task, String candidate) {
+        var step = task.step(candidate);
+        return step != null && !step.work().failedPatches().isEmpty() && !new TaskOutputs(task).completed(step)
+                ? null
+                : current(task, candidate.replace(StepKey.CANDIDATE, StepKey.CHECK));
     }
 
     /** Null if the task has no such step, or has it only from before a retry. */
@@ -173,14 +179,18 @@ public final class PatchVote {
                         : passed ? "passed" : "failed",
                 end == null || passed ? null : end.message(),
                 output == null || output.changedTest().isEmpty() ? null : output.changedTest(),
-                StepSummary.phase(check == null ? step : check).word());
+                StepSummary.phase(check == null ? step : check).word(),
+                step.work().failedPatches().isEmpty()
+                        ? null
+                        : step.work().failedPatches().stream().map(Step.FailedPatch::failure).toList());
     }
 
     /** The message of a task whose vote has ended. */
     public static String message(Task task) {
         var all = candidates(task);
         var passed = all.stream().filter(one -> passed(task, one.name())).count() + " of " + all.size() + " candidates "
-                + (task.spec().checked() ? "passed the check" : "finished");
+                + (task.spec().checked() ? "passed the check" : "finished")
+                + (Repairs.rounds(task) == 1 ? "" : " in " + Repairs.rounds(task) + " rounds");
         long stopped = task.steps()
                 .stream()
                 .filter(step -> !step.path().startsWith(StepKey.INVALID))

@@ -1045,6 +1045,7 @@ components:
               phase: {type: string, description: "That of its check, or its own until it has one."}
               message: {type: string, description: Why the candidate or its check has failed.}
               changedTest: {type: string, description: "The first file in which it removes, skips or changes an existing test."}
+              failedRounds: {type: array, items: {type: string}, description: Why its check has failed in each round after which it has repaired its patch.}
         baseline: {type: string, description: "In a vote on patches, how the check has ended on the unchanged inputs, with its last lines."}
         closes: {$ref: '#/components/schemas/Duration', description: "How long its round, or its veto, is still open."}
         openedAt: {type: string, format: date-time}
@@ -1564,7 +1565,7 @@ components:
         generation: {type: integer, minimum: 0, maximum: 2147483647, description: "The request has no effect unless the task has this generation, so it is safe to repeat."}
         corrections:
           type: object
-          description: New scripts or prompts for the steps that have not completed. The keys are task, subtasks.NAME, check, setup and onExit.
+          description: New scripts or prompts for the steps that have not completed. The keys are task, subtasks.NAME, check, setup and onExit. The key repairs says how often the candidates may repair their patches in this retry.
           additionalProperties: {type: string}
         parameters:
           type: object

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
+import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
@@ -56,12 +57,16 @@ final class TaskRerun {
     }
 
     /** Blocks. Returns why the rerun is refused, or null. */
-    static @Nullable String ask(SwarmTask task, Map<String, String> corrections, HivemindClient hivemind) {
+    static @Nullable String ask(SwarmTask task, Map<String, String> scripts, HivemindClient hivemind) {
         if (TaskSpecMapper.cancelled(task.getSpec())) {
             return "spec.cancel is true, and cannot be taken back; apply the task under another name";
         }
         var rerun = Objects.requireNonNull(task.getSpec().rerun());
         var meta = task.getMetadata();
+        var corrections = new HashMap<>(scripts);
+        if (rerun.repairs() != null) {
+            corrections.put(TaskScripts.REPAIRS, rerun.repairs().toString());
+        }
         try {
             var command = new HivemindCommand.RerunTask(task.ledgerUid(), meta.getGeneration(),
                     Boolean.TRUE.equals(rerun.all()), rerun.parameters(),

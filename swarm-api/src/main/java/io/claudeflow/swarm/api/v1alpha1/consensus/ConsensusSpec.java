@@ -75,7 +75,26 @@ public record ConsensusSpec(
         @JsonPropertyDescription("Whether the agents' language models judge answers that differ. Default false: equal answers are counted.") //
         @Nullable Boolean judge,
         @JsonPropertyDescription("In a task with inputs: whether the check first runs on the unchanged inputs and, if it passes there, again with the winner's files made invalid. Default true.") //
-        @Nullable Boolean baseline) {
+        @Nullable Boolean baseline,
+        @JsonPropertyDescription("For a prompt with inputs: how often the candidates go on with the output of their checks when no patch has passed. Default 2, and 0 without a baseline.") //
+        @Min(0) @Max(10) @Nullable Integer repairs) {
+    /**
+     * Leaves {@code repairs} unset.
+     *
+     * @deprecated use the constructor with all components
+     */
+    @Deprecated
+    public ConsensusSpec(@Nullable Mode mode, @Nullable BigDecimal threshold, @Nullable BigDecimal quorum,
+            @Nullable Integer minBallots, @Nullable QuorumBase quorumBase, @Nullable VotersSpec voters,
+            @Nullable WeightsSpec weights, @Nullable Ranked ranked, @Nullable Poll poll, @Nullable Close close,
+            @Nullable String deadline, @Nullable Integer rounds, @Nullable TieBreak tieBreak,
+            @Nullable String onNoDecision, @Nullable VetoSpec veto, @Nullable BallotsSpec ballots,
+            @Nullable Integer candidates, @Nullable ScriptSpec check, @Nullable ScriptSpec ballot,
+            @Nullable String compareField, @Nullable Boolean judge, @Nullable Boolean baseline) {
+        this(mode, threshold, quorum, minBallots, quorumBase, voters, weights, ranked, poll, close, deadline, rounds,
+                tieBreak, onNoDecision, veto, ballots, candidates, check, ballot, compareField, judge, baseline, null);
+    }
+
     /**
      * Leaves {@code baseline} unset.
      *

@@ -22,9 +22,17 @@ public record RerunSpec(
         @JsonPropertyDescription("They are added to the task's parameters, and replace those of the same names.") //
         @Size(max = 256) Map<String, String> parameters,
         @JsonPropertyDescription("Name of a suspended copy of this task, whose corrected scripts and prompts are taken for the steps that have not completed.") //
-        @Size(min = 1, max = 253) @Nullable String from) {
+        @Size(min = 1, max = 253) @Nullable String from,
+        @JsonPropertyDescription("How often the candidates may repair their patches in this rerun. Default: 0 if stored patches are checked again, else consensus.repairs.") //
+        @Min(0) @Max(10) @Nullable Integer repairs) {
     public RerunSpec {
         parameters = Absent.map(parameters);
+    }
+
+    /** @deprecated leaves {@code repairs} unset; use the constructor with all components */
+    @Deprecated
+    public RerunSpec(Integer number, @Nullable Boolean all, Map<String, String> parameters, @Nullable String from) {
+        this(number, all, parameters, from, null);
     }
 
     /** @deprecated leaves {@code from} unset; use the constructor with all components */

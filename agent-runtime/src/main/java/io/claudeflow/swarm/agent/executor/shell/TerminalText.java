@@ -1,0 +1,84 @@
+package io.claudeflow.swarm.agent.executor.shell;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Turns the output of a command into what a terminal would show, and shortens it. Pure. */
+final class TerminalText {
+    private static final Pattern ESCAPE = Pattern
+            .compile("\\e(?:\\[[0-?]*+[ -/]*+[@-~]|\\][^\\a\\e\\n]*+(?:\\a|\\e\\\\)|[ -/]*+[0-~])");
+    /** These sequences clear a line or go to its beginning, after which a progress bar draws it again. */
+    private static final Pattern REDRAW = Pattern.compile("\\e\\[(?:2K|[01]?G)|\\r\\e\\[0?K");
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\n\t]]");
+
+    private TerminalText() {}
+
+    /**
+     * A text without its middle.
+     *
+     * @param firstLine the first line, counted from 1, of which something is left out
+     */
+    record Cut(String head, String tail, long firstLine, long lastLine, long lines) {
+        String with(String mark) {
+            return head + (head.endsWith("\n") ? "" : "\n") + "[... " + mark + " ...]\n" + tail;
+        }
+    }
+
+    /** Removes colours and other escape sequences. Of a line that was overwritten, only its last state remains. */
+    static String of(String output) {
+        if (!CONTROL.matcher(output).find()) {
+            return output;
+        }
+        // A file whose lines end with a carriage return alone is no progress bar.
+        var lines = output.contains("\n") || output.contains("\u001b") || output.startsWith("\r")
+                ? output
+                : output.replace('\r', '\n');
+        return Stream.of(lines.split("\n", -1)).map(TerminalText::line).collect(Collectors.joining("\n"));
+    }
+
+    private static String line(String raw) {
+        var shown = new StringBuilder();
+        for (var drawn : REDRAW.split(raw, -1)) {
+            var plain = ESCAPE.matcher(drawn).replaceAll("");
+            if (!plain.isBlank()) {
+                shown.setLength(0);
+            }
+            int column = 0;
+            for (char character : plain.toCharArray()) {
+                if (character == '\r' || character == '\b') {
+                    column = character == '\r' ? 0 : Math.max(0, column - 1);
+                } else if (column < shown.length()) {
+                    shown.setCharAt(column++, character);
+                } else {
+                    shown.append(character);
+                    column++;
+                }
+            }
+        }
+        return CONTROL.matcher(shown).replaceAll("");
+    }
+
+    /** Keeps about half of {@code maxChars} at each end, in whole lines unless they are very long. Empty: the text fits. */
+    static Optional<Cut> cut(String text, int maxChars) {
+        if (text.length() <= maxChars) {
+            return Optional.empty();
+        }
+        int half = maxChars / 2;
+        int headEnd = text.lastIndexOf('\n', half - 1) + 1;
+        if (headEnd < half / 2) {
+            headEnd = text.offsetByCodePoints(half + 1, -1);
+        }
+        int tailStart = text.indexOf('\n', text.length() - half) + 1;
+        if (tailStart == 0 || text.length() - tailStart < half / 2) {
+            tailStart = text.offsetByCodePoints(text.length() - half, 1);
+        }
+        return Optional.of(new Cut(text.substring(0, headEnd), text.substring(tailStart), lineAt(text, headEnd),
+                lineAt(text, tailStart - 1), lineAt(text, text.length())));
+    }
+
+    private static long lineAt(String text, int index) {
+        return 1 + text.chars().limit(index).filter(character -> character == '\n').count();
+    }
+}
