@@ -59,7 +59,7 @@ final class ChatDialect implements Dialect {
                 .putObject("function")
                 .put("name", tool.modelName())
                 .put("description", tool.description())
-                .set("parameters", tool.schema());
+                .set("parameters", ProviderSchemas.ofTool(tool.schema()));
     }
 
     @Override
@@ -72,12 +72,16 @@ final class ChatDialect implements Dialect {
     }
 
     @Override
-    public Parsed read(JsonNode response) {
+    public boolean hasOtherContent(JsonNode raw) {
+        return !raw.path("images").isEmpty() || !raw.at("/audio/id").asText("").isEmpty();
+    }
+
+    @Override
+    public Parsed read(JsonNode response, String seed) {
         var choice = response.at("/choices/0");
         var message = choice.path("message");
         var content = message.path("content");
-        var calls = message.path("tool_calls")
-                .valueStream()
+        var calls = Dialect.withIds(message.path("tool_calls").valueStream(), "id", seed)
                 .map(call -> new Entry.Call(call.path("id").asText(), call.at("/function/name").asText(),
                         Dialect.arguments(call.at("/function/arguments"))))
                 .toList();

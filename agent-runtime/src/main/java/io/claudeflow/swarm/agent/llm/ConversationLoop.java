@@ -111,7 +111,7 @@ public final class ConversationLoop {
         }
         var since = List.copyOf(entries.subList(at + 1, entries.size()));
         if (entries.get(at) instanceof Entry.Reply reply) {
-            if (reply.calls().isEmpty() && since.isEmpty()
+            if (reply.calls().isEmpty() && since.isEmpty() && !reply.has(Entry.Flaw.Kind.PAUSED)
                     && !(justRetried() && hurried() && notices(Entry.Notice.Kind.REPAIR) == 0)) {
                 return conclude(reply);
             }
@@ -165,19 +165,17 @@ public final class ConversationLoop {
     }
 
     private Optional<End> conclude(Entry.Reply reply) {
-        if (reply.raw() == null) {
+        if (reply.incomplete()) {
             long inARow = conversation.recent(Entry.Reply.class)
                     .toList()
                     .reversed()
                     .stream()
-                    .takeWhile(earlier -> earlier.raw() == null)
+                    .takeWhile(Entry.Reply::incomplete)
                     .count();
             if (inARow >= MOST_INCOMPLETE && !justRetried()) {
-                throw new NoAnswerException("the model's answer was empty or cut off " + MOST_INCOMPLETE
-                        + " times in a row; raise its limit of tokens in llm.options, or its context");
+                throw new NoAnswerException(Replies.failure(reply, MOST_INCOMPLETE));
             }
-            conversation.add(new Entry.Notice(Entry.Notice.Kind.INCOMPLETE,
-                    "Your last answer was empty or cut off. Answer again, and be brief."));
+            conversation.add(new Entry.Notice(Entry.Notice.Kind.INCOMPLETE, Replies.correction(reply)));
             return Optional.empty();
         }
         var problem = misfit(reply.text());

@@ -4,13 +4,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.agent.document.Document;
+import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The JSON of one API. */
 interface Dialect {
+    /** Mistral accepts only ids of this length. */
+    int CALL_ID_CHARS = 9;
+
     static Dialect of(ModelApi api) {
         return switch (api) {
             case CHAT -> new ChatDialect();
@@ -53,7 +58,24 @@ interface Dialect {
     /** Asks for an answer that fits the schema. */
     void format(ObjectNode request, JsonNode schema);
 
-    Parsed read(JsonNode response);
+    /** @param seed differs between the turns of a conversation */
+    Parsed read(JsonNode response, String seed);
+
+    /** Whether a reply has more than text and reasoning, such as a picture. Providers refuse reasoning that is sent back alone. */
+    boolean hasOtherContent(JsonNode raw);
+
+    /** Gives an id to each call that has none of its own, so that its result can name it. It changes the calls. */
+    static Stream<JsonNode> withIds(Stream<JsonNode> calls, String field, String seed) {
+        var all = calls.toList();
+        var used = new HashSet<String>();
+        for (int at = 0; at < all.size(); at++) {
+            var id = all.get(at).path(field).asText("");
+            if ((id.isBlank() || !used.add(id)) && all.get(at) instanceof ObjectNode call) {
+                call.put(field, Sha256.hex(seed + "/" + at).substring(0, CALL_ID_CHARS));
+            }
+        }
+        return all.stream();
+    }
 
     /**
      * @param reason the provider's word for why the model has stopped
@@ -72,7 +94,7 @@ interface Dialect {
 
     /** Arguments are JSON in a text, but some servers send the object itself. */
     static String arguments(JsonNode given) {
-        return given.isTextual() ? given.asText() : given.toString();
+        return given.isTextual() || given.isNull() ? given.asText("") : given.toString();
     }
 
     /** llama.cpp and vLLM refuse a conversation with arguments that are not JSON. The call's result tells the model of its mistake. */

@@ -22,9 +22,33 @@ public sealed interface Entry {
      * @param tokens the size of the context after it; 0: unknown
      * @param spent the spent share of the budget after it
      * @param prefix a hash of the tools and the messages before it; null: unknown
+     * @param flaw null: it has none, or it was only cut off or empty
      */
     record Reply(@Nullable String raw, String text, List<Call> calls, long tokens, double spent,
-            @Nullable String prefix) implements Entry {}
+            @Nullable String prefix, @Nullable Flaw flaw) implements Entry {
+        boolean has(Flaw.Kind kind) {
+            return flaw != null && flaw.kind() == kind;
+        }
+
+        /** Whether the model has to be asked again. */
+        boolean incomplete() {
+            return raw == null || has(Flaw.Kind.NO_TEXT);
+        }
+    }
+
+    /** @param detail the provider's explanation, for the model; empty: none */
+    record Flaw(Kind kind, String detail) {
+        public enum Kind {
+            /** The provider continues the turn when it gets it back. */
+            PAUSED,
+            /** It has neither text nor calls, but something else, such as a picture. */
+            NO_TEXT,
+            /** The provider could not parse what the model has written. */
+            MALFORMED,
+            /** The provider has not said whether the answer is complete. */
+            NO_FINISH_REASON
+        }
+    }
 
     /** @param arguments JSON as the model wrote it, which may be invalid */
     record Call(String id, String tool, String arguments) {}

@@ -50,7 +50,9 @@ final class MessagesDialect implements Dialect {
 
     @Override
     public void tool(ObjectNode element, Tool tool) {
-        element.put("name", tool.modelName()).put("description", tool.description()).set("input_schema", tool.schema());
+        element.put("name", tool.modelName())
+                .put("description", tool.description())
+                .set("input_schema", ProviderSchemas.ofTool(tool.schema()));
     }
 
     @Override
@@ -59,15 +61,23 @@ final class MessagesDialect implements Dialect {
     }
 
     @Override
-    public Parsed read(JsonNode response) {
+    public boolean hasOtherContent(JsonNode raw) {
+        return raw.valueStream().anyMatch(block -> !block.path("type").asText().matches("text|.*thinking"));
+    }
+
+    @Override
+    public Parsed read(JsonNode response, String seed) {
         var content = response.path("content");
-        var calls = Dialect.ofType(content, "tool_use")
+        var calls = Dialect.withIds(Dialect.ofType(content, "tool_use"), "id", seed)
                 .map(call -> new Entry.Call(call.path("id").asText(), call.path("name").asText(),
                         Dialect.arguments(call.path("input"))))
                 .toList();
+        // The totals add up all iterations of the provider's own tools, and only the last one tells the size of the context.
+        var usage = Dialect.ofType(response.at("/usage/iterations"), "message")
+                .reduce(response.path("usage"), (_, later) -> later);
         long tokens = Stream
                 .of("input_tokens", "cache_read_input_tokens", "cache_creation_input_tokens", "output_tokens")
-                .mapToLong(field -> response.path("usage").path(field).asLong())
+                .mapToLong(field -> usage.path(field).asLong())
                 .sum();
         return new Parsed(content, Dialect.text(Dialect.ofType(content, "text")), calls,
                 response.path("stop_reason").asText(""), response.at("/stop_details/explanation").asText(""),

@@ -43,7 +43,7 @@ final class ResponsesDialect implements Dialect {
                 .put("name", tool.modelName())
                 .put("description", tool.description())
                 .put("strict", false)
-                .set("parameters", tool.schema());
+                .set("parameters", ProviderSchemas.ofTool(tool.schema()));
     }
 
     @Override
@@ -57,9 +57,14 @@ final class ResponsesDialect implements Dialect {
     }
 
     @Override
-    public Parsed read(JsonNode response) {
+    public boolean hasOtherContent(JsonNode raw) {
+        return raw.valueStream().anyMatch(item -> !item.path("type").asText().matches("message|reasoning"));
+    }
+
+    @Override
+    public Parsed read(JsonNode response, String seed) {
         var output = response.path("output");
-        var calls = Dialect.ofType(output, "function_call")
+        var calls = Dialect.withIds(Dialect.ofType(output, "function_call"), "call_id", seed)
                 .map(call -> new Entry.Call(call.path("call_id").asText(), call.path("name").asText(),
                         Dialect.arguments(call.path("arguments"))))
                 .toList();

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.agent.document.Document;
@@ -33,6 +34,7 @@ final class Turns {
     /** The {@link Entry.Reply#prefix} of the request that was built last. */
     private String prefix = "";
     private boolean limitRefused;
+    private boolean breakpointsRefused;
 
     Turns(Conversation conversation, Model model, @Nullable Integer context, Document.@Nullable Attachment attachment) {
         this.attachment = attachment;
@@ -59,6 +61,12 @@ final class Turns {
             limitRefused = true;
             answer = model.call(prompt.api(), request(dialect, prompt, tools, schema));
         }
+        if (answer.status() / 100 == 4 && answer.body().contains("prompt_cache_") && !breakpointsRefused
+                && CacheMarks.caching(prompt) == ProviderQuirks.Caching.BREAKPOINTS) {
+            // A proxy may serve OpenAI's models without these fields.
+            breakpointsRefused = true;
+            answer = model.call(prompt.api(), request(dialect, prompt, tools, schema));
+        }
         while (answer.status() / 100 == 4
                 && ProviderQuirks.Refusal.of(answer.status(), answer.body()) == ProviderQuirks.Refusal.CONTEXT) {
             if (!dropOutput() && !shortenPrompt(prompt)) {
@@ -68,12 +76,12 @@ final class Turns {
             }
             answer = model.call(prompt.api(), request(dialect, prompt, tools, schema));
         }
-        if (answer.status() == 400 && schema != null) {
+        if (answer.status() == 400 && format(prompt, schema).isPresent() && !hasKnownCause(answer)) {
             // Providers accept only some schemas as a format. The notice before has the schema too.
             answer = model.call(prompt.api(), request(dialect, prompt, tools, null));
         }
         // llama.cpp answers 500 if its model cannot see.
-        if (attachment != null && (List.of(400, 415, 422).contains(answer.status())
+        if (attachment != null && !hasKnownCause(answer) && (List.of(400, 415, 422).contains(answer.status())
                 || answer.status() == 500 && answer.body().contains("not supported"))) {
             throw new NoAnswerException("the provider has refused the request with " + attachment.name()
                     + (attachment.isPdf()
@@ -81,7 +89,31 @@ final class Turns {
                             : " (the model has to take pictures): ")
                     + Replies.explain(answer));
         }
-        conversation.add(Replies.read(dialect, answer, prefix));
+        conversation.add(Replies.read(prompt.api(), answer, prefix));
+    }
+
+    /** Whether the request was refused for something else than its format or its attachment. */
+    private static boolean hasKnownCause(Model.Answer answer) {
+        return Replies.refusal(answer)
+                .filter(refusal -> refusal.affectsAllCalls() || refusal == ProviderQuirks.Refusal.MALFORMED)
+                .isPresent();
+    }
+
+    /** The schema as the provider accepts it; empty: it cannot be a format. */
+    private static Optional<JsonNode> format(Entry.Prompt prompt, @Nullable JsonNode schema) {
+        boolean claude = CacheMarks.models(prompt)
+                .stream()
+                .anyMatch(name -> ProviderQuirks.isClaude(prompt.api(), name));
+        return Optional.ofNullable(schema)
+                .flatMap(given -> claude ? ProviderSchemas.closed(given) : Optional.of(given));
+    }
+
+    private static boolean hasOption(Entry.Prompt prompt, String name) {
+        return Optional.ofNullable(prompt.model())
+                .map(AgentModel.Choice::options)
+                .flatMap(JsonValues::parse)
+                .filter(options -> options.has(name))
+                .isPresent();
     }
 
     private ObjectNode request(Dialect dialect, Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNode schema) {
@@ -94,6 +126,9 @@ final class Turns {
         var entries = conversation.entries();
         int dropped = dropped();
         var calls = List.<Entry.Call>of();
+        // Nothing may come between a paused turn and its continuation, so notices wait until the turn has ended.
+        var notices = new ArrayList<String>();
+        boolean paused = false;
         for (int at = 1; at < entries.size(); at++) {
             switch (entries.get(at)) {
                 case Entry.Reply reply when reply.raw() != null -> {
@@ -106,44 +141,56 @@ final class Turns {
                     }
                     dialect.reply(messages, raw, same);
                     calls = reply.calls();
+                    paused = reply.has(Entry.Flaw.Kind.PAUSED) && calls.isEmpty();
                 }
                 case Entry.Called called -> {
                     var output = at < dropped && droppable(called) ? Conversation.DROPPED : called.output();
                     dialect.result(messages, calls.get(called.call()), output, called.error());
                     extendPrefix(output);
+                    if (called.call() == calls.size() - 1) {
+                        sendNotices(dialect, messages, notices);
+                    }
                 }
-                case Entry.Notice notice -> dialect.notice(messages, notice.text());
+                case Entry.Notice notice -> {
+                    notices.add(notice.text());
+                    if (!paused) {
+                        sendNotices(dialect, messages, notices);
+                    }
+                }
                 default -> {
                     // The model is not told of the other entries.
                 }
             }
         }
 
-        if (CacheMarks.needed(prompt)) {
-            CacheMarks.markShared(first, prompt.system());
-        }
+        var marks = new CacheMarks(prompt.api(),
+                breakpointsRefused ? ProviderQuirks.Caching.AUTOMATIC : CacheMarks.caching(prompt));
+        marks.markShared(first, prompt.system());
         if (attachment != null) {
             dialect.attach(first, attachment);
         }
-        // Without tools there is rarely another turn, and writing to a cache costs more than plain input.
-        if (CacheMarks.needed(prompt) && !tools.isEmpty()) {
-            CacheMarks.markEnd(messages);
+        // Without tools there is rarely another turn.
+        if (!tools.isEmpty()) {
+            marks.markEnd(messages);
+        } else if (!hasOption(prompt, "prompt_cache_options")) {
+            marks.limitToMarks(request);
         }
         raisedLimit(prompt).ifPresent(tokens -> request.put("max_tokens", tokens));
-        if (schema != null) {
-            dialect.format(request, schema);
-        }
+        format(prompt, schema).ifPresent(accepted -> dialect.format(request, accepted));
         return request;
+    }
+
+    private static void sendNotices(Dialect dialect, ArrayNode messages, List<String> notices) {
+        notices.forEach(text -> dialect.notice(messages, text));
+        notices.clear();
     }
 
     /** Messages requires a limit for the answer. Unless the user has chosen one, it grows after each answer that was cut off. */
     private OptionalInt raisedLimit(Entry.Prompt prompt) {
-        long cuts = conversation.all(Entry.Reply.class).filter(reply -> reply.raw() == null).count();
-        boolean chosen = Optional.ofNullable(prompt.model())
-                .map(AgentModel.Choice::options)
-                .flatMap(JsonValues::parse)
-                .filter(options -> options.has("max_tokens"))
-                .isPresent();
+        long cuts = conversation.all(Entry.Reply.class)
+                .filter(reply -> reply.raw() == null && reply.flaw() == null)
+                .count();
+        boolean chosen = hasOption(prompt, "max_tokens");
         return prompt.api() != ModelApi.MESSAGES || cuts == 0 || chosen || limitRefused
                 ? OptionalInt.empty()
                 : OptionalInt.of(RAISED_LIMITS.get((int) Math.min(cuts, RAISED_LIMITS.size()) - 1));
@@ -158,7 +205,7 @@ final class Turns {
         long tokens = 0;
         for (var entry : conversation.entries()) {
             tokens = switch (entry) {
-                case Entry.Reply reply -> reply.tokens();
+                case Entry.Reply reply -> reply.tokens() > 0 || reply.raw() != null ? reply.tokens() : tokens;
                 case Entry.Called called -> tokens + called.output().length() / CHARS_PER_TOKEN;
                 case Entry.Dropped _ -> 0;
                 default -> tokens;
@@ -197,7 +244,7 @@ final class Turns {
         return sent(prompt).length() < before;
     }
 
-    /** What the model was not shown. */
+    /** What the model was not shown, and what is doubtful about its replies. */
     List<String> warnings() {
         var warnings = new ArrayList<String>();
         conversation.all(Entry.Prompt.class)
@@ -221,6 +268,13 @@ final class Turns {
                 .anyMatch(called -> called.output().contains(Conversation.EDITS_DROPPED))) {
             warnings.add(
                     "an agent to which the model has delegated has changed files, and those edits are not in the patch unless the model has repeated them; see swarm task chat");
+        }
+        if (conversation.all(Entry.Reply.class).anyMatch(reply -> reply.has(Entry.Flaw.Kind.NO_FINISH_REASON))) {
+            warnings.add("the provider gave no finish reason, so an answer that was cut off would not be noticed");
+        }
+        if (conversation.all(Entry.Reply.class).anyMatch(reply -> reply.has(Entry.Flaw.Kind.NO_TEXT))) {
+            warnings.add(
+                    "the model has answered with a picture or other content that is not text, which is not in the result");
         }
         return warnings;
     }

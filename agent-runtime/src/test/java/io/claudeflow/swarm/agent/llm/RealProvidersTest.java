@@ -28,7 +28,6 @@ class RealProvidersTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             CHAT      | true  | content_filter   | {'choices':[{'finish_reason':'content_filter','message':{'content':'The findings are: 1. The'}}]}
             CHAT      | false | reason error     | {'choices':[{'finish_reason':'error','message':{'content':'The findings are: 1. The'}}]}
-            CHAT      | false | no finish reason | {'choices':[{'finish_reason':null,'message':{'content':'The'}}]}
             CHAT      | true  | I cannot         | {'choices':[{'finish_reason':'stop','message':{'content':null,'refusal':'I cannot.'}}]}
             RESPONSES | true  | content_filter   | {'status':'incomplete','incomplete_details':{'reason':'content_filter'},'output':[]}
             RESPONSES | true  | I cannot         | {'status':'completed','output':[{'type':'message','content':[{'type':'refusal','refusal':'I cannot.'}]}]}
@@ -44,13 +43,14 @@ class RealProvidersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            402 | Insufficient credits                                                         | the provider's quota
+            400 | anthropic-workspace-id is required when authenticating with this key         | --header
+            404 | model: claude-hiaku                                                          | check llm.model
             400 | Function tools are not supported in /v1/chat/completions. Use /v1/responses. | set llm.api: responses
             400 | Unsupported value: temperature does not support 0.2 with this model.         | llm.options
             404 | The model gpt-5-mini does not exist                                          | check llm.model
             401 | Who are you?                                                                 | llm.secretRef
             """)
-    void anErrorSaysWhatToChangeAndIsNotTakenForOurBudget(int status, String message, String advice) {
+    void anErrorSaysWhatToChange(int status, String message, String advice) {
         var error = assertThrows(SwarmException.class,
                 new World("").first(status, "{'error':{'message':'" + message + "'}}")::run);
         assertEquals(GatewayProtocol.UPSTREAM_FAILED, error.code());

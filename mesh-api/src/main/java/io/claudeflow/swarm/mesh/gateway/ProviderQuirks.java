@@ -8,15 +8,50 @@ import java.util.stream.Stream;
 /** The table of what differs between providers of the same API. The words are those of the vendors' SDKs and servers. */
 public final class ProviderQuirks {
     public static final String BEARER = "Authorization";
+    /** The JSON pointers to the usage in an answer or in an event. Groq and Moonshot have their own places in a stream. */
+    public static final List<String> USAGE_PLACES = List.of("/usage", "/response/usage", "/message/usage",
+            "/x_groq/usage", "/choices/0/usage");
+    /** The JSON pointers in a usage to the tokens that were read from the cache. */
+    public static final List<String> CACHE_READ_FIELDS = List.of("/prompt_tokens_details/cached_tokens",
+            "/input_tokens_details/cached_tokens", "/cache_read_input_tokens", "/prompt_cache_hit_tokens",
+            "/num_cached_tokens", "/cached_tokens");
+    /** The JSON pointers in a usage to the tokens that were written to the cache. */
+    public static final List<String> CACHE_WRITE_FIELDS = List.of("/cache_creation_input_tokens",
+            "/prompt_tokens_details/cache_write_tokens", "/input_tokens_details/cache_write_tokens");
+
+    /** How a request says what the provider should cache. */
+    public enum Caching {
+        /** The provider decides, and writing to its cache costs nothing. */
+        AUTOMATIC,
+        /** Claude caches a prompt only up to a block with {@code cache_control}. OpenRouter takes the same blocks in Chat Completions. */
+        CACHE_CONTROL,
+        /** From gpt-5.6 on, OpenAI charges for caching each whole prompt, unless {@code prompt_cache_options} limits it to breakpoints. */
+        BREAKPOINTS;
+
+        public static Caching of(ModelApi api, String model) {
+            if (isClaude(api, model)) {
+                return CACHE_CONTROL;
+            }
+            return model.matches("(~?openai[/.])?gpt-(5\\.([6-9]|\\d\\d)|[6-9](\\.\\d+)?)([-:].*)?")
+                    ? BREAKPOINTS
+                    : AUTOMATIC;
+        }
+    }
 
     /** Why a model has stopped writing. */
     public enum Finish {
         COMPLETE("stop|tool_calls?|function_call|end_turn|stop_sequence|tool_use|completed?|eos|eos_token"),
         /** It has reached a limit, so the text or a call may be incomplete. */
-        CUT("length|max_tokens|model_length|max_output_tokens|incomplete|pause_turn|model_context_window_exceeded"),
+        CUT("length|max_tokens|model_length|max_output_tokens|incomplete|model_context_window_exceeded"),
         /** The same request would be refused again. */
         REFUSED("refusal|content_filter.*|safety|recitation|prohibited_content|blocklist|spii|guardrail_intervened"),
-        /** Any other reason, or none. */
+        /** The provider has interrupted a long turn, which continues when it is sent back. */
+        PAUSED("pause_turn|compaction"),
+        /** The provider could not parse a call that the model has written. */
+        MALFORMED("(function_call_filter: )?malformed_(function_call|tool_use|model_output)|unexpected_tool_call"),
+        /** Snowflake and some proxies never give a reason. */
+        UNSTATED("\\s*"),
+        /** Any other reason. */
         FAILED(".*");
 
         private final Pattern reasons;
@@ -33,40 +68,59 @@ public final class ProviderQuirks {
         }
     }
 
-    /** Why a provider has not served a request. The first row whose words are in the error applies, or else the first with its status. */
+    /** Why a provider has not served a request. The first row whose words are in the error applies, or else the usual row for its status. */
     public enum Refusal {
+        /** The server could not parse what the model has written. This row is first, because such an error quotes the model. */
+        MALFORMED(400,
+                "tool_use_failed|json_validate_failed|output_parse_failed|error parsing tool call|failed to parse (tool call|input at pos)",
+                "choose an llm.model that is better at calling tools"),
+        /** The prompt is too long. */
         CONTEXT(413,
                 "exceed_context_size|context_length_exceeded|maximum (context|prompt|model) length|(prompt|input) is too long|context (window|limit)"
                         + "|exceeds the maximum number of tokens allowed",
                 "shorten the task, or use a larger context"),
-        // OpenAI answers 429, Anthropic 400 and OpenRouter 402. Gemini has one wording for all limits, and names the daily ones.
+        /** Waiting does not help, although the status may be 429. Gemini has one wording for all limits, and names the daily ones. */
         QUOTA(402,
-                "insufficient_quota|billing_error|billing_hard_limit|credit balance is too low|specified (workspace )?API usage limits|PerDayPerProject",
-                "the provider's quota or credit is spent; add to it or set llm.fallbacks, and then run: swarm task retry"), RATE(
-                        429, "rate_limit|RESOURCE_EXHAUSTED",
-                        "set spec.budget.requestsPerMinute of the SwarmCluster"), PERMISSION(403,
-                                "missing scopes|permission_error",
-                                "check what the key in llm.secretRef is allowed to use"), KEY(401,
-                                        "invalid_api_key|authentication_error|API_KEY_INVALID|API key not valid|valid API key|incorrect API key",
-                                        "check the key in llm.secretRef"), REQUEST(400, "invalid_prompt",
-                                                "check llm.api and llm.options"), API(400,
-                                                        "(use|only supported in) /?v1/responses|use the Responses API",
-                                                        "set llm.api: responses"), OPTION(400,
-                                                                "unsupported_(parameter|value)|unsupported (parameter|value)|(temperature|top_p|top_k).{0,20} (deprecated|not support)",
-                                                                "remove or rename that field in llm.options"), TOOLS(
-                                                                        400,
-                                                                        "does not support tools|support tool use|enable-auto-tool-choice|requires --jinja",
-                                                                        "choose an llm.model with tools, or turn them on in its server"), PATH(
-                                                                                404, "unknown_url",
-                                                                                "check llm.endpoint, llm.api and llm.model"), MODEL(
-                                                                                        404,
-                                                                                        "model_not_found|DeploymentNotFound|not a valid model|invalid_model|provide a model|model.{0,120} (not found|does not exist)",
-                                                                                        "check llm.model"), OVERLOAD(
-                                                                                                503, "overloaded_error",
-                                                                                                "llm.fallbacks can name a second provider"), OTHER(
-                                                                                                        500,
-                                                                                                        "server_error|api_error",
-                                                                                                        "");
+                "insufficient[_ ](quota|balance|credits)|billing_(error|hard_limit|not_active|unavailable)|credit.balance.(is too low|exhausted)"
+                        + "|(spend|usage)_limit_(reached|exceeded)|reached your API usage limits"
+                        + "|specified (workspace )?API usage limits|exceeded_current_quota|PerDayPerProject|free-models-per-day|key limit exceeded",
+                "the provider's quota or credit is spent; add to it or set llm.fallbacks, and then run: swarm task retry"),
+        /** The limit passes. */
+        RATE(429, "rate_limit|RESOURCE_EXHAUSTED", "set spec.budget.requestsPerMinute of the SwarmCluster"),
+        /** A key of Anthropic that belongs to a person or a service account has to name its workspace. */
+        WORKSPACE(400, "anthropic-workspace-id",
+                "set it in llm.headers, as with: swarm llm use PROVIDER/MODEL --header anthropic-workspace-id=ID"),
+        /** The key is valid, but not for this request. */
+        PERMISSION(403, "missing scopes|permission_error", "check what the key in llm.secretRef is allowed to use"),
+        /** The key is not valid. */
+        KEY(401, "invalid_api_key|authentication_error|API_KEY_INVALID|API key not valid|valid API key|incorrect API key",
+                "check the key in llm.secretRef"),
+        /** The cause is known only from the provider's message. */
+        REQUEST(400, "invalid_prompt", "if that is about a field of the request, change it in llm.options"),
+        /** The model needs OpenAI's newer API. */
+        API(400, "(use|only supported in) /?v1/responses|use the Responses API", "set llm.api: responses"),
+        /** The model does not take a field, or its value. */
+        OPTION(400,
+                "(unsupported|unknown)[_ ](parameter|value)|(temperature|top_p|top_k).{0,20} (deprecated|not support)"
+                        + "|unrecognized request argument|does not support effort|(below_min|above_max)_value",
+                "remove or change that field in llm.options"),
+        /** The model or its server has no tools. */
+        TOOLS(400, "does not support tools|support tool use|enable-auto-tool-choice|requires --jinja",
+                "choose an llm.model with tools, or turn them on in its server"),
+        /** The server does not have the path. */
+        PATH(404, "unknown_url", "check that llm.endpoint is the base URL of a server with this API"),
+        /** Anthropic's whole message is "model: NAME". */
+        MODEL(404,
+                "model_(not_found|decommissioned)|DeploymentNotFound|not a valid model|(invalid|unknown)[_ ]model|provide a model"
+                        + "|model.{0,120} (not found|not exist)|model identifier is invalid|no endpoints found for|(^|\")model: ",
+                "check llm.model"),
+        /** The provider has too much work. */
+        OVERLOAD(503, "overloaded_error", "llm.fallbacks can name a second provider"),
+        /** No setting helps. */
+        OTHER(500, "server_error|api_error", "");
+
+        private static final List<Refusal> USUAL = List.of(CONTEXT, QUOTA, RATE, PERMISSION, KEY, REQUEST, PATH,
+                OVERLOAD);
 
         private final int status;
         private final Pattern words;
@@ -80,7 +134,12 @@ public final class ProviderQuirks {
 
         public static Refusal of(int status, String body) {
             return Stream.concat(Stream.of(values()).filter(row -> row.words.matcher(body).find()),
-                    Stream.of(values()).filter(row -> row.status == status)).findFirst().orElse(OTHER);
+                    USUAL.stream().filter(row -> row.status == status)).findFirst().orElse(OTHER);
+        }
+
+        /** Whether the cause is in the account or the settings, so that the other items of a task would be refused too. */
+        public boolean affectsAllCalls() {
+            return List.of(QUOTA, WORKSPACE, KEY, API, TOOLS, MODEL).contains(this);
         }
 
         /** Its usual HTTP status. */
@@ -114,6 +173,11 @@ public final class ProviderQuirks {
                 ? host.equals("api.anthropic.com")
                 : host.equals("api.openai.com") || host.equals("openrouter.ai")
                         || api == ModelApi.RESPONSES && isAzure(host);
+    }
+
+    /** Whether requests have to follow Anthropic's rules for caching and for the schema of an answer. */
+    public static boolean isClaude(ModelApi api, String model) {
+        return api == ModelApi.MESSAGES || api == ModelApi.CHAT && model.matches("~?anthropic/.*");
     }
 
     /** A path that checks the key, if {@code /models} needs none. */

@@ -225,6 +225,23 @@ class LanguageModelIT {
     }
 
     @Test
+    void aSpentQuotaStopsTheItemsAtOnce() {
+        provider.model = _ -> "FAIL 429 enforced_spend_limit_reached";
+        var failed = llm.run("spent",
+                "subtasks: [{name: list, task: 'seq 40'}, {name: each, executor: llm, itemsFrom: list, task: SAY fine}]",
+                "echo done");
+        assertTrue(failed.path("message").asText().contains("quota or credit is spent"), failed::toString);
+        assertTrue(provider.served.size() < 40, () -> provider.served.size() + " calls");
+    }
+
+    @Test
+    void anAnswerThatCannotBeStoredNamesTheLimit() {
+        provider.model = _ -> "SAY " + "word ".repeat(250_000);
+        var failed = llm.run("huge", "executor: llm", "Write a lot.");
+        assertTrue(failed.path("message").asText().contains("the limit is 1 MiB"), failed::toString);
+    }
+
+    @Test
     void itemsKeepToTheirBudgetAndAfterItIsRaisedNoneIsPaidTwice() {
         var failed = llm.run("raised",
                 "budget: {tokens: 2000}, subtasks: [{name: list, task: 'seq -f path-%g 100'}, {name: each, executor: llm, itemsFrom: list, task: SAY fine}]",

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.api.v1alpha1.pod.LlmSpec;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.llm.ModelChoice;
+import io.claudeflow.swarm.cli.llm.ModelHeaders;
 import io.claudeflow.swarm.cli.llm.ModelRollout;
 import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -12,6 +13,8 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -45,6 +48,9 @@ public final class LlmUseCommand implements Callable<Integer> {
 
     @Option(names = "--api", paramLabel = "API", description = "The server's API: chat, responses or messages. Default: the provider's, and chat with --endpoint.")
     private LlmSpec.@Nullable Api dialect;
+
+    @Option(names = "--header", paramLabel = "NAME=VALUE", description = "An HTTP header for all requests, such as anthropic-workspace-id. Repeatable. An empty value removes it.")
+    private List<String> headers = new ArrayList<>();
 
     @Option(names = "--context", paramLabel = "TOKENS", description = "The size of the model's context, for the local model and for servers that cut long prompts.")
     private @Nullable Integer contextTokens;
@@ -99,6 +105,7 @@ public final class LlmUseCommand implements Callable<Integer> {
                     .say("These settings were for the earlier provider, and are removed: " + String.join(", ", dropped)
                             + ".");
         }
+        ModelHeaders.apply(headers, llm);
         return llm.removeNulls();
     }
 

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.agent.llm.NoAnswerException;
 import io.claudeflow.swarm.agent.result.ResultStore;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
@@ -39,11 +40,17 @@ final class DurableStore implements ConversationStore {
 
     @Override
     public boolean keep(String name, String json) {
+        var bytes = json.getBytes(StandardCharsets.UTF_8);
+        if (bytes.length > MemoryVariables.MAX_VALUE_BYTES) {
+            throw new NoAnswerException("one message of the conversation takes " + Math.ceilDiv(bytes.length, 1 << 10)
+                    + " KiB when it is stored, and the limit is " + (MemoryVariables.MAX_VALUE_BYTES >> 20)
+                    + " MiB; ask for a shorter answer without pictures, or let the model write files");
+        }
         var memory = parts;
         try {
             return memory != null
                     && patiently(() -> memory
-                            .keep(step.calls().gateway().step().taskUid(), name, json.getBytes(StandardCharsets.UTF_8))
+                            .keep(step.calls().gateway().step().taskUid(), name, bytes)
                             .map(true));
         } catch (SwarmException e) {
             log.accept("the shared memory does not take the conversation: " + e.getMessage());

@@ -196,7 +196,7 @@ final class LlmRun implements StepRun {
                                             .equals(PromptData.withoutBaseline(prompt.text())));
             return continues ? Optional.of(converse(conversation, work, prompt)) : Optional.empty();
         } catch (NoAnswerException e) {
-            if (advanced) {
+            if (advanced || e.resumable()) {
                 throw e;
             }
             listener.output().warn("the conversation began again, because it could not continue: " + e.getMessage());

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the items of a task from sending one request each with a wrong key or an unknown model. One for each agent; any thread. */
+/** Keeps the items of a task from sending one request each with a wrong key, an unknown model or a spent quota. One for each agent; any thread. */
 final class ProviderGuard {
     /** The agent's first calls wait this long for the answer to the very first one. A refusal comes quickly. */
     private static final Duration FIRST_ANSWER_TIMEOUT = Duration.ofSeconds(2);
@@ -37,15 +37,15 @@ final class ProviderGuard {
         }
         var known = last;
         if (known != null && known.appliesTo(step)) {
-            throw new NoAnswerException(known.message());
+            throw NoAnswerException.untilCorrected(known.message());
         }
         try {
             var answer = request.get();
-            var refusal = answer.status() / 100 == 4 ? ProviderQuirks.Refusal.of(answer.status(), answer.body()) : null;
-            if (refusal == ProviderQuirks.Refusal.KEY || refusal == ProviderQuirks.Refusal.MODEL) {
+            if (answer.status() / 100 == 4
+                    && Replies.refusal(answer).filter(ProviderQuirks.Refusal::affectsAllCalls).isPresent()) {
                 var message = "the provider refuses the calls of this task: " + Replies.explain(answer);
                 last = new Refused(step, System.nanoTime(), message);
-                throw new NoAnswerException(message);
+                throw NoAnswerException.untilCorrected(message);
             }
             return answer;
         } finally {

@@ -69,8 +69,12 @@ final class ProviderCheck {
     private Future<String> problem(String model, ModelApi api) {
         var list = get(api, "/models");
         return ProviderQuirks.keyCheckPath(provider.host()).map(path -> get(api, path)).orElse(list).compose(answer -> {
-            if (answer.status() / 100 == 4
-                    && ProviderQuirks.Refusal.of(answer.status(), answer.body()) == ProviderQuirks.Refusal.KEY) {
+            var refusal = answer.status() / 100 == 4 ? ProviderQuirks.Refusal.of(answer.status(), answer.body()) : null;
+            if (refusal == ProviderQuirks.Refusal.WORKSPACE) {
+                return Future.succeededFuture(refusal.explain("the provider " + provider.name()
+                        + " needs a valid header anthropic-workspace-id with this key"));
+            }
+            if (refusal == ProviderQuirks.Refusal.KEY) {
                 var key = provider.config().key();
                 return Future.succeededFuture("the provider " + provider.name()
                         + (key == null

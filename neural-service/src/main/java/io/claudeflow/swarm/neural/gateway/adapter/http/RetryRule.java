@@ -38,9 +38,11 @@ final class RetryRule {
      * @param failing the time since the first failure
      */
     Optional<Duration> pause(int status, MultiMap headers, String body, Duration failing) {
-
-        boolean limited = status == TOO_MANY_REQUESTS
-                && ProviderQuirks.Refusal.of(status, body) != ProviderQuirks.Refusal.QUOTA;
+        var refusal = ProviderQuirks.Refusal.of(status, body);
+        if (refusal == ProviderQuirks.Refusal.QUOTA || refusal == ProviderQuirks.Refusal.MALFORMED) {
+            return Optional.empty();
+        }
+        boolean limited = status == TOO_MANY_REQUESTS;
         boolean starting = local && (status == NO_RESPONSE || status == 503);
         boolean passing = status == NO_RESPONSE || status == 408 || status > 500
                 || status == 500 && ++serverErrors < SERVER_ERRORS;
@@ -55,8 +57,9 @@ final class RetryRule {
 
     /** Whether a request that is not repeated goes to the next provider. A wrong request or key does not, so that it gets fixed. */
     boolean fallsBack(int status, String body) {
-        return hasFallback && (status == NO_RESPONSE || status == 408 || status == TOO_MANY_REQUESTS || status >= 500
-                || ProviderQuirks.Refusal.of(status, body) == ProviderQuirks.Refusal.QUOTA);
+        var refusal = ProviderQuirks.Refusal.of(status, body);
+        return hasFallback && refusal != ProviderQuirks.Refusal.MALFORMED && (status == NO_RESPONSE || status == 408
+                || status == TOO_MANY_REQUESTS || status >= 500 || refusal == ProviderQuirks.Refusal.QUOTA);
     }
 
     private static Optional<Duration> asked(MultiMap headers, String name, int millis) {

@@ -3,9 +3,12 @@ package io.claudeflow.swarm.neural.gateway.adapter.http;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -86,7 +89,7 @@ final class UsageMeter {
         } catch (JsonProcessingException e) {
             return false;
         }
-        var usage = Stream.of("/usage", "/response/usage", "/message/usage")
+        var usage = ProviderQuirks.USAGE_PLACES.stream()
                 .map(json::at)
                 .filter(JsonNode::isObject)
                 .findFirst();
@@ -96,26 +99,35 @@ final class UsageMeter {
         return usage.isPresent() && json.path("choices").isEmpty();
     }
 
-    /** Counts in a stream are cumulative. OpenAI's input includes the cached tokens, and Anthropic's does not. */
+    /** Counts in a stream are cumulative. Anthropic's totals leave out the iterations of a compaction and of an advisor. */
     private void take(JsonNode usage) {
-        input = Math.max(input, sum(usage, "/prompt_tokens") > 0
-                ? sum(usage, "/prompt_tokens")
-                : sum(usage, "/input_tokens", "/cache_read_input_tokens", "/cache_creation_input_tokens"));
-        cached = Math.max(cached, max(usage, "/prompt_tokens_details/cached_tokens",
-                "/input_tokens_details/cached_tokens", "/cache_read_input_tokens", "/prompt_cache_hit_tokens"));
-        cacheWrites = Math.max(cacheWrites, max(usage, "/cache_creation_input_tokens",
-                "/prompt_tokens_details/cache_write_tokens", "/input_tokens_details/cache_write_tokens"));
+        var iterations = usage.path("iterations").valueStream().toList();
+        for (var parts : List.of(List.of(usage), iterations)) {
+            input = Math.max(input, sum(parts, UsageMeter::input));
+            cached = Math.max(cached, sum(parts, part -> max(part, ProviderQuirks.CACHE_READ_FIELDS)));
+            cacheWrites = Math.max(cacheWrites, sum(parts, part -> max(part, ProviderQuirks.CACHE_WRITE_FIELDS)));
+            output = Math.max(output, sum(parts, part -> max(part, List.of("/completion_tokens", "/output_tokens"))));
+        }
         // xAI and Gemini count the reasoning only in the total.
-        long beyondInput = input == 0 ? 0 : max(usage, "/total_tokens") - input;
-        output = Math.max(output, Math.max(beyondInput, max(usage, "/completion_tokens", "/output_tokens")));
+        output = Math.max(output, input == 0 ? 0 : usage.path("total_tokens").asLong() - input);
     }
 
-    private static long sum(JsonNode usage, String... fields) {
-        return Stream.of(fields).mapToLong(field -> usage.at(field).asLong()).sum();
+    /** OpenAI's input includes the cached tokens, and Anthropic's does not. */
+    private static long input(JsonNode usage) {
+        long prompt = usage.path("prompt_tokens").asLong();
+        return prompt > 0
+                ? prompt
+                : Stream.of("input_tokens", "cache_read_input_tokens", "cache_creation_input_tokens")
+                        .mapToLong(field -> usage.path(field).asLong())
+                        .sum();
     }
 
-    private static long max(JsonNode usage, String... fields) {
-        return Stream.of(fields).mapToLong(field -> usage.at(field).asLong()).max().orElse(0);
+    private static long sum(List<JsonNode> parts, ToLongFunction<JsonNode> count) {
+        return parts.stream().mapToLong(count).sum();
+    }
+
+    private static long max(JsonNode usage, List<String> fields) {
+        return fields.stream().mapToLong(field -> usage.at(field).asLong()).max().orElse(0);
     }
 
     TokenUsage usage() {

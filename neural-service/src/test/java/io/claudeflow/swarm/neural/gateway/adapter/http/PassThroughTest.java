@@ -48,6 +48,9 @@ class PassThroughTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
         "/chat/completions|{'choices':[],'usage':{'prompt_tokens':30,'completion_tokens':5,'prompt_tokens_details':{'cached_tokens':20}}}",
+        "/chat/completions|{'choices':[{}],'x_groq':{'usage':{'prompt_tokens':30,'completion_tokens':5,'cached_tokens':20}}}",
+        "/chat/completions|{'usage':{'prompt_tokens':30,'completion_tokens':5,'num_cached_tokens':20}}",
+        "/messages|{'usage':{'input_tokens':4,'output_tokens':1,'iterations':[{'input_tokens':6,'cache_read_input_tokens':20,'output_tokens':4},{'input_tokens':4,'output_tokens':1}]}}",
         "/responses|{'response':{'usage':{'input_tokens':30,'output_tokens':5,'input_tokens_details':{'cached_tokens':20}}}}",
         "/messages|{'type':'message_start','message':{'usage':{'input_tokens':6,'cache_read_input_tokens':20,'cache_creation_input_tokens':4,'output_tokens':1}}};{'usage':{'output_tokens':5}}"})
     void aStreamIsPassedOnAndCountedHoweverItIsCut(String path, String events) {
@@ -94,6 +97,7 @@ class PassThroughTest {
 
     @ParameterizedTest
     @CsvSource({"429,'',400,true", "429,insufficient_quota,0,false", "429,'',600,false", "529,'',10,true",
+        "429,rate_limit_error enforced_spend_limit_reached,0,false", "500,error parsing tool call,0,false",
         "503,'',40,false", "400,'',0,false", "401,'',0,false"})
     void onlyPassingFailuresAreRetried(int status, String body, int failingSeconds, boolean retried) {
         assertEquals(retried ? Optional.of(Duration.ofSeconds(2)) : Optional.empty(),

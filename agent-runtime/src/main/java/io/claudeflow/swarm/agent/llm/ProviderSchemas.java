@@ -1,0 +1,152 @@
+package io.claudeflow.swarm.agent.llm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Rewrites JSON Schemas into the subsets that providers accept. The agent still validates against the original. */
+final class ProviderSchemas {
+    /** Anthropic or OpenAI refuses a tool whose schema has one of these at its top. */
+    private static final List<String> REFUSED_AT_TOP = List.of("anyOf", "oneOf", "allOf", "not", "enum", "$ref");
+    private static final String ORIGINAL = "originalArguments";
+    /** A schema that nests deeper is taken for a recursive one. */
+    private static final int MAX_DEPTH = 12;
+
+    private ProviderSchemas() {}
+
+    /** An object with the properties of all alternatives. Its description has the rules that this cannot express. */
+    static JsonNode ofTool(JsonNode schema) {
+        var flat = schema instanceof ObjectNode given ? given.deepCopy() : JsonNodeFactory.instance.objectNode();
+        var rules = flat.deepCopy().retain(REFUSED_AT_TOP);
+        flat.put("type", "object").remove(REFUSED_AT_TOP);
+        var properties = flat.get("properties") instanceof ObjectNode own ? own : flat.putObject("properties");
+        if (rules.isEmpty()) {
+            return flat;
+        }
+        var required = merge(schema, schema, properties, new HashSet<>());
+        if (!required.isEmpty()) {
+            required.forEach(flat.putArray("required")::add);
+        }
+        flat.put("description",
+                (schema.path("description").asText("") + " The arguments also have to fit: " + rules).strip());
+        for (var holder : flat.findParents("$ref")) {
+            var target = holder.path("$ref").asText();
+            if (target.matches("#/(anyOf|oneOf|allOf)/.*")) {
+                ((ObjectNode) holder).put("$ref", "#/$defs/" + ORIGINAL + target.substring(1));
+                flat.withObjectProperty("$defs").set(ORIGINAL, redirected(rules));
+            }
+        }
+        return flat;
+    }
+
+    private static JsonNode redirected(ObjectNode rules) {
+        return JsonValues
+                .parse(rules.toString().replaceAll("\"#/(anyOf|oneOf|allOf)/", "\"#/\\$defs/" + ORIGINAL + "/$1/"))
+                .orElseThrow();
+    }
+
+    /**
+     * Adds the properties of a part of the schema. Returns the names that it requires in every alternative.
+     *
+     * @param open the parts that contain this one, to which it may refer
+     */
+    private static Set<String> merge(JsonNode root, JsonNode part, ObjectNode properties, Set<JsonNode> open) {
+        var required = new LinkedHashSet<String>();
+        if (!open.add(part)) {
+            return required;
+        }
+        part.path("required").forEach(name -> required.add(name.asText()));
+        part.path("properties").forEachEntry((name, property) -> {
+            var known = properties.path(name);
+            if (known.isMissingNode()) {
+                properties.set(name, property.deepCopy());
+            } else if (!known.equals(property) && !root.path("properties").has(name)) {
+                var alternatives = known.size() == 1 && known.has("anyOf")
+                        ? known.path("anyOf").valueStream()
+                        : Stream.of(known);
+                properties.putObject(name)
+                        .putArray("anyOf")
+                        .addAll(Stream.concat(alternatives, Stream.of(property.<JsonNode>deepCopy()))
+                                .distinct()
+                                .toList());
+            }
+        });
+        Stream.concat(part.path("allOf").valueStream(), referenced(root, part).stream())
+                .forEach(each -> required.addAll(merge(root, each, properties, open)));
+        for (var keyword : List.of("anyOf", "oneOf")) {
+            var each = part.path(keyword).valueStream().map(one -> merge(root, one, properties, open)).toList();
+            each.stream()
+                    .flatMap(Set::stream)
+                    .filter(name -> each.stream().allMatch(names -> names.contains(name)))
+                    .forEach(required::add);
+        }
+        open.remove(part);
+        return required;
+    }
+
+    private static Optional<JsonNode> referenced(JsonNode root, JsonNode part) {
+        var target = part.path("$ref").asText();
+        return target.matches("#(/.*)?") ? Optional.of(root.at(target.substring(1))) : Optional.empty();
+    }
+
+    /**
+     * The format of an answer for Claude, which needs closed objects and refuses limits such as {@code minimum}. Empty if no such schema
+     * allows the same answers, as for a map or a recursive type.
+     */
+    static Optional<JsonNode> closed(JsonNode schema) {
+        var format = JsonNodeFactory.instance.objectNode();
+        return close(schema, schema, format, 0) ? Optional.of(format) : Optional.empty();
+    }
+
+    private static boolean close(JsonNode root, JsonNode part, ObjectNode format, int depth) {
+        if (depth > MAX_DEPTH || Stream.of("allOf", "patternProperties", "prefixItems").anyMatch(part::has)) {
+            return false;
+        }
+        if (part.path("description").isTextual()) {
+            format.set("description", part.get("description"));
+        }
+        if (part.has("$ref")) {
+            return referenced(root, part).filter(target -> close(root, target, format, depth + 1)).isPresent();
+        }
+        if (part.has("enum") || part.has("const")) {
+            var keyword = part.has("enum") ? "enum" : "const";
+            format.set(keyword, part.get(keyword));
+            return part.has("enum")
+                    ? part.path("enum").valueStream().allMatch(JsonNode::isValueNode)
+                    : part.path("const").isValueNode();
+        }
+        var alternatives = part.has("anyOf") ? part.path("anyOf") : part.path("oneOf");
+        if (!alternatives.isEmpty()) {
+            return !part.has("properties") && alternatives.valueStream()
+                    .allMatch(one -> close(root, one, format.withArrayProperty("anyOf").addObject(), depth + 1));
+        }
+        if (!part.has("type")) {
+            return false;
+        }
+        format.set("type", part.get("type"));
+        var types = part.path("type").toString();
+        return (!types.contains("array") || close(root, part.path("items"), format.putObject("items"), depth + 1))
+                && (!types.contains("object") || closeObject(root, part, format, depth));
+    }
+
+    private static boolean closeObject(JsonNode root, JsonNode part, ObjectNode format, int depth) {
+        var properties = part.path("properties");
+        var others = part.path("additionalProperties");
+        if (properties.isEmpty() || others.isObject() || others.asBoolean()
+                || !part.path("required").valueStream().allMatch(name -> properties.has(name.asText()))) {
+            return false;
+        }
+        if (part.has("required")) {
+            format.set("required", part.get("required"));
+        }
+        var closed = format.put("additionalProperties", false).putObject("properties");
+        return properties.propertyStream()
+                .allMatch(property -> close(root, property.getValue(), closed.putObject(property.getKey()), depth + 1));
+    }
+}
