@@ -85,7 +85,7 @@ public final class ConversationLoop {
                     .toList()
                     .reversed()
                     .stream()
-                    .filter(reply -> reply.calls().isEmpty() && reply.raw() != null && misfit(reply.text()).isEmpty())
+                    .filter(reply -> reply.calls().isEmpty() && !reply.incomplete() && misfit(reply.text()).isEmpty())
                     .findFirst()
                     .orElseThrow(() -> e)));
         }

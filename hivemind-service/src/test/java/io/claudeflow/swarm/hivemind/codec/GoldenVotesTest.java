@@ -1,0 +1,104 @@
+package io.claudeflow.swarm.hivemind.codec;
+
+import static io.claudeflow.swarm.hivemind.codec.GoldenTest.bytes;
+import static io.claudeflow.swarm.hivemind.codec.GoldenTest.golden;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.claudeflow.swarm.hivemind.decision.AnswerVote;
+import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
+import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
+import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
+import io.claudeflow.swarm.hivemind.ledger.rules.Ledger;
+import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
+import io.claudeflow.swarm.hivemind.ledger.step.Blob;
+import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
+import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
+import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.hivemind.Strategy;
+import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.mesh.hivemind.Workspace;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** The stored forms of votes on patches. */
+class GoldenVotesTest {
+    @Test
+    void aVoteWithABaselineNeedsLevel8() throws IOException {
+        var spec = TaskSpec.builder()
+                .script("fix")
+                .strategy(Strategy.CONSENSUS)
+                .consensus(new DecisionSettings(Map.of("check.task", "test")))
+                .workspace(new Workspace(List.of(new Workspace.Input("", "sha256:0", null, null, null)), null, null))
+                .build();
+        var rules = AnswerVote.rules(spec, DecisionSettings.NONE).withCheckRules();
+        var commands = new ArrayList<LedgerCommand>(
+                List.of(new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 1)), null),
+                        Samples.submit("t", TaskOrigin.KUBERNETES, spec),
+                        new LedgerCommand.Elect("t", rules, PatchVote.electorate(rules))));
+        for (var key : List.of(new StepKey("t", StepKey.BASELINE, 1), new StepKey("t", "candidate/0", 1))) {
+            commands.add(new LedgerCommand.Assign(key, Samples.assignment("a")));
+            commands.add(new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 1, "x", false, 7, "",
+                    "",
+                    new StepOutput(1, 0, List.of(), List.of(), "", "", List.of(), List.of(), "diff", 4, "test.sh",
+                            true)));
+        }
+        var entry = new LedgerEntry(8, 1, 1, 1, 1, commands);
+        assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-8.bin", EntryCodec.write(entry)))));
+        var ledger = new Ledger(LedgerImage.empty(1));
+        ledger.apply(entry);
+        assertEquals(List.of(8, 6),
+                List.of(FeatureLevels.level(ledger.image()), ledger.image().tasks().getFirst().steps().size()));
+        assertEquals(ledger.image(),
+                SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-8.bin", bytes(ledger.image())))));
+    }
+
+    @Test
+    void aVoteWithRepairsNeedsLevel9() throws IOException {
+        var spec = TaskSpec.builder()
+                .script("fix")
+                .executor("llm")
+                .strategy(Strategy.CONSENSUS)
+                .consensus(new DecisionSettings(Map.of("check.task", "test", "candidates", "1", "baseline", "false")))
+                .workspace(new Workspace(List.of(new Workspace.Input("", "sha256:0", null, null, null)), null, null))
+                .build();
+        var rules = AnswerVote.rules(spec, DecisionSettings.NONE).withCheckRules().withRepairs(2);
+        var candidate = new StepKey("t", "candidate/0", 1);
+        var check = new StepKey("t", "check/0", 1);
+        var entry = new LedgerEntry(9, 1, 1, 1, 1, List.of(
+                new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 1)), null),
+                Samples.submit("t", TaskOrigin.KUBERNETES, spec),
+                new LedgerCommand.Elect("t", rules, PatchVote.electorate(rules)),
+                new LedgerCommand.Assign(candidate, Samples.assignment("a")),
+                new LedgerCommand.StepCheckpoint(candidate, "a", 1, Blob.of(new byte[1])),
+                new LedgerCommand.StepFinished(candidate, "a", LedgerCommand.Ending.SUCCEEDED, 0, "x", false, 7, ""),
+                new LedgerCommand.Assign(check, Samples.assignment("a")),
+                new LedgerCommand.StepFinished(check, "a", LedgerCommand.Ending.FAILED, 1, "red", false, 7, ""),
+                new LedgerCommand.Rerun("other", 2, false, Map.of(), List.of(), null, Map.of("repairs", "1"), true)));
+        assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-9.bin", EntryCodec.write(entry)))));
+        assertEquals(2, entry.commands().stream().filter(command -> FeatureLevels.level(command) == 9).count());
+        var ledger = new Ledger(LedgerImage.empty(1));
+        ledger.apply(entry);
+        var image = SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-9.bin", bytes(ledger.image()))));
+        assertEquals(ledger.image(), image);
+        assertEquals(9, FeatureLevels.level(image));
+        assertEquals(1,
+                Objects.requireNonNull(image.tasks().getFirst().step("candidate/0")).work().failedPatches().size());
+    }
+
+    @Test
+    void aRerunWithCorrectionsNeedsLevel8() throws IOException {
+        var entry = new LedgerEntry(8, 1, 1, 1, 1, List.of(
+                Samples.submit("t", TaskOrigin.CLIENT, Samples.SPEC.toBuilder().warnings(List.of("unused")).build()),
+                new LedgerCommand.Rerun("t", 2, false, Map.of(), List.of(), null, Map.of("check", "true"), true)));
+        assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-8-rerun.bin", EntryCodec.write(entry)))));
+        assertEquals(List.of(2, 8), entry.commands().stream().map(FeatureLevels::level).toList());
+    }
+}
