@@ -751,12 +751,116 @@ spec:
                   type: string
                 maxItems: 32
                 type: array
+              pullRequest:
+                description: Delivers the patch as a pull request. The task needs
+                  exactly one input from git, or repositories.
+                properties:
+                  allowCiChanges:
+                    description: Whether a patch may change the definitions of CI,
+                      which then run with the secrets of the repository. Default false.
+                    type: boolean
+                  base:
+                    description: 'The branch into which it is to be merged. Default:
+                      the ref of the input, else the default branch.'
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  branch:
+                    description: 'The branch with the patch. It begins with swarm/.
+                      Default: one that follows from the name and the UID of the task.'
+                    maxLength: 200
+                    pattern: ^swarm/[A-Za-z0-9][A-Za-z0-9_-]*$
+                    type: string
+                  draft:
+                    description: Whether it is opened as a draft. Default true.
+                    type: boolean
+                  issue:
+                    description: The number of an issue that merging it closes.
+                    minimum: 1.0
+                    type: integer
+                  labels:
+                    description: Labels that it gets.
+                    items:
+                      maxLength: 50
+                      minLength: 1
+                      type: string
+                    maxItems: 16
+                    type: array
+                  maxOpen:
+                    description: 'With repositories.issueLabel: further issues wait
+                      while a repository has this many open pull requests of the swarm.
+                      Default 10.'
+                    maximum: 100.0
+                    minimum: 1.0
+                    type: integer
+                  secretRef:
+                    description: 'Secret with a token that may write. It reaches no
+                      agent. Default: the Secret of the repository.'
+                    properties:
+                      name:
+                        description: Its name.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  title:
+                    description: 'Its title. Default: the first line of the prompt,
+                      or the name of the task.'
+                    maxLength: 200
+                    minLength: 1
+                    type: string
+                type: object
               queueTimeout:
                 description: 'How long it may wait for an agent, for example 1h. Default:
                   no limit.'
                 maxLength: 32
                 pattern: ^([0-9]+(ms|s|m|h|d))+$
                 type: string
+              repositories:
+                description: Makes this a template, which creates one task for each
+                  repository, with that repository as its input.
+                properties:
+                  issueLabel:
+                    description: Runs once for each open issue on which a person with
+                      write access has set this label. The task gets the issue in
+                      the parameter issue. It needs schedule, pullRequest and budget.tokens.
+                    maxLength: 50
+                    minLength: 1
+                    pattern: ^[^,]+$
+                    type: string
+                  parallelism:
+                    description: How many of its tasks run at the same time. Default
+                      4.
+                    maximum: 100.0
+                    minimum: 1.0
+                    type: integer
+                  secretRef:
+                    description: Secret with the key token or password, and optionally
+                      username. All repositories then have to be on one host.
+                    properties:
+                      name:
+                        description: Its name.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  urls:
+                    description: Their URLs with http or https, without a user or
+                      password.
+                    items:
+                      maxLength: 512
+                      pattern: ^https?://[^/@ ]+/[^ ?#]+$
+                      type: string
+                    maxItems: 1000
+                    minItems: 1
+                    type: array
+                required:
+                - urls
+                type: object
               requiredCapabilities:
                 description: What an agent must be able to do; all of them.
                 items:
@@ -1148,6 +1252,9 @@ spec:
             - message: schedule cannot be added or removed; apply the task under another
                 name
               rule: has(self.schedule) == has(oldSelf.schedule)
+            - message: repositories cannot be added or removed; apply the task under
+                another name
+              rule: has(self.repositories) == has(oldSelf.repositories)
           status:
             description: What is so, written by the operators.
             properties:
@@ -1309,6 +1416,71 @@ spec:
               progress:
                 description: Percent done, as the task itself reports.
                 type: integer
+              pullRequest:
+                description: 'Of a task with spec.pullRequest: its delivery.'
+                properties:
+                  base:
+                    description: The branch into which it is to be merged.
+                    type: string
+                  branch:
+                    description: The branch with the patch.
+                    type: string
+                  commit:
+                    description: The commit with the patch.
+                    type: string
+                  committedAt:
+                    description: When the work was done (RFC 3339). The commit has
+                      this time, so that a repeated delivery makes the same commit.
+                    type: string
+                  number:
+                    description: Its number in the repository.
+                    type: integer
+                  state:
+                    description: 'Refused: the work has not begun. Delivering: the
+                      work is done. Then Delivered, NoChanges or Failed.'
+                    enum:
+                    - Delivered
+                    - Delivering
+                    - Failed
+                    - NoChanges
+                    - Refused
+                    type: string
+                  url:
+                    description: Its web page.
+                    type: string
+                type: object
+              repositories:
+                description: 'Of a template with spec.repositories: the numbers of
+                  its tasks.'
+                properties:
+                  cancelled:
+                    description: Those that were cancelled or deleted.
+                    type: integer
+                  completed:
+                    description: Those that have completed.
+                    type: integer
+                  created:
+                    description: Those that have been created, in the order of the
+                      URLs.
+                    type: integer
+                  failed:
+                    description: Those that have failed.
+                    type: integer
+                  pending:
+                    description: Those that have not ended, including those that have
+                      not been created.
+                    type: integer
+                  pullRequests:
+                    description: Those that have delivered a pull request.
+                    type: integer
+                  total:
+                    description: All of them.
+                    type: integer
+                  undelivered:
+                    description: Those whose work is done, and whose delivery has
+                      failed.
+                    type: integer
+                type: object
               rerun:
                 description: The spec.rerun.number that this status describes.
                 type: integer
@@ -1504,20 +1676,23 @@ spec:
             && self.spec.preferredSpecialization == oldSelf.spec.preferredSpecialization
             : !has(oldSelf.spec.preferredSpecialization)) && (has(self.spec.protect)
             ? has(oldSelf.spec.protect) && self.spec.protect == oldSelf.spec.protect
-            : !has(oldSelf.spec.protect)) && (has(self.spec.queueTimeout) ? has(oldSelf.spec.queueTimeout)
-            && self.spec.queueTimeout == oldSelf.spec.queueTimeout : !has(oldSelf.spec.queueTimeout))
-            && (has(self.spec.requiredCapabilities) ? has(oldSelf.spec.requiredCapabilities)
-            && self.spec.requiredCapabilities == oldSelf.spec.requiredCapabilities
-            : !has(oldSelf.spec.requiredCapabilities)) && (has(self.spec.resources)
-            ? has(oldSelf.spec.resources) && self.spec.resources == oldSelf.spec.resources
-            : !has(oldSelf.spec.resources)) && (has(self.spec.result) ? has(oldSelf.spec.result)
-            && self.spec.result == oldSelf.spec.result : !has(oldSelf.spec.result))
-            && (has(self.spec.resume) ? has(oldSelf.spec.resume) && self.spec.resume
-            == oldSelf.spec.resume : !has(oldSelf.spec.resume)) && (has(self.spec.retries)
-            ? has(oldSelf.spec.retries) && self.spec.retries == oldSelf.spec.retries
-            : !has(oldSelf.spec.retries)) && (has(self.spec.reuse) ? has(oldSelf.spec.reuse)
-            && self.spec.reuse == oldSelf.spec.reuse : !has(oldSelf.spec.reuse)) &&
-            (has(self.spec.sandbox) ? has(oldSelf.spec.sandbox) && self.spec.sandbox
+            : !has(oldSelf.spec.protect)) && (has(self.spec.pullRequest) ? has(oldSelf.spec.pullRequest)
+            && self.spec.pullRequest == oldSelf.spec.pullRequest : !has(oldSelf.spec.pullRequest))
+            && (has(self.spec.queueTimeout) ? has(oldSelf.spec.queueTimeout) && self.spec.queueTimeout
+            == oldSelf.spec.queueTimeout : !has(oldSelf.spec.queueTimeout)) && (has(self.spec.repositories)
+            ? has(oldSelf.spec.repositories) && self.spec.repositories == oldSelf.spec.repositories
+            : !has(oldSelf.spec.repositories)) && (has(self.spec.requiredCapabilities)
+            ? has(oldSelf.spec.requiredCapabilities) && self.spec.requiredCapabilities
+            == oldSelf.spec.requiredCapabilities : !has(oldSelf.spec.requiredCapabilities))
+            && (has(self.spec.resources) ? has(oldSelf.spec.resources) && self.spec.resources
+            == oldSelf.spec.resources : !has(oldSelf.spec.resources)) && (has(self.spec.result)
+            ? has(oldSelf.spec.result) && self.spec.result == oldSelf.spec.result
+            : !has(oldSelf.spec.result)) && (has(self.spec.resume) ? has(oldSelf.spec.resume)
+            && self.spec.resume == oldSelf.spec.resume : !has(oldSelf.spec.resume))
+            && (has(self.spec.retries) ? has(oldSelf.spec.retries) && self.spec.retries
+            == oldSelf.spec.retries : !has(oldSelf.spec.retries)) && (has(self.spec.reuse)
+            ? has(oldSelf.spec.reuse) && self.spec.reuse == oldSelf.spec.reuse : !has(oldSelf.spec.reuse))
+            && (has(self.spec.sandbox) ? has(oldSelf.spec.sandbox) && self.spec.sandbox
             == oldSelf.spec.sandbox : !has(oldSelf.spec.sandbox)) && (has(self.spec.schedule)
             ? has(oldSelf.spec.schedule) && self.spec.schedule == oldSelf.spec.schedule
             : !has(oldSelf.spec.schedule)) && (has(self.spec.secrets) ? has(oldSelf.spec.secrets)

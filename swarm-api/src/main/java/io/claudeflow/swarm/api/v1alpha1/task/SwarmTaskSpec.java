@@ -46,6 +46,8 @@ import org.jspecify.annotations.Nullable;
         message = "reuse keeps only the results of items, so it goes with neither artifacts nor candidates")
 @ValidationRule(value = "has(self.schedule) == has(oldSelf.schedule)", //
         message = "schedule cannot be added or removed; apply the task under another name")
+@ValidationRule(value = "has(self.repositories) == has(oldSelf.repositories)", //
+        message = "repositories cannot be added or removed; apply the task under another name")
 @SchemaCustomizer(value = PropertyValues.class, //
         input = "{priority: {minimum: 0, maximum: 100, pattern: '^(low|medium|high|critical|100|[0-9]{1,2})$'}}")
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -173,7 +175,11 @@ public record SwarmTaskSpec(
         @JsonPropertyDescription("What the items of its subtasks stand for.") //
         @Nullable EachSpec each,
         @JsonPropertyDescription("A name under which the results of completed items are kept for 30 days. A later task with this name runs only the items that are new, have failed or differ.") //
-        @Size(min = 1, max = 63) @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]*$") @Nullable String reuse) {
+        @Size(min = 1, max = 63) @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]*$") @Nullable String reuse,
+        @JsonPropertyDescription("Makes this a template, which creates one task for each repository, with that repository as its input.") //
+        @Nullable RepositoriesSpec repositories,
+        @JsonPropertyDescription("Delivers the patch as a pull request. The task needs exactly one input from git, or repositories.") //
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PullRequestSpec pullRequest) {
     public SwarmTaskSpec {
         requiredCapabilities = Absent.list(requiredCapabilities);
         parameters = Absent.map(parameters);
@@ -190,6 +196,34 @@ public record SwarmTaskSpec(
         inputs = Absent.list(inputs);
         protect = Absent.list(protect);
         preferredSpecialization = Absent.list(preferredSpecialization);
+    }
+
+    /** @deprecated leaves the fields after {@code reuse} unset; use the constructor with all components */
+    @Deprecated
+    public SwarmTaskSpec(@Nullable String task, @Nullable String clusterRef, @Nullable Executor executor,
+            @Nullable Execution execution, @Nullable Strategy strategy, @Nullable IntOrString priority,
+            @Nullable String timeout, @Nullable String queueTimeout, @Nullable String startTimeout,
+            @Nullable String heartbeatTimeout, @Nullable String deadline, @Nullable RetriesSpec retries,
+            List<String> requiredCapabilities, @Nullable String agentType, @Nullable AgentSelector agentSelector,
+            Map<String, String> parameters, List<EnvVar> environment, List<SecretMount> secrets,
+            List<SubtaskSpec> subtasks, @Nullable Boolean failFast, @Nullable ConsensusSpec consensus,
+            @Nullable Boolean resume, @Nullable CheckpointSpec checkpoint, List<PersistentVolumeSpec> persistentVolumes,
+            @Nullable String executorImage, @Nullable ExecutorRuntime executorRuntime, Map<String, String> nodeSelector,
+            List<Toleration> tolerations, @Nullable ResourcesSpec resources, @Nullable Boolean suspend,
+            @Nullable Boolean cancel, @Nullable Integer ttlSecondsAfterFinished, @Nullable ResultSpec result,
+            List<String> tools, List<String> approve, @Nullable Map<String, Object> answer,
+            @Nullable TaskBudgetSpec budget, List<String> artifacts, @Nullable RerunSpec rerun,
+            @Nullable ScheduleSpec schedule, List<String> unmasked, List<InputSpec> inputs, @Nullable Boolean sandbox,
+            @Nullable String continues, @Nullable String onExit, @Nullable String setup, @Nullable String borrow,
+            List<String> protect, List<String> preferredSpecialization, @Nullable EachSpec each,
+            @Nullable String reuse) {
+        this(task, clusterRef, executor, execution, strategy, priority, timeout, queueTimeout, startTimeout,
+                heartbeatTimeout, deadline, retries, requiredCapabilities, agentType, agentSelector, parameters,
+                environment, secrets, subtasks, failFast, consensus, resume, checkpoint, persistentVolumes,
+                executorImage, executorRuntime, nodeSelector, tolerations, resources, suspend, cancel,
+                ttlSecondsAfterFinished, result, tools, approve, answer, budget, artifacts, rerun, schedule, unmasked,
+                inputs, sandbox, continues, onExit, setup, borrow, protect, preferredSpecialization, each, reuse, null,
+                null);
     }
 
     /**

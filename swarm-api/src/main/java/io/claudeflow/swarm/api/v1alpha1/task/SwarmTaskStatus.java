@@ -83,7 +83,11 @@ public record SwarmTaskStatus(
         @JsonPropertyDescription("Of a task with spec.reuse that has ended: how many items were reused, and how many ran.") //
         @Nullable ReuseStatus reuse,
         @JsonPropertyDescription("Who has approved or rejected its calls of tools, oldest first.") //
-        List<DecidedApprovalStatus> decidedApprovals) {
+        List<DecidedApprovalStatus> decidedApprovals,
+        @JsonPropertyDescription("Of a task with spec.pullRequest: its delivery.") //
+        @Nullable PullRequestStatus pullRequest,
+        @JsonPropertyDescription("Of a template with spec.repositories: the numbers of its tasks.") //
+        @Nullable RepositoriesStatus repositories) {
     public SwarmTaskStatus {
         assignedAgents = Absent.list(assignedAgents);
         subtasks = Absent.list(subtasks);
@@ -92,6 +96,25 @@ public record SwarmTaskStatus(
         data = Absent.list(data);
         corrections = Absent.map(corrections);
         decidedApprovals = Absent.list(decidedApprovals);
+    }
+
+    /** @deprecated leaves the fields after {@code decidedApprovals} unset; use {@link #builder()} */
+    @Deprecated
+    public SwarmTaskStatus(@Nullable Phase phase, @Nullable Long observedGeneration, @Nullable String clusterUid,
+            @Nullable Integer attempts, List<String> assignedAgents, @Nullable String placedBy,
+            @Nullable Integer progress, @Nullable String message, @Nullable Integer exitCode, @Nullable String result,
+            @Nullable Boolean resultTruncated, @Nullable String startedAt, @Nullable String finishedAt,
+            @Nullable String duration, @Nullable Integer resumeCount, @Nullable CheckpointStatus checkpoint,
+            @Nullable String lostWork, @Nullable String decisionId, @Nullable DecisionStatus decision,
+            @Nullable StrategyStatus strategy, @Nullable String traceId, @Nullable String jobName,
+            List<SubtaskStatus> subtasks, List<Condition> conditions, @Nullable UsageStatus usage,
+            @Nullable Integer rerun, @Nullable ScheduleStatus schedule, @Nullable String ledgerUid,
+            List<String> warnings, List<DataStatus> data, Map<String, String> corrections, @Nullable ReuseStatus reuse,
+            List<DecidedApprovalStatus> decidedApprovals) {
+        this(phase, observedGeneration, clusterUid, attempts, assignedAgents, placedBy, progress, message, exitCode,
+                result, resultTruncated, startedAt, finishedAt, duration, resumeCount, checkpoint, lostWork, decisionId,
+                decision, strategy, traceId, jobName, subtasks, conditions, usage, rerun, schedule, ledgerUid, warnings,
+                data, corrections, reuse, decidedApprovals, null, null);
     }
 
     /** @deprecated leaves the fields after {@code data} unset; use {@link #builder()} */
@@ -286,6 +309,8 @@ public record SwarmTaskStatus(
         private List<DataStatus> data = List.of();
         private Map<String, String> corrections = Map.of();
         private @Nullable ReuseStatus reuse;
+        private @Nullable PullRequestStatus pullRequest;
+        private @Nullable RepositoriesStatus repositories;
         private List<DecidedApprovalStatus> decidedApprovals = List.of();
 
         private Builder() {}
@@ -323,6 +348,8 @@ public record SwarmTaskStatus(
             data = from.data;
             corrections = from.corrections;
             reuse = from.reuse;
+            pullRequest = from.pullRequest;
+            repositories = from.repositories;
             decidedApprovals = from.decidedApprovals;
         }
 
@@ -491,12 +518,23 @@ public record SwarmTaskStatus(
             return this;
         }
 
+        public Builder pullRequest(@Nullable PullRequestStatus value) {
+            pullRequest = value;
+            return this;
+        }
+
+        public Builder repositories(@Nullable RepositoriesStatus value) {
+            repositories = value;
+            return this;
+        }
+
         public SwarmTaskStatus build() {
             return new SwarmTaskStatus(phase, observedGeneration, clusterUid, attempts, assignedAgents, placedBy,
                     progress,
                     message, exitCode, result, resultTruncated, startedAt, finishedAt, duration, resumeCount,
                     checkpoint, lostWork, decisionId, decision, strategy, traceId, jobName, subtasks, conditions,
-                    usage, rerun, schedule, ledgerUid, warnings, data, corrections, reuse, decidedApprovals);
+                    usage, rerun, schedule, ledgerUid, warnings, data, corrections, reuse, decidedApprovals,
+                    pullRequest, repositories);
         }
     }
 }

@@ -1,0 +1,121 @@
+package io.claudeflow.swarm.operator.mesh.forge;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One repository on GitHub, GitLab, Gitea or Forgejo, as the owner of one token sees it. Any virtual thread; all methods block, and throw
+ * {@link ForgeException}. A list has all pages. GitLab's merge requests are pull requests here, and numbers are those that people see.
+ */
+public interface Forge {
+    /** Opens repositories. It remembers what it has learned about each host, such as its kind and its rate limit. */
+    interface Factory {
+        /** @param url as git would clone it, with or without {@code .git} */
+        Forge open(String url, Credentials credentials);
+    }
+
+    /** @param username for git; empty: the usual one for a token */
+    record Credentials(String username, String token) {
+        @Override
+        public String toString() {
+            return "Credentials[****]";
+        }
+    }
+
+    /** @param branchTip the last commit of its branch */
+    record PullRequest(long number, String url, State state, String base, String branchTip, String description) {
+        /** A closed one was not merged. */
+        public enum State {
+            OPEN, CLOSED, MERGED
+        }
+    }
+
+    /** The title has no mark for a draft; the adapter adds it. */
+    record Proposal(String branch, String base, String title, String description, boolean draft, List<String> labels) {}
+
+    /** @param warnings what the server has not taken, such as the draft or a label */
+    record Opened(PullRequest pullRequest, List<String> warnings) {}
+
+    /** @param version changes whenever the issue gets a label, a comment or another text */
+    record Issue(long number, String title, String text, String version) {}
+
+    /**
+     * The last time that a label was set on an issue.
+     *
+     * @param id the same for each reader, and new each time that the label is set
+     * @param editedSince whether the issue's title or text may have been changed since then
+     */
+    record Labeling(String id, String user, boolean editedSince) {}
+
+    /** @param own whether the owner of the token has written it */
+    record Comment(long id, String user, boolean own, String text) {}
+
+    /**
+     * A commit on a branch of the swarm.
+     *
+     * @param base the commit that the changes apply to
+     * @param changes zip files with the old versions of files below {@code a/} and the new ones below {@code b/}, in the order of their steps
+     * @param appends whether the commit follows the swarm's commit on the branch, instead of replacing it. Its tree is the same either way
+     * @param replaceable a tip of the branch that may be replaced although the swarm has not made it; empty: none
+     */
+    record Commit(String branch, String base, List<Path> changes, String message, Instant time, boolean appends,
+            String replaceable) {}
+
+    /** What has become of a {@link Commit}. */
+    sealed interface Pushed {
+        /** The branch has this commit, with the wanted tree. It may have had it before. */
+        record Done(String commit) implements Pushed {}
+
+        /** The changes leave the tree of the base as it is, so nothing was pushed. */
+        record Unchanged() implements Pushed {}
+
+        /** The branch ends with a commit that the swarm has not made, so nothing was pushed. */
+        record ChangedByPerson(String tip) implements Pushed {}
+    }
+
+    /**
+     * Fails unless the token may push and open pull requests, as far as the server says so without a change. The message names the missing right.
+     *
+     * @param issues whether it also has to read issues and comment on them
+     */
+    void checkAccess(boolean issues);
+
+    String defaultBranch();
+
+    boolean hasBranch(String name);
+
+    /** Whether the branch exists, and ends with a commit that the swarm has not made. */
+    boolean isChangedByPerson(String branch);
+
+    /** Creates or moves the branch in one atomic step, which fails if somebody has moved it meanwhile. Equal arguments give the same commit. */
+    Pushed push(Commit commit);
+
+    /** The newest pull request from that branch of this repository, in any state. It is found also after its branch was deleted. */
+    Optional<PullRequest> newestPullRequest(String branch);
+
+    /** The number of open pull requests from the branches of this repository whose names begin like this. */
+    int countOpenPullRequests(String branchPrefix);
+
+    /** Returns the open pull request from that branch if there is one already. */
+    Opened open(Proposal proposal);
+
+    void describe(long pullRequest, String description);
+
+    /** The open issues with exactly that label, oldest first, without pull requests. */
+    List<Issue> issues(String label);
+
+    /** Empty if the server has no record of it yet. */
+    Optional<Labeling> labeling(long issue, String label);
+
+    /** Whether that user may push to the repository. */
+    boolean mayWrite(String user);
+
+    /** Oldest first, without the server's own notes. */
+    List<Comment> comments(long issue);
+
+    void comment(long issue, String text);
+
+    void editComment(long issue, long comment, String text);
+}
