@@ -64,7 +64,7 @@ class TaskSchemaFilesTest {
         });
         rules.keySet().retainAll(ClientSchema.paths("spec"));
         assertEquals(
-                Map.of("spec", 5, "spec.checkpoint.path", 1, "spec.consensus", 1, "spec.subtasks", 2, "spec.subtasks[]",
+                Map.of("spec", 6, "spec.checkpoint.path", 1, "spec.consensus", 1, "spec.subtasks", 2, "spec.subtasks[]",
                         2),
                 rules,
                 "check the new rule in TaskSchema or TaskRefusals too");
