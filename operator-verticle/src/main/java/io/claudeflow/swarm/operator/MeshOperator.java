@@ -20,6 +20,7 @@ import io.claudeflow.swarm.operator.mesh.adapter.kube.ScaleWriter;
 import io.claudeflow.swarm.operator.mesh.adapter.kube.TokenKeys;
 import io.claudeflow.swarm.operator.mesh.agent.SwarmAgentReconciler;
 import io.claudeflow.swarm.operator.mesh.agent.SwarmAgentReconciler.SwarmAgentParts;
+import io.claudeflow.swarm.operator.mesh.autoscaling.PendingRepositories;
 import io.claudeflow.swarm.operator.mesh.job.TaskJobs;
 import io.claudeflow.swarm.operator.mesh.job.TaskJobs.TaskJobsParts;
 import io.claudeflow.swarm.operator.mesh.ledger.Acknowledgements;
@@ -119,6 +120,7 @@ final class MeshOperator {
         this.modelSync = new ModelSync(bus, swarm, clusters, agents, eventRecorder, threads, this::modelsChanged);
         this.scaling = new ScalingLoop(bus, swarm, clusters, agents, hivemind, ledgerState,
                 new AgentUsage(api.client(), swarm),
+                new PendingRepositories(swarm.clusterUid(), () -> tasks.list(swarm.namespace())),
                 new ScaleWriter(api.client(), swarm, eventRecorder));
         this.backups = new BackupSync(bus, swarm, settings.restores(),
                 () -> clusters.get(swarm.namespace(), swarm.cluster()).filter(swarm::is), drain,

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.autoscaler.adapter;
 
 import io.claudeflow.swarm.autoscaler.decision.Autoscaler;
+import io.claudeflow.swarm.autoscaler.metric.Reading;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -68,7 +69,11 @@ public final class BusApiServer {
             throw new SwarmException(ErrorCode.UNAVAILABLE, "the autoscaler has not heard this swarm's hive-mind yet");
         }
         policy = request.policy();
-        return vertx.executeBlocking(() -> autoscaler.decide(request.policy(), request.fleet()))
-                .map(Objects::requireNonNull);
+        return vertx.executeBlocking(() -> {
+            if (request.metrics() != null) {
+                request.metrics().forEach((name, value) -> autoscaler.report(name, Reading.of(value)));
+            }
+            return autoscaler.decide(request.policy(), request.fleet());
+        }).map(Objects::requireNonNull);
     }
 }

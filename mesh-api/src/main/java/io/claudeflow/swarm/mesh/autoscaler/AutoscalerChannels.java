@@ -3,6 +3,8 @@ package io.claudeflow.swarm.mesh.autoscaler;
 import io.claudeflow.swarm.kit.bus.Channel;
 import io.claudeflow.swarm.kit.bus.Topic;
 import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The autoscaler's addresses on the event bus. */
 public final class AutoscalerChannels {
@@ -14,7 +16,14 @@ public final class AutoscalerChannels {
 
     public record Load(String clusterUid, LoadSample sample) {}
 
-    public record Evaluate(String clusterUid, ScalingPolicy policy, Fleet fleet) {}
+    /** @param metrics the values of custom metrics that the mesh operator knows, by name; null from an older mesh operator */
+    public record Evaluate(String clusterUid, ScalingPolicy policy, Fleet fleet,
+            @Nullable Map<String, Double> metrics) {
+        /** For a request without values of metrics. */
+        public Evaluate(String clusterUid, ScalingPolicy policy, Fleet fleet) {
+            this(clusterUid, policy, fleet, null);
+        }
+    }
 
     private AutoscalerChannels() {}
 }

@@ -11,6 +11,7 @@ import io.claudeflow.swarm.mesh.autoscaler.Fleet;
 import io.claudeflow.swarm.operator.mesh.adapter.kube.AgentUsage;
 import io.claudeflow.swarm.operator.mesh.adapter.kube.ScaleWriter;
 import io.claudeflow.swarm.operator.mesh.autoscaling.AgentDrain;
+import io.claudeflow.swarm.operator.mesh.autoscaling.PendingRepositories;
 import io.claudeflow.swarm.operator.mesh.autoscaling.ScalePlan;
 import io.claudeflow.swarm.operator.mesh.autoscaling.ScalingState;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
@@ -47,6 +48,7 @@ public final class ScalingLoop implements AutoCloseable {
     private final LedgerStateCache ledger;
     private final HivemindClient hivemind;
     private final AgentUsage usage;
+    private final PendingRepositories repositories;
     private final ScaleWriter writer;
     private final SyncLoop loop = new SyncLoop(this::round);
     private Bus.@Nullable Registration subscription;
@@ -54,7 +56,8 @@ public final class ScalingLoop implements AutoCloseable {
 
     public ScalingLoop(Bus bus, SwarmId swarm, PrimaryResourceCache<SwarmCluster> clusters,
             PrimaryResourceCache<SwarmAgent> agents,
-            HivemindClient hivemind, LedgerStateCache ledger, AgentUsage usage, ScaleWriter writer) {
+            HivemindClient hivemind, LedgerStateCache ledger, AgentUsage usage, PendingRepositories repositories,
+            ScaleWriter writer) {
         this.bus = bus;
         this.swarm = swarm;
         this.clusters = clusters;
@@ -62,6 +65,7 @@ public final class ScalingLoop implements AutoCloseable {
         this.ledger = ledger;
         this.hivemind = hivemind;
         this.usage = usage;
+        this.repositories = repositories;
         this.writer = writer;
     }
 
@@ -130,7 +134,9 @@ public final class ScalingLoop implements AutoCloseable {
                 usage.of(policy, made, ready), plan.firstSizes(policy.max()), state.held(), state.budget());
         var decision = bus
                 .request(AutoscalerChannels.EVALUATE,
-                        new AutoscalerChannels.Evaluate(swarm.clusterUid(), policy, fleet), TraceContext.unsampled())
+                        new AutoscalerChannels.Evaluate(swarm.clusterUid(), policy, fleet,
+                                repositories.metrics(policy.metrics())),
+                        TraceContext.unsampled())
                 .await();
         writer.write(state, policy, decision, drain.towards(decision.desired(), ready));
         return decision.desired() == state.size() && fleet.starting() == 0 && made.size() <= state.size() ? IDLE : BUSY;
