@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -71,16 +71,26 @@ class ScenariosIT {
 
     @Test
     void aPlantedDefectIsReportedWithFileAndLine(@TempDir Path folder) throws IOException {
-        var file = "mesh-kit/src/main/java/io/claudeflow/swarm/kit/retry/Backoff.java";
-        swarm.bash("git clone -q . " + folder + " && rm -r " + folder.resolve("examples")).ok();
-        var lines = new ArrayList<>(Files.readAllLines(folder.resolve(file)));
-        lines.add(16, "if (role =" + "= \"admin\") {}");
-        Files.write(folder.resolve(file), lines);
+        swarm.bash("""
+                cd %s
+                for name in a b c d e f; do
+                  git init -q $name && mkdir $name/src
+                  echo 'class Roles {}' > $name/src/Roles.java
+                  [ $name != c ] || echo 'if (role =''= "admin") {}' >> $name/src/Roles.java
+                  git -C $name add . && git -C $name -c user.name=test -c user.email=test@example.com commit -qm first
+                done""".formatted(folder)).ok();
         provider.model = _ -> "SAY All is well.";
-        var report = run("code-analyzer", "REPOSITORY=" + folder);
-        assertEquals(List.of(file + ":17: compares a String with == or !="),
-                report.lines().filter(line -> line.matches("\\S+\\.java:\\d+: .*")).toList());
-        assertTrue(provider.served.getLast().prompt().contains(file + ":17"));
+        var defect = "src/Roles.java:2: compares a String with == or !=";
+
+        try (var server = new GitServer(InetAddress.getLoopbackAddress(), folder)) {
+            var report = run("code-analyzer",
+                    "GIT_TOKEN=%s REPOSITORIES=\"$(echo %s/{a..f})\"".formatted(GitServer.TOKEN, server.url()));
+
+            assertEquals(List.of(defect), report.lines().filter(line -> line.matches("\\S+\\.java:\\d+: .*")).toList());
+            assertTrue(report.contains("== " + server.url() + "/c\n" + defect), report);
+            assertEquals(5, report.lines().filter("No defects were found."::equals).count(), report);
+        }
+        assertTrue(provider.served.stream().anyMatch(turn -> turn.prompt().contains(defect)));
         var events = swarm.kubectl("get", "events", "-n", "code-analyzer").ok().out();
         assertTrue(
                 events.lines().anyMatch(line -> line.contains("Autoscaled") && line.contains("repositories_pending")),
