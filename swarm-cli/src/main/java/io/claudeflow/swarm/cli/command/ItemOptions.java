@@ -44,7 +44,7 @@ final class ItemOptions {
     @Option(names = "--failed", description = "With --from: only the items that have not completed there.")
     private boolean failed;
 
-    @Option(names = "--parallelism", paramLabel = "N", description = "How many items may run at once. Default: as many as the agents take.")
+    @Option(names = "--parallelism", paramLabel = "N", description = "How many items or repositories may run at once. Default: as many items as the agents take, and 4 repositories.")
     private @Nullable Integer parallelism;
 
     @Option(names = "--sample", paramLabel = "N", description = "Run only N items, wait for them, print their rows, and project the tokens and the cost of all.")
@@ -56,6 +56,14 @@ final class ItemOptions {
 
     boolean given() {
         return each != null || rows != null || !texts.isEmpty();
+    }
+
+    /** Returns {@code --parallelism} for a task with repositories. It then no longer applies to items. */
+    @Nullable
+    Integer takeParallelism() {
+        var taken = parallelism;
+        parallelism = null;
+        return taken;
     }
 
     /** Throws Invalid for options that do not go together. */

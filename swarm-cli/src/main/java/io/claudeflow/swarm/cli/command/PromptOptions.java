@@ -29,11 +29,15 @@ final class PromptOptions {
     @Option(names = "--turns", paramLabel = "N", description = "The most answers of the model in each conversation. Default: 40, and 200 with a shell and inputs.")
     private @Nullable Integer turns;
 
-    @Option(names = "--tokens", paramLabel = "N", description = "The budget of the whole task. No call starts once it is spent, so the last ones can exceed it. Default: no limit.")
+    @Option(names = "--tokens", paramLabel = "N", description = "The budget of the whole task, or of each repository or issue. No call starts once it is spent, so the last ones can exceed it. Default: no limit.")
     private @Nullable Long tokens;
 
     boolean given() {
         return prompt != null;
+    }
+
+    boolean hasTokenLimit() {
+        return tokens != null;
     }
 
     /** Null: the task is no prompt. Call it once. */

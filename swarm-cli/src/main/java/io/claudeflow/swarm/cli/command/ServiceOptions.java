@@ -15,6 +15,7 @@ import io.claudeflow.swarm.cli.service.Tokens;
 import io.claudeflow.swarm.cli.task.Clusters;
 import io.claudeflow.swarm.cli.task.NamedTask;
 import io.claudeflow.swarm.cli.task.TaskFinder;
+import io.claudeflow.swarm.cli.task.Templates;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -84,9 +85,16 @@ final class ServiceOptions {
         }).find(name, cluster);
     }
 
+    /** As {@link #named}, but throws Invalid for a template with repositories, which has no steps, files or conversations. */
+    NamedTask working(KubeApi api, String name) throws InterruptedException {
+        var task = named(api, name);
+        Templates.refuse(task.resource());
+        return task;
+    }
+
     /** The task with that name or UID, with access to its conversations. */
     LedgerTask task(KubeApi api, String name) throws InterruptedException {
-        return ledger(api, named(api, name));
+        return ledger(api, working(api, name));
     }
 
     static LedgerTask ledger(KubeApi api, NamedTask task) {

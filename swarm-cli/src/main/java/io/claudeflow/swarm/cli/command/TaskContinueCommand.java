@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm task continue}. */
 @Command(name = "continue", description = {
     "Go on with the conversation and the files of a completed task, in a new task with the same settings.",
-    "Its diff is against the first inputs. With --wait it prints and exits as 'swarm task submit --wait' does."})
+    "Its diff is against the first inputs, and its commit goes to the same pull request. With --wait it prints and exits as 'swarm task submit --wait' does."})
 public final class TaskContinueCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -43,7 +43,7 @@ public final class TaskContinueCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var api = where.api(context)) {
-            var task = where.named(api, name);
+            var task = where.working(api, name);
             var tasks = new Tasks(api, where.namespace(api));
             try (var memory = new MemoryClient(ServiceOptions.open(api, task.swarm(), "memory", null));
                     var ledger = ServiceOptions.ledger(api, task)) {

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.task.NamedTask;
+import io.claudeflow.swarm.cli.task.PullRequests;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
@@ -46,7 +47,7 @@ public final class TaskDiffCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var api = where.api(context)) {
-            var task = where.named(api, name);
+            var task = where.working(api, name);
             var resource = task.resource();
             if (resource != null && resource.texts("spec.inputs").isEmpty()
                     && !resource.text("spec.executor").equals("llm")) {
@@ -68,9 +69,10 @@ public final class TaskDiffCommand implements Callable<Integer> {
         }
     }
 
+    /** The phase of the work, which has completed before its patch is delivered. */
     private static String phase(KubeApi api, NamedTask task) throws InterruptedException {
         if (task.resource() != null) {
-            return task.resource().text("status.phase");
+            return PullRequests.isUndelivered(task.resource()) ? "Completed" : task.resource().text("status.phase");
         }
         try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
             return hivemind.get(task.path()).path("phase").asText();

@@ -40,7 +40,7 @@ public final class TaskDownloadCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var api = where.api(context)) {
-            var task = where.named(api, name);
+            var task = where.working(api, name);
             if (task.resource() != null && task.resource().texts("spec.artifacts").isEmpty()) {
                 throw new SwarmException(ErrorCode.NOT_FOUND,
                         "swarmtask/" + name + " has no spec.artifacts, so its files were not kept");

@@ -1,16 +1,23 @@
 package io.claudeflow.swarm.cli.command;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.yaml.Documents;
 import io.claudeflow.swarm.cli.items.ItemCsv;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.repository.RepositoryRows;
+import io.claudeflow.swarm.cli.repository.RepositoryTable;
 import io.claudeflow.swarm.cli.task.ItemTable;
+import io.claudeflow.swarm.cli.task.NamedTask;
+import io.claudeflow.swarm.cli.task.Templates;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm task items}. */
-@Command(name = "items", description = "List every item, subtask, candidate and check of a task with its phase, agent, duration, and result or error.")
+@Command(name = "items", description = "List every item, subtask, candidate and check of a task with its phase, agent, duration, and result or error. For a task with repositories, list each repository or issue with its task, tokens and pull request.")
 public final class TaskItemsCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -34,7 +41,7 @@ public final class TaskItemsCommand implements Callable<Integer> {
     @Option(names = "--subtask", paramLabel = "NAME", description = "List only the items of this subtask.")
     private @Nullable String subtask;
 
-    @Option(names = "--phase", paramLabel = "PHASE", description = "List only items and subtasks in this phase, for example Failed.")
+    @Option(names = "--phase", paramLabel = "PHASE", description = "List only items, subtasks and repositories in this phase, for example Failed.")
     private @Nullable String phase;
 
     @Option(names = {"-o",
@@ -55,6 +62,11 @@ public final class TaskItemsCommand implements Callable<Integer> {
         var terminal = context.terminal();
         try (var api = where.api(context)) {
             var task = where.named(api, name);
+            var resource = task.resource();
+            if (resource != null && Templates.hasRepositories(resource)) {
+                printRepositories(api, task, resource);
+                return ExitCode.OK;
+            }
             var runs = TaskOutput.runs(api, task, query());
             if (output == Format.json) {
                 terminal.line(Documents.json(JsonNodeFactory.instance.arrayNode()
@@ -68,6 +80,34 @@ public final class TaskItemsCommand implements Callable<Integer> {
             }
         }
         return ExitCode.OK;
+    }
+
+    private void printRepositories(KubeApi api, NamedTask task, KubeObject template) throws InterruptedException {
+        if (subtask != null) {
+            Templates.refuse(template);
+        }
+        var terminal = context.terminal();
+        var table = RepositoryRows.read(api, template).inPhase(phase);
+        if (!table.round().name().equals(template.name())) {
+            terminal.say("These are the repositories of its last run, " + table.round().name() + ".");
+        }
+        // Nobody waits for a task that watches issues, so this is where people learn why nothing happens.
+Stream.concat(template.condition("Accepted").filter(accepted -> accepted.status().equals("False")).map(KubeObject.Condition::message).stream(), template.texts("status.warnings").stream())
+.forEach(problem -> terminal.say("swarm: warning: " + problem.replaceAll("\\p{Cc}", " ")));
+if (output == Format.json || output == Format.csv) {
+            var whole = new TaskOutput(api, terminal).whole(task, table.rows()).runs();
+            if (output == Format.json) {
+                terminal.line(Documents.json(JsonNodeFactory.instance.arrayNode().addAll(whole)));
+            } else {
+                RepositoryTable.csv(new RepositoryRows(table.round(), whole)).forEach(terminal::line);
+            }
+        } else if (!table.rows().isEmpty()) {
+            RepositoryTable.print(terminal, table, output == Format.wide);
+        } else if (phase != null) {
+            terminal.say("None of its tasks is " + phase + ".");
+        } else {
+            terminal.say("No issue with the label " + template.text("spec.repositories.issueLabel") + " has a task.");
+        }
     }
 
     private Map<String, String> query() {

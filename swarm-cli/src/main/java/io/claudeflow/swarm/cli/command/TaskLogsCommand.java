@@ -4,6 +4,7 @@ import io.claudeflow.swarm.cli.logs.TaskLog;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.Tasks;
+import io.claudeflow.swarm.cli.task.Templates;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,8 +37,9 @@ public final class TaskLogsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var api = where.api(context); var stored = new StoredLogs(api, () -> where.named(api, task))) {
-            var log = new TaskLog(api, context.terminal(), task,
-                    new Tasks(api, where.namespace(api)).find(task).orElse(null), stored, item, prefix);
+            var resource = new Tasks(api, where.namespace(api)).find(task).orElse(null);
+            Templates.refuse(resource);
+            var log = new TaskLog(api, context.terminal(), task, resource, stored, item, prefix);
             if (follow) {
                 log.follow();
             } else {

@@ -9,12 +9,16 @@ import io.claudeflow.swarm.cli.items.ItemCsv;
 import io.claudeflow.swarm.cli.items.ItemResults;
 import io.claudeflow.swarm.cli.items.Sample;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.repository.RepositoryRows;
+import io.claudeflow.swarm.cli.repository.RepositoryTable;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.task.NamedTask;
+import io.claudeflow.swarm.cli.task.PullRequests;
 import io.claudeflow.swarm.cli.task.RecordedData;
 import io.claudeflow.swarm.cli.task.TaskEnd;
 import io.claudeflow.swarm.cli.task.TaskWait;
 import io.claudeflow.swarm.cli.task.Tasks;
+import io.claudeflow.swarm.cli.task.Templates;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -60,6 +64,9 @@ final class TaskOutput {
             throws InterruptedException {
         if (!wait) {
             terminal.line("swarmtask.swarm.claudeflow.io/" + task.name() + " created");
+if (Templates.watchesIssues(task)) {
+terminal.say("To see its issues, and any problem with its repositories: swarm task items " + task.name());
+}
             return ExitCode.OK;
         }
         terminal.say("swarmtask/" + task.name() + ": submitted");
@@ -80,6 +87,9 @@ final class TaskOutput {
 
     private int await(@Nullable KubeObject resource, NamedTask.Lookup task, @Nullable Duration timeout)
             throws InterruptedException {
+        if (resource != null) {
+            Templates.refuseEndless(resource);
+        }
         var progress = new CandidateProgress(api, task, terminal, this::warn);
         KubeObject ended;
         try (progress) {
@@ -90,6 +100,9 @@ final class TaskOutput {
             } else {
                 ended = wait.await(resource.namespace(), resource.name(), timeout);
             }
+        }
+        if (Templates.hasRepositories(ended)) {
+            return printRepositories(ended);
         }
         var verdict = TaskEnd.hasCandidates(ended) ? verdict(task, ended, progress) : List.<String>of();
         var end = TaskEnd.of(ended).orElseThrow();
@@ -109,8 +122,34 @@ final class TaskOutput {
             sample.projection(status, rows).forEach(terminal::say);
         }
         verdict.forEach(line -> terminal.say(line.replaceAll("[\\p{Cc}\\p{Cf}]", "?")));
-        if (end.exitCode() == 0 && RecordedData.of(status, DataPiece.Kind.CHANGES).pieces() > 0) {
+        var delivery = PullRequests.outcome(ended);
+        delivery.forEach(line -> terminal.say(line.replaceAll("[\\p{Cc}\\p{Cf}]", "?")));
+        if (delivery.isEmpty() && end.exitCode() == 0 && RecordedData.of(status, DataPiece.Kind.CHANGES).pieces() > 0) {
             terminal.say("To get its changes: swarm task diff " + ended.name() + " | git apply");
+        }
+        return end.exitCode();
+    }
+
+    /** The result of a template is the table of its repositories. */
+    private int printRepositories(KubeObject ended) {
+        var end = TaskEnd.of(ended).orElseThrow();
+        var table = RepositoryRows.read(api, ended);
+        if (!table.rows().isEmpty()) {
+            RepositoryTable.print(terminal, table, false);
+        }
+        var status = ended.json().path("status");
+        warn(status);
+        terminal.say(end.sentence());
+        if (status.path("usage").isObject()) {
+            terminal.say(ChatPrinter.usageLine(status.path("usage")));
+        }
+        terminal.say("For the whole results: swarm task items " + ended.name() + " -o csv");
+        if (!ended.json().path("spec").has("pullRequest")) {
+            terminal.say("For the patch of one repository: swarm task diff TASK");
+        }
+        if (ended.number("status.repositories.failed", 0) > 0) {
+            terminal.say("To see why one has failed: swarm task logs TASK");
+            terminal.say("To repeat only those that have failed: swarm task retry " + ended.name());
         }
         return end.exitCode();
     }
@@ -224,6 +263,11 @@ final class TaskOutput {
 
     /** The items that have not completed. Throws Invalid if there are none. */
     static List<String> unfinishedItems(KubeApi api, NamedTask task) throws InterruptedException {
+        if (Templates.hasRepositories(task.resource())) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "--failed is for items; to repeat the repositories that have failed: swarm task retry "
+                            + task.name());
+        }
         var items = runs(api, task, Map.of()).stream()
                 .filter(run -> run.has("item") && !run.path("phase").asText().equals("Completed"))
                 .map(run -> run.path("item").asText())

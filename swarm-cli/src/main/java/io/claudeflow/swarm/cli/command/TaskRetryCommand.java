@@ -3,12 +3,15 @@ package io.claudeflow.swarm.cli.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.NamedTask;
+import io.claudeflow.swarm.cli.task.PullRequests;
 import io.claudeflow.swarm.cli.task.ScriptFile;
 import io.claudeflow.swarm.cli.task.TaskRetry;
+import io.claudeflow.swarm.cli.task.Templates;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
@@ -28,6 +31,7 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm task retry}. */
 @Command(name = "retry", description = {
     "Run the steps of a task again that have failed, did not run, or have lost their data. The others keep their results.",
+    "It repeats only the repositories that have failed, and only the delivery of a patch whose pull request has failed.",
     "With --wait it prints and exits as 'swarm task submit --wait' does."})
 public final class TaskRetryCommand implements Callable<Integer> {
     private static final int MAX_FILE_BYTES = 4 << 20;
@@ -89,14 +93,23 @@ public final class TaskRetryCommand implements Callable<Integer> {
                                                 + "; its other fields stay as they were"));
             } else {
                 retry.send(api, task.resource());
-                context.terminal()
-                        .say("swarmtask/" + task.name() + " runs again with its "
-                                + (file == null && retry.corrections().isEmpty()
-                                        ? "stored script and files. To correct the script, add -f FILE. To send changed files, use swarm task submit --from"
-                                        : "corrections"));
+                context.terminal().say("swarmtask/" + task.name() + " " + whatRunsAgain(task.resource(), retry));
             }
             return wait ? new TaskOutput(api, context.terminal()).await(task, null) : ExitCode.OK;
         }
+    }
+
+    private String whatRunsAgain(KubeObject task, TaskRetry retry) {
+        if (Templates.hasRepositories(task)) {
+            return all ? "runs again for all repositories" : "runs again for the repositories that have failed";
+        }
+        if (file != null || !retry.corrections().isEmpty()) {
+            return "runs again with its corrections";
+        }
+        if (!all && PullRequests.isUndelivered(task)) {
+            return "delivers its stored patch again";
+        }
+        return "runs again with its stored script and files. To correct the script, add -f FILE. To send changed files, use swarm task submit --from";
     }
 
     private TaskRetry retry(NamedTask task) {

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.http.Json;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
@@ -10,6 +11,7 @@ import io.claudeflow.swarm.cli.files.InputFiles;
 import io.claudeflow.swarm.cli.items.Sample;
 import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.repository.Spending;
 import io.claudeflow.swarm.cli.task.Clusters;
 import io.claudeflow.swarm.cli.task.NamedTask;
 import io.claudeflow.swarm.cli.task.ScriptFile;
@@ -42,7 +44,7 @@ import picocli.CommandLine.Spec;
     "       swarm task submit [OPTIONS] -- COMMAND [ARGUMENT…]"}, description = {
         "Submit a script or a command for an agent of the swarm to run.",
         "With --wait it prints progress to standard error and the result to standard output. It exits with 0 if the "
-                + "task completed, with the script's own exit code if the script failed, with 1 if an item or a subtask failed, with 124 if the task "
+                + "task completed, with the script's own exit code if the script failed, with 1 if an item, a subtask, a repository or a pull request failed, with 124 if the task "
                 + "exceeded its --timeout, and with 1 if it was cancelled or lost. Every swarm command also uses the codes "
                 + "2 to 5, so use 10 to 120 in your script if you need to tell them apart."}, exitCodeList = {
                     "0:submitted; with --wait: completed", "1:failed; with --wait: cancelled or lost",
@@ -97,10 +99,13 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     @Mixin
     private ItemOptions items = new ItemOptions();
 
+    @Mixin
+    private RepositoryOptions repositories = new RepositoryOptions();
+
     @Option(names = "--answer", paramLabel = "FILE", description = "The JSON Schema that the answer to the prompt has to fit.")
     private @Nullable String answer;
 
-    @Option(names = "--sandbox", negatable = true, description = "Keep commands from your files, the agent's token and other tasks. Default: only a model's shell and its checks, with --input.")
+    @Option(names = "--sandbox", negatable = true, description = "Keep commands from your files, the agent's token and other tasks. Default: only a model's shell and its checks, with --input or --repo.")
     private @Nullable Boolean sandbox;
 
     @Option(names = "--execution", paramLabel = "agent|job", description = "Whether it runs on an agent or as a Job. Default: as the SwarmCluster says.")
@@ -141,15 +146,22 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var draft = draft();
         var files = inputs.given() ? inputs.read(context) : null;
-        var fields = moreFields(draft, files);
+        var fields = moreFields(draft, files != null || repositories.given());
         var listed = items.read(context, files);
         var schema = answer == null ? null : schema(answer);
+        var named = repositories.read(context);
         boolean waits = wait || items.sample != null;
         try (var api = where.open(context)) {
             var tasks = new Tasks(api, where.of(api), labels);
             var clusters = new Clusters(api, where.of(api));
             var original = from == null ? null : tasks.get(from);
             var swarm = original != null && cluster == null ? clusters.of(original) : clusters.choose(cluster);
+            var copied = original == null ? MissingNode.getInstance() : original.json().path("spec");
+            var token = repositories.token(context, named, copied);
+            var parallelism = repositories.given() || copied.has("repositories") && files == null && !items.given()
+                    ? items.takeParallelism()
+                    : null;
+            RepositoryOptions.checkParallelism(parallelism);
             if (model.given() && !ModelSetting.exists(swarm)) {
                 if (waits) {
                     throw new SwarmException(ErrorCode.INVALID, ModelSetting.missing(swarm));
@@ -173,11 +185,15 @@ public final class TaskSubmitCommand implements Callable<Integer> {
             addInputs(files, fields, !listed.names().isEmpty(), api, swarm);
             model.hintAtUnreadInput(context.terminal());
             var sample = items.sample == null ? null : new Sample(step.path("items").size(), listed.names().size());
-            return new TaskOutput(api, context.terminal(), sample).submitted(swarm,
-                    original == null
-                            ? tasks.submit(draft, fields)
-                            : tasks.copy(original, draft, fields.put("clusterRef", swarm.name())),
-                    waits, waitTimeout);
+            var secret = token.map(found -> RepositoryOptions.store(found, api, swarm, context.terminal()));
+            var sources = repositories.fields(named, secret.orElse(null), parallelism);
+            sources.writeTo(original == null ? fields : original.json().withObject("/spec"));
+            sources.addSchedule(fields);
+            var task = original == null
+                    ? tasks.submit(draft, fields)
+                    : tasks.copy(original, draft, fields.put("clusterRef", swarm.name()));
+            Spending.of(task, swarm).ifPresent(context.terminal()::say);
+            return new TaskOutput(api, context.terminal(), sample).submitted(swarm, task, waits, waitTimeout);
         }
     }
 
@@ -190,6 +206,13 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     }
 
     private void dropReplaced(ObjectNode original) {
+        if (inputs.given()) {
+            original.remove(List.of("repositories", "pullRequest"));
+        }
+        if (repositories.given()) {
+            // With other repositories, the copy is no run of the original's schedule.
+            original.remove("schedule");
+        }
         if (inputs.replacesBorrowed()) {
             original.remove("borrow");
         }
@@ -205,7 +228,8 @@ public final class TaskSubmitCommand implements Callable<Integer> {
             inputs.borrow(files, fields,
                     !hasItems && (!model.given() || model.tools.contains("shell") || check != null),
                     where.target(context), context);
-        } else if (from == null && !model.given() && isCommand() && !Boolean.TRUE.equals(sandbox)) {
+        } else if (from == null && !repositories.given() && !model.given() && isCommand()
+                && !Boolean.TRUE.equals(sandbox)) {
             where.startDirectory(context)
                     .filter(start -> !start.equals(context.directory()))
                     .ifPresent(start -> context.terminal()
@@ -214,18 +238,19 @@ public final class TaskSubmitCommand implements Callable<Integer> {
         }
     }
 
-    private ObjectNode moreFields(TaskDraft draft, @Nullable InputFiles files) {
+    private ObjectNode moreFields(TaskDraft draft, boolean hasFiles) {
         var fields = JsonNodeFactory.instance.objectNode()
                 .put("sandbox", sandbox)
                 .put("onExit", onExit)
                 .put("execution", execution)
                 .put("setup", setup);
-        if (noBaseline && (check == null || files == null) || !protect.isEmpty() && files == null && from == null) {
+        if (noBaseline && (check == null || !hasFiles) || !protect.isEmpty() && !hasFiles && from == null) {
             throw new SwarmException(ErrorCode.INVALID,
-                    "--protect needs --input, and --no-baseline needs --input and --check");
+                    "--protect needs --input, and --no-baseline needs --input and --check; --repo can replace --input");
         }
-        if (repairs != null && (check == null || files == null || !model.given())) {
-            throw new SwarmException(ErrorCode.INVALID, "--repairs needs --prompt, --input and --check");
+        if (repairs != null && (check == null || !hasFiles || !model.given())) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "--repairs needs --prompt, --input and --check; --repo can replace --input");
         }
         model.addTo(fields);
         specialization.forEach(subject -> fields.withArrayProperty("preferredSpecialization").add(subject));
@@ -234,7 +259,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
         if (candidates != null || check != null) {
             var consensus = fields.put("strategy", "consensus")
                     .putObject("consensus")
-                    .put("candidates", Objects.requireNonNullElse(candidates, files == null ? 3 : 1))
+                    .put("candidates", Objects.requireNonNullElse(candidates, hasFiles ? 1 : 3))
                     .put("judge", model.given());
             Optional.ofNullable(repairs).ifPresent(limit -> consensus.put("repairs", limit));
             if (noBaseline) {
@@ -276,6 +301,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
         parametersOnce();
         var prompt = model.text(context);
         var tools = model.tools;
+        repositories.check(from != null, inputs.given() || items.given(), model.hasTokenLimit(), wait);
         items.check(from != null, inputs.given());
         if ((from != null || items.given()) && (candidates != null || check != null)) {
             throw new SwarmException(ErrorCode.INVALID,
@@ -306,7 +332,9 @@ public final class TaskSubmitCommand implements Callable<Integer> {
         }
         var script = !command
                 ? ScriptFile.read(context, first)
-                : inputs.given() || from != null ? TaskDraft.line(words) : TaskDraft.script(words);
+                : inputs.given() || repositories.given() || from != null
+                        ? TaskDraft.line(words)
+                        : TaskDraft.script(words);
         return draft(TaskDraft.prefixOf(first), script, null);
     }
 

@@ -8,8 +8,10 @@ import io.claudeflow.swarm.agent.llm.Entry;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.chat.LedgerTask;
 import io.claudeflow.swarm.cli.task.NamedTask;
+import io.claudeflow.swarm.cli.task.PullRequests;
 import io.claudeflow.swarm.cli.task.TaskDraft;
 import io.claudeflow.swarm.cli.task.Tasks;
+import io.claudeflow.swarm.cli.task.Templates;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -49,11 +51,17 @@ public record FollowUp(Uploader uploader) {
             throw new SwarmException(ErrorCode.INVALID,
                     "only a SwarmTask with one prompt and no subtasks can be continued");
         }
+        Templates.refuse(resource);
+        if (PullRequests.isUndelivered(resource)) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    task.name() + " has not delivered its patch; see: swarm task wait " + task.name());
+        }
         if (!resource.text("status.phase").equals("Completed")) {
             throw new SwarmException(ErrorCode.INVALID,
                     task.name() + " has not completed; a conversation that has failed goes on with: swarm task retry");
         }
         var spec = Tasks.reusableSpec(resource).remove(List.of("task"));
+        PullRequests.continueIn(spec, resource);
         for (int index = 0; index < spec.path("inputs").size(); index++) {
             pin((ObjectNode) spec.path("inputs").path(index), StoredArchive.PINS + "/" + task.uid() + "/" + index);
         }

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.llm.ModelCheck;
+import io.claudeflow.swarm.cli.task.Templates;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import java.time.Instant;
@@ -23,7 +24,8 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
     /** @param prefix stands before its name */
     public static TaskRow ofResource(KubeObject task, String prefix) {
         var phase = task.text("status.phase");
-        boolean scheduled = !task.text("status.schedule.nextRunAt").isEmpty();
+        boolean scheduled = !task.text("status.schedule.nextRunAt").isEmpty()
+                || Templates.watchesIssues(task) && phase.equals("Pending");
         return new TaskRow(prefix + task.name(), task.ledgerUid(), "kubectl",
                 scheduled ? "Scheduled" : phase.isEmpty() ? "Pending" : phase,
                 task.instant("metadata.creationTimestamp").orElse(Instant.EPOCH),

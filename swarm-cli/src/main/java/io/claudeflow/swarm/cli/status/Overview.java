@@ -4,6 +4,7 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.kube.PagedList;
 import io.claudeflow.swarm.cli.history.TaskRow;
+import io.claudeflow.swarm.cli.task.Templates;
 import io.claudeflow.swarm.cli.terminal.Age;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Paint;
@@ -156,7 +157,7 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
     List<String> waiting() {
         return tasks.stream()
                 .filter(task -> task.text("status.phase").equals("Pending") && task.holds("Accepted")
-                        && task.text("spec.schedule.cron").isEmpty())
+                        && task.text("spec.schedule.cron").isEmpty() && !Templates.hasRepositories(task))
                 .map(task -> task.text("status.message").replaceFirst("(?<=are busy), .*", ""))
                 .filter(reason -> !reason.isEmpty())
                 .collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()))

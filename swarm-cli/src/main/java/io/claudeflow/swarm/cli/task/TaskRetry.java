@@ -58,6 +58,10 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
 
     /** Retries a SwarmTask, and waits until its status says that it has begun. Throws Invalid if it is refused. */
     public void send(KubeApi api, KubeObject task) throws InterruptedException {
+        Templates.refuseEndless(task);
+        if (manifest != null || !corrections.isEmpty()) {
+            Templates.refuse(task);
+        }
         if (TaskEnd.of(task).isEmpty()) {
             throw new SwarmException(ErrorCode.INVALID, "swarmtask/" + task.name() + " has not ended");
         }

@@ -48,7 +48,16 @@ public final class Tasks {
     /** Creates a task with the spec of an earlier one, or a run of a schedule. What the draft and the fields say replaces that. */
     public KubeObject copy(KubeObject original, TaskDraft draft, ObjectNode moreFields) {
         var task = json(draft);
+        if (Templates.watchesIssues(original) && !moreFields.has("schedule")) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    original.name() + " watches issues, and cannot be run by hand; set the label "
+                            + original.text("spec.repositories.issueLabel") + " on an issue, or copy the task of one");
+        }
         var spec = reusableSpec(original);
+        if (spec.path("pullRequest") instanceof ObjectNode pullRequest) {
+            // The copy does the work anew, so it must not replace the commits on the branch of the original.
+            pullRequest.remove("branch");
+        }
         replaceWork(spec, draft);
         // Labels with a prefix belong to programs.
         original.map("metadata.labels")

@@ -1,0 +1,143 @@
+package io.claudeflow.swarm.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.files.InputFiles;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.repository.GitToken;
+import io.claudeflow.swarm.cli.repository.RepositoryFields;
+import io.claudeflow.swarm.cli.repository.RepositoryList;
+import io.claudeflow.swarm.cli.repository.RepositoryUrl;
+import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code swarm task submit} for git repositories, their pull requests and their issues. */
+final class RepositoryOptions {
+    private static final int MAX_FILE_BYTES = 1 << 20;
+    private static final int MAX_PARALLELISM = 100;
+    private static final int NAMED_DUPLICATES = 5;
+
+    @Option(names = "--repo", paramLabel = "URL", description = "A git repository, whose files are the input; may be repeated. Each of several gets a task of its own, with its own --tokens.")
+    private List<String> urls = List.of();
+
+    @Option(names = "--repos", paramLabel = "FILE", description = "A file with up to 1,000 such addresses, one on each line. A # begins a comment.")
+    private @Nullable String file;
+
+    @Option(names = "--token-env", paramLabel = "NAME", description = "The variable with the token for the repositories, which is stored in a Secret. Default: GH_TOKEN or GITHUB_TOKEN for github.com, "
+            + "GH_ENTERPRISE_TOKEN for the server in GH_HOST, and GITLAB_TOKEN for the server in GITLAB_HOST, or else for gitlab.com.")
+    private @Nullable String tokenVariable;
+
+    @Option(names = "--pull-request", description = "Deliver the patch of each repository as a draft pull request. It needs a token that may write.")
+    private boolean pullRequest;
+
+    @Option(names = "--issue-label", paramLabel = "LABEL", description = "Look for open issues with this label every two minutes, and open a pull request for each. It needs --tokens.")
+    private @Nullable String issueLabel;
+
+    /** Whether the options name repositories. */
+    boolean given() {
+        return !urls.isEmpty() || file != null;
+    }
+
+    /**
+     * Throws Invalid for options that do not go together.
+     *
+     * @param otherInputs whether there are uploads or items
+     */
+    void check(boolean copies, boolean otherInputs, boolean hasBudget, boolean waits) {
+        require(given() || copies || !pullRequest && tokenVariable == null,
+                "--pull-request and --token-env need --repo or --repos");
+        require(!otherInputs || !given() && !pullRequest && tokenVariable == null,
+                "--repo, --repos, --pull-request and --token-env go with neither --input, --each, --item nor --rows");
+        if (issueLabel != null) {
+            require(given(), "--issue-label needs --repo or --repos");
+            require(hasBudget, "--issue-label needs --tokens, which limits what each issue may spend");
+            require(issueLabel.matches("[^,]{1,50}") && !issueLabel.isBlank(),
+                    "--issue-label takes one label, with at most 50 characters and without a comma");
+            require(!waits,
+                    "--issue-label does not go with --wait, because the task watches the issues until it is cancelled");
+        }
+    }
+
+    /** Reads the addresses, and throws Invalid for a wrong one. */
+    RepositoryList read(CommandContext context) {
+        var list = new RepositoryList();
+        urls.forEach(url -> list.add(url, "--repo"));
+        if (file != null) {
+            list.addFile(file.equals("-") ? "standard input" : file, context.read(file, MAX_FILE_BYTES));
+        }
+        if (!list.duplicates().isEmpty()) {
+            context.terminal()
+                    .say("swarm: warning: these repositories are named more than once, and run once: "
+                            + InputFiles.some(NAMED_DUPLICATES, list.duplicates()));
+        }
+        return list;
+    }
+
+    /**
+     * Finds the token without storing it. Throws Invalid if one is needed and missing.
+     *
+     * @param original the spec that is copied; a missing node if there is none
+     */
+    Optional<GitToken> token(CommandContext context, RepositoryList named, JsonNode original) {
+        boolean delivers = pullRequest || issueLabel != null || given() && original.has("pullRequest");
+        if (!given() && !delivers && tokenVariable == null) {
+            return Optional.empty();
+        }
+        var origins = given() ? named.origins() : originsOf(original);
+        if (origins.size() > 1) {
+            require(!delivers && tokenVariable == null, "a token serves one server, but the repositories are on "
+                    + InputFiles.some(2, origins) + "; submit a task for each server");
+            context.terminal().say("The repositories are on several servers, so they are read without a token.");
+            return Optional.empty();
+        }
+        var origin = origins.getFirst();
+        if (tokenVariable != null) {
+            return Optional.of(GitToken.named(origin, tokenVariable, context.variables()));
+        }
+        if (!given() && RepositoryFields.hasToken(original)) {
+            return Optional.empty();
+        }
+        var token = GitToken.usual(origin, context.variables());
+        var usual = GitToken.usualVariables(origin, context.variables());
+        require(token.isPresent() || !delivers, "a pull request needs a token that may write to " + origin + "; "
+                + (usual.isEmpty() ? "" : "set " + usual.getFirst() + ", or ") + "name its variable with --token-env");
+        return token;
+    }
+
+    private static List<String> originsOf(JsonNode original) {
+        var list = new RepositoryList();
+        RepositoryFields.urlsOf(original).forEach(url -> list.add(url, "--from"));
+        require(!list.urls().isEmpty(), "the task of --from has no repository; name one with --repo");
+        return list.origins();
+    }
+
+    /** @param secret null: there is no new token */
+    RepositoryFields fields(RepositoryList named, @Nullable String secret, @Nullable Integer parallelism) {
+        return new RepositoryFields(named.urls().stream().map(RepositoryUrl::text).toList(), file != null, secret,
+                pullRequest, issueLabel, parallelism);
+    }
+
+    static void checkParallelism(@Nullable Integer parallelism) {
+        require(parallelism == null || parallelism >= 1 && parallelism <= MAX_PARALLELISM,
+                "--parallelism is " + parallelism + "; for repositories it may be 1 to " + MAX_PARALLELISM);
+    }
+
+    /** Stores the token, and returns the name of its Secret. */
+    static String store(GitToken token, KubeApi api, KubeObject swarm, Terminal terminal) {
+        var secret = token.store(api, swarm);
+        terminal.say("The token from " + token.variable() + " is in the Secret " + secret + ".");
+        return secret;
+    }
+
+    private static void require(boolean holds, String message) {
+        if (!holds) {
+            throw new SwarmException(ErrorCode.INVALID, message);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.claudeflow.swarm.cli.repository;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The token for one git server, from a variable of the user. It is no record, so that no message can print its value. */
+public final class GitToken {
+    private static final int HASH_DIGITS = 8;
+    private static final int MAX_HOST_CHARS = 40;
+
+    private final String origin;
+    private final String variable;
+    private final String value;
+
+    private GitToken(String origin, String variable, String value) {
+        if (!value.matches("[!-~]+")) {
+            throw new SwarmException(ErrorCode.INVALID, variable + " must hold a token, which is one word");
+        }
+        this.origin = origin;
+        this.variable = variable;
+        this.value = value;
+    }
+
+    /** The token in the variable of {@code --token-env}. Throws Invalid if that is not set. */
+    public static GitToken named(String origin, String variable, Map<String, String> variables) {
+        // The message does not repeat the name, because the user may have given the token itself.
+        return read(origin, variable, variables).orElseThrow(() -> new SwarmException(ErrorCode.INVALID,
+                "the variable that --token-env names is not set; export it, and give its name without a $"));
+    }
+
+    /** The token in one of the {@link #usualVariables}. */
+    public static Optional<GitToken> usual(String origin, Map<String, String> variables) {
+        return usualVariables(origin, variables).stream()
+                .flatMap(variable -> read(origin, variable, variables).stream())
+                .findFirst();
+    }
+
+    private static Optional<GitToken> read(String origin, String variable, Map<String, String> variables) {
+        return Optional.of(variables.getOrDefault(variable, "").strip())
+                .filter(value -> !value.isEmpty())
+                .map(value -> new GitToken(origin, variable, value));
+    }
+
+    /** The variables in which gh and glab look for the token of exactly that server. GITLAB_HOST takes GITLAB_TOKEN away from gitlab.com. */
+    public static List<String> usualVariables(String origin, Map<String, String> variables) {
+        if (origin.equals("https://github.com")) {
+            return List.of("GH_TOKEN", "GITHUB_TOKEN");
+        }
+        if (origin.equals(server(variables, "GITLAB_HOST").orElse("https://gitlab.com"))) {
+            return List.of("GITLAB_TOKEN");
+        }
+        return server(variables, "GH_HOST").filter(origin::equals).isPresent()
+                ? List.of("GH_ENTERPRISE_TOKEN")
+                : List.of();
+    }
+
+    /** A host without a scheme means https, so a token is sent unencrypted only if the variable says so. */
+    private static Optional<String> server(Map<String, String> variables, String name) {
+        return Optional.of(variables.getOrDefault(name, "").strip())
+                .filter(host -> !host.isEmpty())
+                .map(host -> host.contains("://") ? host : "https://" + host)
+                .map(url -> RepositoryUrl.originOf(url.replaceFirst("(://[^/]*)/.*", "$1")));
+    }
+
+    public String variable() {
+        return variable;
+    }
+
+    /** Each server has a Secret of its own, so that a later token never reaches the server of an earlier task. */
+    String secretName(String cluster) {
+        var host = origin.replaceFirst(".*://", "").replaceAll("[^a-z0-9]+", "-");
+        return cluster + "-git-" + host.substring(0, Math.min(MAX_HOST_CHARS, host.length())) + "-"
+                + Sha256.hex(origin).substring(0, HASH_DIGITS);
+    }
+
+    /** Creates or replaces the server's Secret, and returns its name. */
+    public String store(KubeApi api, KubeObject cluster) {
+        var name = secretName(cluster.name());
+        var secret = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Secret");
+        secret.putObject("metadata").put("name", name);
+        secret.putObject("data")
+                .put("token", Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
+        api.send("PATCH",
+                "api/v1/namespaces/" + cluster.namespace() + "/secrets/" + name + "?fieldManager=swarm-git&force=true",
+                "application/apply-patch+yaml", secret);
+        return name;
+    }
+}

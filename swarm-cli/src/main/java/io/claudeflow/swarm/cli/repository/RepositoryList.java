@@ -1,0 +1,63 @@
+package io.claudeflow.swarm.cli.repository;
+
+import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesSpec;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.TextDecoder;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Collects the repositories of a new task in their order, each of them once. Pure. */
+public final class RepositoryList {
+    private final Map<String, RepositoryUrl> byIdentity = new LinkedHashMap<>();
+    private final Set<String> duplicates = new LinkedHashSet<>();
+
+    /**
+     * Throws Invalid for a wrong address, and for one too many.
+     *
+     * @param source says where the user has written it
+     */
+    public void add(String text, String source) {
+        var url = RepositoryUrl.of(text.strip(), source);
+        if (byIdentity.putIfAbsent(url.identity(), url) != null) {
+            duplicates.add(url.text());
+        }
+        if (byIdentity.size() > RepositoriesSpec.MAX_URLS) {
+            throw new SwarmException(ErrorCode.INVALID, source + ": a task takes at most " + RepositoriesSpec.MAX_URLS
+                    + " repositories; split the list");
+        }
+    }
+
+    /** Adds the address on each line. A # at the start of a line or after a blank begins a comment. Throws Invalid, also if there is none. */
+    public void addFile(String name, byte[] saved) {
+        var lines = TextDecoder.plain(TextDecoder.readAny(saved).text())
+                .lines()
+                .map(line -> line.replaceFirst("(?s)(^|\\s)#.*", "").strip())
+                .toList();
+        if (lines.stream().allMatch(String::isEmpty)) {
+            throw new SwarmException(ErrorCode.INVALID, name + " names no repository; write one address on each line");
+        }
+        for (int at = 0; at < lines.size(); at++) {
+            if (!lines.get(at).isEmpty()) {
+                add(lines.get(at), name + ", line " + (at + 1));
+            }
+        }
+    }
+
+    public List<RepositoryUrl> urls() {
+        return List.copyOf(byIdentity.values());
+    }
+
+    /** The addresses that were left out, because an earlier one means the same repository. */
+    public List<String> duplicates() {
+        return List.copyOf(duplicates);
+    }
+
+    /** The servers of the repositories. */
+    public List<String> origins() {
+        return byIdentity.values().stream().map(RepositoryUrl::origin).distinct().toList();
+    }
+}
