@@ -2,6 +2,7 @@
 /** @import { Loaded, Patch, Task } from './types.js' */
 import { html, nothing } from './lib/lit-html.js';
 import { live } from './api.js';
+import { isUndelivered } from './repositories.js';
 import { card, grouped, whenLoaded } from './widgets.js';
 
 /** @type {[RegExp, string][]} */
@@ -20,8 +21,9 @@ export const patchView = loaded => whenLoaded(loaded, patch => !patch.fileCount 
   ${new Blob([patch.text]).size < patch.bytes ? html`<p class="pages">This is the beginning of ${grouped(patch.bytes)} bytes.</p>` : nothing}`);
 
 /** @param {string} path @param {string} name @param {Task} task */
-export function changes(path, name, { status: { phase, data, finishedAt = '' }, candidates }) {
-  if (phase !== 'Completed' || candidates.length || !data?.some(total => total.kind === 'changes')) return nothing;
+export function changes(path, name, task) {
+  const { status: { phase, data, finishedAt = '' }, candidates } = task;
+  if (phase !== 'Completed' && !isUndelivered(task) || candidates.length || !data?.some(total => total.kind === 'changes')) return nothing;
   return card('Changes', html`${patchView(patchOf(path, '', finishedAt))}
     <p class="pages">To get them: <code>swarm task diff ${name} | git apply</code></p>`);
 }

@@ -57,7 +57,7 @@ export const approval = (path, call) => verdict('warn', `The model wants to call
 
 /** @param {string} path @param {Task} task @param {Spec} spec */
 export function followUp(path, task, spec) {
-  if (task.status.phase !== 'Completed' || spec.executor !== 'llm' || spec.subtasks?.length) return nothing;
+  if (task.status.phase !== 'Completed' || spec.executor !== 'llm' || spec.subtasks?.length || spec.repositories) return nothing;
   const send = async (/** @type {Record<string, string>} */ fields) => {
     const answer = await act(`${path}/continue`, fields, 'The conversation goes on in a new task.');
     if (answer) location.hash = linkTo('tasks', answer.name);

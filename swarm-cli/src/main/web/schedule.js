@@ -6,13 +6,18 @@ import { linkTo } from './place.js';
 import { act, badge, card, facts, moment, paged, sentence, table, verdict } from './widgets.js';
 
 /** @param {string} path @param {Spec} spec */
-export const scheduleActions = (path, { suspend, cancel }) => html`
+export const scheduleActions = (path, { suspend, cancel, repositories }) => html`
   ${cancel ? nothing : html`<button @click=${() => act(`${path}/suspend`, { suspend: !suspend }, suspend ? 'The schedule goes on.' : 'The schedule is paused.')}>${suspend ? 'Resume' : 'Pause'}</button>`}
-  <button class="primary" @click=${() => act(`${path}/copy`, {}, 'A run has been created.')}>Run now</button>`;
+  ${repositories?.issueLabel ? nothing : html`<button class="primary" @click=${() => act(`${path}/copy`, {}, 'A run has been created.')}>Run now</button>`}`;
 
-/** @param {SwarmState} state @param {Place} place @param {Task} task @param {NonNullable<Spec['schedule']>} schedule */
-export function scheduleRuns(state, place, { status }, { cron, timeZone = 'UTC', concurrencyPolicy = 'Allow' }) {
+/** @param {SwarmState} state @param {Place} place @param {Task} task @param {Spec} spec */
+export function scheduleRuns(state, place, { status }, { schedule, repositories }) {
+  const { cron = '', timeZone = 'UTC', concurrencyPolicy = 'Allow' } = schedule ?? {};
   const { nextRunAt, lastRunAt } = status.schedule ?? {};
+  if (repositories?.issueLabel) {
+    return html`${status.message ? verdict('plain', sentence(status.message)) : nothing}
+      ${facts({ 'Looks for issues': html`<code>${cron}</code>`, 'Next time': moment(nextRunAt) })}`;
+  }
   const { shown, links } = paged(state.tasks.filter(run => run.schedule === place.name).sort((a, b) => Date.parse(b.submitted) - Date.parse(a.submitted)), 50, place);
   return html`
     ${nextRunAt || !status.message ? nothing : verdict('warn', sentence(status.message))}

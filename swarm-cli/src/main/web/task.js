@@ -7,6 +7,7 @@ import { candidates, correction } from './candidates.js';
 import { changes } from './changes.js';
 import { approval, conversations, decidedApprovals, followUp } from './conversation.js';
 import { linkTo } from './place.js';
+import { pullRequest, repositoryTable, withDelivery } from './repositories.js';
 import { scheduleActions, scheduleRuns } from './schedule.js';
 import { output, steps } from './steps.js';
 import { timeline } from './timeline.js';
@@ -15,6 +16,7 @@ import { act, badge, block, card, counted, facts, grouped, moment, report, sente
 
 const MOST_LANES = 30;
 const LATE_LOGS = 3000;
+const TEMPLATE_LABEL = 'swarm.claudeflow.io/template';
 
 /** @param {SwarmState} state @param {Place} place */
 export function taskScreen(state, place) {
@@ -23,7 +25,8 @@ export function taskScreen(state, place) {
   // Only a task that is under way changes without a change of its row. Its last log may arrive just after its end.
   const rests = row?.phase === 'Scheduled' || row?.ended && Date.now() - Date.parse(row.ended) > LATE_LOGS;
   const version = JSON.stringify(row) + (rests ? '' : Math.floor(Date.now() / 1000));
-  return whenLoaded(live(path, version), (/** @type {Task} */ task) => {
+  return whenLoaded(live(path, version), (/** @type {Task} */ loaded) => {
+    const task = withDelivery(loaded);
     /** @type {Loaded<Manifest>} */
     const { value: manifest } = task.resource ? live(`${path}/manifest`, `${task.uid} ${task.resource.metadata.generation}`) : {};
     const spec = manifest?.spec ?? {};
@@ -32,12 +35,14 @@ export function taskScreen(state, place) {
     return html`
       <div class="toolbar"><h2 class="title">${task.status.name ?? place.name} ${badge(spec.schedule && row ? row.phase : phase)}</h2>
         ${spec.schedule ? scheduleActions(path, spec) : actions(path, task)}${artifacts(path, place.name, task)}${task.resource ? deletion(path, spec) : nothing}</div>
-      ${spec.schedule ? scheduleRuns(state, place, task, spec.schedule) : html`
+      ${spec.schedule ? scheduleRuns(state, place, task, spec) : html`
         ${approvals.length ? approvals.map(call => approval(path, call)) : summary(path, task, version)}
+        ${pullRequest(task)}
         ${candidates(path, place, task, version)}
         ${warnings(task)}
         ${correction(path, task, spec)}
         ${figures(task, row?.schedule, row?.submittedBy)}`}
+      ${spec.repositories ? repositoryTable(state, path, place, task, spec) : nothing}
       ${changes(path, place.name, task)}
       ${subtasks?.length ? steps(path, place, task, spec, version) : nothing}
       ${conversations(task)}
@@ -65,30 +70,31 @@ const artifacts = (path, name, { status: { data } }) => !data?.some(total => tot
   : html`<button @click=${() => report(download(`${path}/artifacts`, `${name}.zip`), 'The artifacts are downloaded.')}>Download artifacts</button>`;
 
 /** @param {string} path @param {Spec} spec */
-function deletion(path, { schedule }) {
+function deletion(path, { schedule, repositories }) {
   const remove = async () => {
-    const question = schedule ? 'Delete this schedule and all its runs?' : 'Delete this task with its logs and files?';
+    const single = repositories ? 'Delete this task and the tasks of all its repositories?' : 'Delete this task with its logs and files?';
+    const question = schedule ? 'Delete this schedule and all its runs?' : single;
     if (confirm(question) && await act(`${path}/delete`, {}, 'It has been deleted.')) location.hash = '#/tasks';
   };
   return html`<button @click=${remove}>Delete</button>`;
 }
 
 /** @param {string} path @param {Task} task */
-function actions(path, { status: { finishedAt, phase, subtasks, vote } }) {
+function actions(path, { status: { finishedAt, phase, subtasks, vote, repositories } }) {
   const cancel = () => confirm('Cancel this task? Its running steps are stopped.') && act(`${path}/cancel`, {}, 'The task is being cancelled.');
   const retry = (/** @type {boolean} */ all) => () => act(`${path}/retry`, { all }, 'The task runs again.');
   if (!finishedAt) return html`<button @click=${cancel}>Cancel</button>`;
   // A decision is final.
   if (phase === 'Completed' && vote) return nothing;
   if (phase === 'Completed') return html`<button @click=${retry(true)}>Run again</button>`;
-  return html`${subtasks?.length || vote ? html`<button @click=${retry(true)}>Run all again</button>` : nothing}<button class="primary" @click=${retry(false)}>Retry</button>`;
+  return html`${subtasks?.length || vote || repositories ? html`<button @click=${retry(true)}>Run all again</button>` : nothing}<button class="primary" @click=${retry(false)}>Retry</button>`;
 }
 
 /** @param {string} path @param {Task} task @param {string} version */
-function summary(path, { status: { phase = 'Pending', message, finishedAt } }, version) {
+function summary(path, { status: { phase = 'Pending', message, finishedAt, repositories } }, version) {
   if (phase === 'Completed') return nothing;
   /** @type {Loaded<Placement>} */
-  const placement = finishedAt ? {} : live(`${path}/placement`, version);
+  const placement = finishedAt || repositories ? {} : live(`${path}/placement`, version);
   const waiting = placement.value?.waiting ?? [];
   const title = phase === 'Pending' ? placement.value?.message ?? message : message ?? placement.value?.message;
   return verdict(toneOf(phase), sentence(title || phase),
@@ -108,7 +114,7 @@ function figures({ status: { exitCode, attempts, duration, usage, traceId, submi
     Submitted: moment(submittedAt ?? resource?.metadata.creationTimestamp), 'Submitted by': person || undefined,
     Started: moment(startedAt), Ended: moment(finishedAt),
     'Exit code': exitCode, [subtasks?.length ? 'Attempts of all steps' : 'Attempts']: attempts, Duration: duration,
-    Schedule: schedule ? html`<a href=${linkTo('tasks', schedule)}>${schedule}</a>` : undefined,
+    [resource?.metadata.labels?.[TEMPLATE_LABEL] ? 'Template' : 'Schedule']: schedule ? html`<a href=${linkTo('tasks', schedule)}>${schedule}</a>` : undefined,
     Model: usage && `${counted(usage.calls ?? 0, 'call')}, ${grouped(usage.inputTokens ?? 0)} input and ${grouped(usage.outputTokens ?? 0)} output tokens`,
     'Answered by': usage?.models?.map(one => one.model).join(', '), Cost: costText(usage?.cost),
     Decision: decision && html`<a href=${linkTo('decisions', decision)}>How the agents agreed</a>`,

@@ -38,10 +38,17 @@ export type Change =
 
 export interface Task {
   uid: string;
-  resource?: { metadata: { generation: number; creationTimestamp: string }; status?: { decisionId?: string; decision?: { winner?: string }; decidedApprovals?: DecidedApproval[]; warnings?: string[] } };
+  resource?: {
+    metadata: { generation: number; creationTimestamp: string; labels?: Record<string, string> };
+    status?: {
+      phase?: string; message?: string; finishedAt?: string; pullRequest?: { state?: string; url?: string; branch?: string; base?: string };
+      decisionId?: string; decision?: { winner?: string }; decidedApprovals?: DecidedApproval[]; warnings?: string[];
+    };
+  };
   status: {
     name?: string; phase?: string; message?: string; exitCode?: number; result?: string; attempts?: number; duration?: string;
-    submittedAt?: string; startedAt?: string; assignedAgents?: string[]; schedule?: { nextRunAt?: string; lastRunAt?: string };
+    submittedAt?: string; startedAt?: string; assignedAgents?: string[]; schedule?: { nextRunAt?: string; lastRunAt?: string; lastRun?: string };
+    repositories?: { total?: number };
     generation?: number; vote?: { winner?: string; reason?: string; baseline?: string };
     traceId?: string; finishedAt?: string; warnings?: string[];
     usage?: Usage; data?: { kind: string; pieces: number; bytes: number }[];
@@ -65,7 +72,13 @@ export interface Spec {
   executor?: string; setup?: string; consensus?: { check?: { task: string } };
   task?: string; suspend?: boolean; cancel?: boolean; parameters?: Record<string, string>; rerun?: { parameters?: Record<string, string> };
   schedule?: { cron: string; timeZone?: string; concurrencyPolicy?: string };
+  repositories?: { urls: string[]; issueLabel?: string }; pullRequest?: object;
   subtasks?: { name: string; task: string; dependsOn?: string[]; itemsFrom?: string }[];
+}
+
+/** A repository or an issue of a template. `task` is missing if it has not begun, or if its task was deleted. */
+export interface RepositoryRow {
+  repository: string; phase: string; issue?: number; task?: string; delivery?: string; pullRequest?: string; tokens?: number; result?: string; message?: string;
 }
 
 export interface Manifest { spec: Spec; yaml: string }

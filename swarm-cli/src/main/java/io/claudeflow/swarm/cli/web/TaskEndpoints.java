@@ -16,6 +16,7 @@ import io.claudeflow.swarm.cli.files.Uploader;
 import io.claudeflow.swarm.cli.history.TaskRow;
 import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.logs.TaskLog;
+import io.claudeflow.swarm.cli.repository.RepositoryRows;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.task.ArtifactDownload;
 import io.claudeflow.swarm.cli.task.NamedTask;
@@ -45,6 +46,7 @@ final class TaskEndpoints {
     private static final int LAST_LINES = 200;
     private static final int PATCH_BYTES = 200 << 10;
     private static final int PAGE = 100;
+    private static final int MAX_CELL_CHARS = 300;
 
     private final SwarmConnection swarm;
     private final Tasks tasks;
@@ -74,6 +76,7 @@ final class TaskEndpoints {
                 Map.entry("GET /api/tasks/{name}/placement",
                         call -> swarm.get("hivemind", named(call).path() + "/placement")),
                 Map.entry("GET /api/tasks/{name}/items", this::items),
+                Map.entry("GET /api/tasks/{name}/repositories", call -> repositories(resource(call))),
                 Map.entry("GET /api/tasks/{name}/output", call -> output(named(call), call.get("item"))),
                 Map.entry("GET /api/tasks/{name}/diff",
                         call -> swarm.on(() -> diff(named(call), call.get("step")), "memory")),
@@ -178,7 +181,7 @@ final class TaskEndpoints {
     /** The spec may be large, so the page reads it only when its generation has changed. */
     private static JsonNode outline(KubeObject task) {
         ObjectNode outline = task.json().deepCopy();
-        outline.withObjectProperty("metadata").retain("generation", "creationTimestamp");
+        outline.withObjectProperty("metadata").retain("generation", "creationTimestamp", "labels");
         return outline.retain("metadata", "status");
     }
 
@@ -202,6 +205,18 @@ final class TaskEndpoints {
                 .filter(name -> !call.get(name).isEmpty())
                 .forEach(name -> query.put(name, call.get(name)));
         return swarm.get("hivemind", named(call).path() + "/items" + KubeApi.query(query));
+    }
+
+    /** The page of each task has its whole result. */
+    private List<JsonNode> repositories(KubeObject template) {
+        var rows = RepositoryRows.read(swarm.api(), template).rows();
+        for (var row : rows) {
+            var result = row.path("result").asText();
+            if (result.length() > MAX_CELL_CHARS) {
+                ((ObjectNode) row).put("result", result.substring(0, MAX_CELL_CHARS) + "…");
+            }
+        }
+        return rows;
     }
 
     private Object output(NamedTask named, String item) throws InterruptedException {
