@@ -20,6 +20,9 @@ import io.claudeflow.swarm.operator.mesh.adapter.kube.ScaleWriter;
 import io.claudeflow.swarm.operator.mesh.adapter.kube.TokenKeys;
 import io.claudeflow.swarm.operator.mesh.agent.SwarmAgentReconciler;
 import io.claudeflow.swarm.operator.mesh.agent.SwarmAgentReconciler.SwarmAgentParts;
+import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
+import io.claudeflow.swarm.operator.mesh.delivery.ForgeAccess;
+import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
 import io.claudeflow.swarm.operator.mesh.job.TaskJobs;
 import io.claudeflow.swarm.operator.mesh.job.TaskJobs.TaskJobsParts;
 import io.claudeflow.swarm.operator.mesh.ledger.Acknowledgements;
@@ -43,6 +46,7 @@ import io.claudeflow.swarm.operator.mesh.report.MeshReportReconciler.MeshReportP
 import io.claudeflow.swarm.operator.mesh.restore.TaskSuccession;
 import io.claudeflow.swarm.operator.mesh.task.SwarmTaskParts;
 import io.claudeflow.swarm.operator.mesh.task.SwarmTaskReconciler;
+import io.claudeflow.swarm.operator.mesh.template.IssueRuns;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ApiServer;
 import io.claudeflow.swarm.operator.shared.adapter.kube.Controllers;
 import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
@@ -52,6 +56,7 @@ import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.spec.ClusterDefaults;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,6 +104,8 @@ final class MeshOperator {
     private final Controllers controllers;
     private final SwarmAgentReconciler agentReconciler;
     private final TaskJobs jobs;
+    private final Deliveries deliveries;
+    private final IssueRuns issues;
     private final SwarmTaskReconciler taskReconciler;
 
     MeshOperator(OperatorSettings settings, SwarmId swarm, ApiServer api, Vertx vertx, ThreadFactory threads,
@@ -134,11 +141,19 @@ final class MeshOperator {
                 eventRecorder, clock));
         this.jobs = new TaskJobs(
                 new TaskJobsParts(swarm, settings.images(), hivemind, declarations, gate, ends, eventRecorder));
+        Consumer<String> taskChanged = name -> taskSignals.one(swarm.namespace(), name);
+        var forges = new ForgeAccess((_, _) -> {
+            throw ForgeException.refused("TODO");
+        }, api.client());
+        this.deliveries = new Deliveries(
+                new Deliveries.Parts(forges, memory, hivemind, Path.of("/tmp"), threads, taskChanged));
+        this.issues = new IssueRuns(
+                new IssueRuns.Parts(forges, tasks, eventRecorder, swarm.cluster(), threads, taskChanged));
         this.taskReconciler = new SwarmTaskReconciler(new SwarmTaskParts(swarm, settings.images(), jobs, clusters,
                 agents, tasks, taskSignals,
                 hivemind, memory, states, ledgerState::capacity, acknowledgements, gate, backups::restoring, drain,
                 new StatusWriteThrottle(SETTLING, PROGRESS, System::nanoTime),
-                eventRecorder, settings.tracer(), clock));
+                eventRecorder, settings.tracer(), clock, deliveries, issues, settings.local()));
         this.ledgerSync = new LedgerSync(hivemind, ledgerState, declarations, states, this::trust, new Caches(), gate,
                 this::heard);
         this.entrySync = new MemoryEntrySync(memory,
@@ -203,6 +218,8 @@ final class MeshOperator {
         tail.close();
         ledgerSync.close();
         controllers.stop();
+        deliveries.close();
+        issues.close();
         acknowledgements.close();
         eventRecorder.close();
     }

@@ -43,6 +43,11 @@ record OperatorSettings(String podName, String podNamespace, String address, int
         Tracer tracer, MonitoringSettings monitoring, boolean restores) {
     private static final String ANY_ADDRESS = "0.0.0.0";
 
+    /** Only the pods of a local swarm have loopback addresses. */
+    boolean local() {
+        return address.startsWith("127.");
+    }
+
     enum Role {
         CLUSTER, MESH
     }

@@ -17,6 +17,7 @@ import io.claudeflow.swarm.hivemind.ledger.swarm.Membership;
 import io.claudeflow.swarm.hivemind.ledger.swarm.SwarmSettings;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskOutputs;
+import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests;
 import io.claudeflow.swarm.hivemind.scheduler.LearnedCosts;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -104,6 +105,8 @@ final class BusCommandHandler {
                 read(uid, task -> new HivemindReply.Placement(placements.of(task)));
             case HivemindCommand.ReadArtifacts(var uid, var subtasks) ->
                 read(uid, task -> new TaskOutputs(task).artifacts(subtasks));
+            case HivemindCommand.ReadEvidence(var uid) ->
+                read(uid, task -> VoteSummary.evidence(task, view.decision(uid)));
             case HivemindCommand.CheckHolder(var uid, var agent) -> present(() -> checkHolder(uid, agent));
             case HivemindCommand.FindTasks(var uids) -> present(() -> Future.succeededFuture(found(uids)));
             case HivemindCommand.ReadRegister(var name) -> present(() -> registers.read(name));

@@ -184,6 +184,9 @@ public sealed interface HivemindCommand {
      */
     record ReadArtifacts(String taskUid, Set<String> subtasks) implements HivemindCommand {}
 
+    /** Reads what the vote on a task's patches has shown. Answer: Evidence. */
+    record ReadEvidence(String taskUid) implements HivemindCommand {}
+
     /** Asks whether the agent with that name runs a step of a task, or of a task that it has submitted. Answer: Committed; else it fails as Forbidden. */
     record CheckHolder(String taskUid, String agent) implements HivemindCommand {}
 

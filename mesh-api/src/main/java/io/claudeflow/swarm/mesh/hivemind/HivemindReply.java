@@ -41,6 +41,15 @@ public sealed interface HivemindReply {
     /** Which agents run a task, and why the rest of it waits. */
     record Placement(TaskPlacement placement) implements HivemindReply {}
 
+    /**
+     * What the vote on a task's patches has shown. A text is empty if the task has nothing of that kind.
+     *
+     * @param baseline how the check has ended on the unchanged inputs
+     * @param checkOutput the standard output of the winner's check
+     * @param reason continues the words "it has won, because"
+     */
+    record Evidence(String baseline, String checkOutput, String reason) implements HivemindReply {}
+
     /** Those of the requested tasks that the ledger has. */
     record FoundTasks(Set<String> taskUids) implements HivemindReply {
         public FoundTasks {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.mesh.memory;
 
+import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import java.util.List;
 import java.util.Set;
@@ -70,6 +71,15 @@ public sealed interface MemoryCommand {
 
     /** Reads a long result by its SHA-256. Answer: Result. Fails as NotFound. */
     record ReadResult(String digest) implements MemoryCommand {}
+
+    /** Lists the archives with the changes of a task's completed steps, in their order. Answer: Archives. */
+    record ListChanges(String taskUid) implements MemoryCommand {}
+
+    /** Reads one part of an archive. Answer: Bytes. Fails as NotFound. */
+    record ReadPart(String taskUid, StoredArchive archive, int number) implements MemoryCommand {}
+
+    /** Reads a value below {@link StoredArchive#PINS}. Answer: Bytes. Fails as NotFound. */
+    record ReadPin(String taskUid, String name) implements MemoryCommand {}
 
     /** Lists the stored logs of a task. Answer: Logs. */
     record ListLogs(String taskUid) implements MemoryCommand {}

@@ -1,6 +1,8 @@
 package io.claudeflow.swarm.mesh.memory;
 
+import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -45,6 +47,24 @@ public sealed interface MemoryReply {
     record Missing(List<DataPiece> pieces) implements MemoryReply {
         public Missing {
             pieces = List.copyOf(pieces);
+        }
+    }
+
+    /** Archives of a task. */
+    record Archives(List<StoredArchive> archives) implements MemoryReply {
+        public Archives {
+            archives = List.copyOf(archives);
+        }
+    }
+
+    /** Binary content, in Base64. */
+    record Bytes(String base64) implements MemoryReply {
+        public static Bytes of(byte[] content) {
+            return new Bytes(Base64.getEncoder().encodeToString(content));
+        }
+
+        public byte[] decoded() {
+            return Base64.getDecoder().decode(base64);
         }
     }
 

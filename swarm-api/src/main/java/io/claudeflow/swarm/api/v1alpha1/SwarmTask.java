@@ -28,9 +28,9 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @Categories(SwarmApi.CATEGORY)
 @SchemaCustomizer(value = KindSchema.class, input = """
         description: One piece of work for a swarm - a script or a prompt, or a graph of them.
-        changeable: [priority, suspend, cancel, rerun, budget, unmasked, ttlSecondsAfterFinished]
+        changeable: [priority, suspend, cancel, rerun, budget, unmasked, pullRequest, ttlSecondsAfterFinished]
         changeMessage: >-
-          a task that has begun keeps its spec, except priority, suspend, cancel, rerun, budget, unmasked and ttlSecondsAfterFinished; delete it and apply
+          a task that has begun keeps its spec, except priority, suspend, cancel, rerun, budget, unmasked, pullRequest and ttlSecondsAfterFinished; delete it and apply
           it again, or apply it under another name
         """)
 @AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase")

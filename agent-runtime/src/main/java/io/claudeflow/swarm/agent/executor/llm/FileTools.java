@@ -62,7 +62,7 @@ final class FileTools {
     /** A model with a shell gets this one too. */
     Tool editTool() {
         return tool(EDIT,
-                "Replaces the text old, which has to occur exactly once in the file, with new. An empty old creates a file.",
+                "Replaces the text old, which has to occur exactly once in the file, with new. An empty old creates a new file. The path is relative to the working directory.",
                 BuiltInTools.texts("path", "old", "new"), this::edit);
     }
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class ModelShell implements Closeable {
     public static final String DESCRIPTION = "Runs a bash command without input. Returns its output, of a long one the beginning and the end, and its exit code unless that is 0."
             + " Each command begins in the working directory, and its cd and variables do not last. Files there stay. Background processes, git's stashes and commits,"
-            + " packages that you install and temporary files (use $TMPDIR) are lost when the conversation pauses.";
+            + " packages that you install and temporary files (use $TMPDIR) may be lost later, which you are then told.";
 
     private static final Duration LAST_OUTPUT = Duration.ofSeconds(2);
     /** The line after a command. It has no letters or digits that could be a masked secret, apart from the exit code. */

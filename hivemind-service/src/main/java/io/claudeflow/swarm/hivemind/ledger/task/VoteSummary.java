@@ -4,6 +4,7 @@ import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.DecisionTransitions;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import java.util.List;
@@ -29,6 +30,14 @@ public record VoteSummary(List<PatchVote.Candidate> candidates, @Nullable String
         return new VoteSummary(all.stream().map(step -> PatchVote.candidate(task, step)).toList(),
                 winner.map(Step::path).orElse(null),
                 winner.map(step -> reason(task, step, passed, decision)).orElse(null), PatchVote.baseline(task));
+    }
+
+    /** The same for the description of a pull request. */
+    public static HivemindReply.Evidence evidence(Task task, @Nullable Decision decision) {
+        var vote = of(task, decision);
+        var check = vote.winner() == null ? null : PatchVote.check(task, vote.winner());
+        return new HivemindReply.Evidence(Objects.toString(vote.baseline(), ""), check == null ? "" : check.said(),
+                Objects.toString(vote.reason(), ""));
     }
 
     private static boolean won(Task task, Step step) {

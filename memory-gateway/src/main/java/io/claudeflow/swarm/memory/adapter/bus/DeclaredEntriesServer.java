@@ -4,12 +4,14 @@ import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.adapter.http.ContentType;
+import io.claudeflow.swarm.memory.artifact.Artifacts;
 import io.claudeflow.swarm.memory.entry.Entry;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.entry.Labels;
 import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.memory.knowledge.Findings;
 import io.claudeflow.swarm.memory.store.DeclaredEntries;
+import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.memory.DeclaredEntry;
 import io.claudeflow.swarm.mesh.memory.MemoryChannels;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
@@ -17,6 +19,7 @@ import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -94,6 +97,15 @@ public final class DeclaredEntriesServer {
             case MemoryCommand.ReadResult(var digest) -> data.results()
                     .read(digest)
                     .map(bytes -> new MemoryReply.Result(new String(bytes, StandardCharsets.UTF_8)));
+            case MemoryCommand.ListChanges(var uid) -> data.recorded()
+                    .list(uid, Set.of(), false)
+                    .map(all -> new MemoryReply.Archives(
+                            all.stream().filter(archive -> archive.step().startsWith(StoredArchive.CHANGES)).toList()));
+            case MemoryCommand.ReadPart(var uid, var archive, var number) -> data.artifacts()
+                    .get(new Artifacts.Run(uid, archive.step(), archive.attempt()), number)
+                    .map(MemoryReply.Bytes::of);
+            case MemoryCommand.ReadPin(var uid, var name) ->
+                data.artifacts().pin(uid, name, null).map(MemoryReply.Bytes::of);
             case MemoryCommand.ReadUsage() -> usage.get().map(MemoryReply.class::cast);
             case MemoryCommand.ListLogs(var uid) -> data.logs().list(uid).map(MemoryReply.Logs::new);
             case MemoryCommand.ReadLogs(var uid, var names) ->

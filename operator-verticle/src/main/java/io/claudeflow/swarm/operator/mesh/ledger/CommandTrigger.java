@@ -56,6 +56,8 @@ public enum CommandTrigger {
     TAIL(TailTasks.class),
     /** A SwarmTask has been waiting for a moment: its status needs the reason. */
     TASK_WAITS(ReadPlacement.class),
+    /** The patch of a SwarmTask is delivered as a pull request. */
+    TASK_DELIVERED(HivemindCommand.ReadEvidence.class),
     /** The memory has data of tasks that are no SwarmTasks, and may delete it if the ledger does not have them either. */
     DATA_SWEPT(HivemindCommand.FindTasks.class),
     /** No event: the set of connected agents has changed, or no leader is known. */

@@ -7,6 +7,8 @@ import io.claudeflow.swarm.api.v1alpha1.task.ScheduleStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.operator.mesh.restore.RestoredStatus;
+import io.claudeflow.swarm.operator.mesh.template.IssueRuns;
+import io.claudeflow.swarm.operator.mesh.template.Runs;
 import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
 import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ReconcileTriggers;
@@ -14,8 +16,6 @@ import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -63,10 +63,7 @@ public final class Schedules {
     public Next advance(SwarmTask template, String cluster, boolean full, Instant now, KubernetesClient client) {
         var schedule = Objects.requireNonNull(template.getSpec().schedule());
         var last = last(template);
-        var runs = tasks.list(template.getMetadata().getNamespace())
-                .stream()
-                .filter(task -> Owner.controls(template, task) && !task.isMarkedForDeletion())
-                .toList();
+        var runs = Runs.of(template, tasks);
         prune(template, runs, Objects.requireNonNullElse(schedule.keep(), KEEP), client);
         boolean restored = last.resumedAt() == null && !template.ledgerUid().equals(template.getMetadata().getUid());
         if (Boolean.TRUE.equals(template.getSpec().suspend())) {
@@ -85,12 +82,19 @@ public final class Schedules {
             var next = times.after(now);
             var due = times.last(since(template, schedule, last.resumedAt(), now), now);
             var active = runs.stream()
-                    .filter(run -> !phase(run).terminal() && !ScheduledRun.due(run).equals(Optional.ofNullable(due)))
+                    .filter(run -> !Runs.phase(run).terminal()
+                            && !ScheduledRun.due(run).equals(Optional.ofNullable(due)))
                     .toList();
             var message = "next run at " + SHOWN.format(next.atZone(times.zone()));
             boolean oneAtATime = schedule.concurrencyPolicy() == ConcurrencyPolicy.FORBID
                     || full && schedule.concurrencyPolicy() != ConcurrencyPolicy.REPLACE;
-            if (due != null && oneAtATime && !active.isEmpty()) {
+            if (IssueRuns.polls(template)) {
+                // The runs of issues come from the poll that this time makes due.
+                message = "next look for issues at " + SHOWN.format(next.atZone(times.zone()));
+                last = due == null
+                        ? last
+                        : new ScheduleStatus(null, due.toString(), null).withResumedAt(last.resumedAt());
+            } else if (due != null && oneAtATime && !active.isEmpty()) {
                 message = "the next run waits for " + active.getFirst().getMetadata().getName();
             } else if (due != null) {
                 if (schedule.concurrencyPolicy() == ConcurrencyPolicy.REPLACE) {
@@ -136,40 +140,32 @@ public final class Schedules {
     }
 
     private ScheduleStatus start(SwarmTask template, String cluster, Instant due, KubernetesClient client) {
-        var run = ScheduledRun.of(template, cluster, due);
-        var name = run.getMetadata().getName();
-        try {
-            client.resource(run).create();
-            events.normal(template, "RunCreated", "created SwarmTask " + name);
-        } catch (KubernetesClientException e) {
-            // With a conflict, an earlier operator has created it, and has not written the status any more.
-            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                events.warning(template, "RunNotCreated", "SwarmTask " + name + " is tried again: " + e.getMessage());
-                throw e;
-            }
-        }
-        return new ScheduleStatus(null, due.toString(), name);
+        ScheduledRun.of(template, cluster, due).create(client, events);
+        return new ScheduleStatus(null, due.toString(), ScheduledRun.name(template, due));
     }
 
+    /** The newest round of a template with repositories stays whole, and so does a patch that has not been delivered. */
     private static void prune(SwarmTask template, List<SwarmTask> runs, int keep, KubernetesClient client) {
+        var newest = runs.stream()
+                .filter(_ -> template.getSpec().repositories() != null)
+                .flatMap(run -> ScheduledRun.due(run).stream())
+                .max(Comparator.naturalOrder());
         runs.stream()
-                .filter(run -> phase(run).terminal() && recorded(template, run))
+                .filter(run -> Runs.phase(run).terminal() && recorded(template, run))
                 .sorted(Comparator.comparing((SwarmTask run) -> ScheduledRun.due(run)
                         .orElseGet(() -> Instant.parse(run.getMetadata().getCreationTimestamp()))).reversed())
-                .collect(Collectors.partitioningBy(run -> phase(run) == Phase.COMPLETED))
+                .collect(Collectors.partitioningBy(run -> Runs.phase(run) == Phase.COMPLETED))
                 .values()
-                .forEach(alike -> alike.stream().skip(keep).forEach(run -> client.resource(run).delete()));
-    }
-
-    private static Phase phase(SwarmTask run) {
-        return run.getStatus() == null
-                ? Phase.PENDING
-                : Objects.requireNonNullElse(run.getStatus().phase(), Phase.PENDING);
+                .forEach(alike -> alike.stream()
+                        .skip(keep)
+                        .filter(run -> !Runs.undelivered(run)
+                                && (newest.isEmpty() || !newest.equals(ScheduledRun.due(run))))
+                        .forEach(run -> client.resource(run).delete()));
     }
 
     /** Whether a task may be deleted. A run that its template's status does not know of yet would be created again. */
     public boolean recorded(SwarmTask task) {
-        return ScheduledRun.template(task)
+        return Runs.template(task)
                 .flatMap(name -> tasks.get(task.getMetadata().getNamespace(), name))
                 .filter(template -> Owner.controls(template, task))
                 .map(template -> recorded(template, task))
@@ -177,11 +173,12 @@ public final class Schedules {
     }
 
     private static boolean recorded(SwarmTask template, SwarmTask run) {
-        return ScheduledRun.due(run).filter(due -> due.isAfter(lastDue(template))).isEmpty();
+        return IssueRuns.isReported(run)
+                && ScheduledRun.due(run).filter(due -> due.isAfter(lastDue(template))).isEmpty();
     }
 
     /** A task has ended or was deleted; if it is a run, its template is advanced. */
     public void runEnded(SwarmTask task) {
-        ScheduledRun.template(task).ifPresent(name -> signals.one(task.getMetadata().getNamespace(), name));
+        Runs.template(task).ifPresent(name -> signals.one(task.getMetadata().getNamespace(), name));
     }
 }

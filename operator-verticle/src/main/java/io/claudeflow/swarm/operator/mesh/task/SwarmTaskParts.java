@@ -7,6 +7,8 @@ import io.claudeflow.swarm.kit.trace.Span;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.hivemind.Capacity;
+import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
+import io.claudeflow.swarm.operator.mesh.delivery.DeliveryRules;
 import io.claudeflow.swarm.operator.mesh.job.TaskJobs;
 import io.claudeflow.swarm.operator.mesh.ledger.Acknowledgements;
 import io.claudeflow.swarm.operator.mesh.ledger.DrainState;
@@ -18,6 +20,7 @@ import io.claudeflow.swarm.operator.mesh.ledger.TaskStateCache;
 import io.claudeflow.swarm.operator.mesh.memory.MemoryGateway;
 import io.claudeflow.swarm.operator.mesh.restore.RestoredStatus;
 import io.claudeflow.swarm.operator.mesh.restore.TaskSuccession;
+import io.claudeflow.swarm.operator.mesh.template.IssueRuns;
 import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
 import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ReconcileTriggers;
@@ -40,7 +43,8 @@ public record SwarmTaskParts(SwarmId swarm, Images images, TaskJobs jobs,
         MemoryGateway memory, TaskStateCache states, Supplier<List<Capacity>> capacity,
         Acknowledgements acknowledgements, InitialSyncGate gate, BooleanSupplier restoring, DrainState drain,
         StatusWriteThrottle pacing,
-        EventRecorder eventRecorder, Tracer tracer, Clock clock) {
+        EventRecorder eventRecorder, Tracer tracer, Clock clock, Deliveries deliveries, IssueRuns issues,
+        boolean local) {
 
     /** Whether, of all SwarmClusters of the namespace, the task is for this swarm. */
     boolean takes(SwarmTask task, List<SwarmCluster> all) {
@@ -59,7 +63,15 @@ public record SwarmTaskParts(SwarmId swarm, Images images, TaskJobs jobs,
     }
 
     TaskPlan plan(SwarmTask task, SwarmCluster cluster) {
-        return TaskSpecMapper.plan(task, cluster, images, name -> agents.get(swarm.namespace(), name).isPresent());
+        var problem = DeliveryRules.problem(task.getSpec(), sandboxes(cluster));
+        return problem == null
+                ? TaskSpecMapper.plan(task, cluster, images, name -> agents.get(swarm.namespace(), name).isPresent())
+                : new TaskPlan.Refused(TaskPlan.Reason.INVALID, problem);
+    }
+
+    /** Whether the agents can make a sandbox. Those of a local swarm need no setting for that. */
+    boolean sandboxes(SwarmCluster cluster) {
+        return local || Boolean.TRUE.equals(cluster.getSpec().sandbox());
     }
 
     /** Whether the leader has said that it refuses new tasks. */

@@ -3,7 +3,6 @@ package io.claudeflow.swarm.operator.mesh.task;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
-import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.CancelTask;
@@ -50,6 +49,8 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
     private final StatusWriter<SwarmTask, SwarmTaskStatus> status = new StatusWriter<>(SwarmTask::new,
             Labels.MESH_OPERATOR, latest);
     private final TaskSender sender;
+    private final TaskDelivery delivery;
+    private final TemplateReconciler templates;
     /** Backoff for failures that end without an event: a full volume, a Job that cannot be created. */
     private final RetryDelay pauses;
 
@@ -62,8 +63,10 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         this.news = new TaskEvents(parts.eventRecorder());
         this.reasons = new PlacementReasons(parts.hivemind(), nanoTime);
         this.pauses = new RetryDelay(nanoTime);
-        this.sender = new TaskSender(parts, status, pauses);
+        this.delivery = new TaskDelivery(parts, status);
+        this.sender = new TaskSender(parts, status, pauses, delivery);
         this.schedules = new Schedules(parts.view(), parts.signals(), parts.eventRecorder());
+        this.templates = new TemplateReconciler(parts, status, schedules);
     }
 
     @Override
@@ -81,6 +84,7 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         if (context.isPrimaryResourceDeleted() || cached.isMarkedForDeletion()) {
             latest.forget(cached);
             schedules.runEnded(cached);
+            parts.issues().forget(cached);
             return restoredSince(cached) ? UpdateControl.noUpdate() : deleted(cached);
         }
         var task = latest.of(cached);
@@ -97,11 +101,11 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
     /** Whether the spec may be passed on, or a final status written. For all else the cached outline is enough. */
     private boolean needsWhole(SwarmTask task, @Nullable TaskState state) {
         if (binding.ended(task)) {
-            return TaskRerun.wanted(task) || !TaskStatus.observed(task)
+            return TaskRerun.wanted(task) || !TaskStatus.observed(task) || templates.reopens(task)
                     || parts.succession().inherits(task, state != null, false);
         }
         return mine(task)
-                .filter(cluster -> state == null || state.phase().terminal() || task.getSpec().schedule() != null
+                .filter(cluster -> state == null || state.phase().terminal() || TemplateReconciler.isTemplate(task)
                         || task.getMetadata().getGeneration() > state.generation()
                         || JobImage.place(task.getSpec(), cluster.getSpec().executor(), parts.images()).job())
                 .isPresent();
@@ -115,7 +119,11 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
             status.writeOnVersion(task, parts.restoredStatus().inherited(task), context);
             return UpdateControl.<SwarmTask>noUpdate().rescheduleAfter(LOOK);
         }
-        if (binding.ended(task) && !TaskRerun.begun(task, state)) {
+        if (binding.ended(task) && TaskDelivery.repeats(task) && mine(task).isPresent()) {
+            delivery.repeat(task, context);
+            return UpdateControl.noUpdate();
+        }
+        if (binding.ended(task) && !TaskRerun.begun(task, state) && !templates.reopens(task)) {
             return TaskRerun.wanted(task) && parts.swarm().clusterUid().equals(binding.boundUid(task))
                     ? rerun(task, context)
                     : ended(task, state, context);
@@ -127,8 +135,12 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         if (cluster.get().isMarkedForDeletion() && (state == null || !state.phase().terminal())) {
             return ending(task, context);
         }
-        if (task.getSpec().schedule() != null) {
-            return scheduled(task, context);
+        if (TemplateReconciler.isTemplate(task)) {
+            return templates.reconcile(task, cluster.get(), context);
+        }
+        if (TaskDelivery.underWay(task)) {
+            delivery.advance(task, context);
+            return UpdateControl.noUpdate();
         }
         if (state != null && state.generation() == TaskSender.RESTORED && state.phase().terminal()
                 && repeatsRerun(task, context)) {
@@ -167,24 +179,6 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         return TaskSpecMapper.suspended(task.getSpec()) || !parts.gate().open()
                 || TaskRerun.ask(task, task.getStatus() == null ? Map.of() : task.getStatus().corrections(),
                         parts.hivemind()) == null;
-    }
-
-    private UpdateControl<SwarmTask> scheduled(SwarmTask template, Context<SwarmTask> context) {
-        var now = parts.clock().instant();
-        if (TaskSpecMapper.cancelled(template.getSpec())) {
-            status.write(template, TaskStatus.cancelled(template, parts.swarm(), now), context);
-            return UpdateControl.noUpdate();
-        }
-        var next = schedules.advance(template, parts.swarm().cluster(), parts.full(), now, context.getClient());
-        var shown = TaskStatus.held(template, parts.swarm(),
-                TaskSpecMapper.suspended(template.getSpec()) ? Phase.SUSPENDED : Phase.PENDING, next.accepted(), now)
-                .toBuilder()
-                .schedule(next.status())
-                .build();
-        if (!shown.equals(template.getStatus())) {
-            status.write(template, shown, context);
-        }
-        return UpdateControl.<SwarmTask>noUpdate().rescheduleAfter(next.pause());
     }
 
     /** The ledger's next state of the task replaces the final status. */
@@ -246,6 +240,7 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         reasons.forget(uid);
         parts.pacing().forget(uid);
         parts.jobs().forget(uid);
+        parts.deliveries().forget(uid);
     }
 
     /** Whether a restore has brought a deleted task back, so that its entry in the ledger now belongs to the new object. */
@@ -283,6 +278,9 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
                     .ask(CommandTrigger.TASK_CANCELLED,
                             new CancelTask(state.taskUid(), "the SwarmTask has ended already"),
                             TraceContext.ofUid(state.taskUid()));
+        }
+        if (state == null) {
+            schedules.runEnded(task);
         }
         forget(task.ledgerUid());
         if (parts.swarm().clusterUid().equals(binding.boundUid(task)) && !TaskStatus.observed(task)) {
@@ -331,7 +329,8 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
                     .warnings(Stream.concat(Stream.of(sentence), plain.warnings().stream()).toList())
                     .build();
         }
-        var now = problem.isEmpty() ? plain : plain.toBuilder().message(problem.get()).build();
+        var now = delivery.afterWork(task, cluster,
+                problem.isEmpty() ? plain : plain.toBuilder().message(problem.get()).build());
         var control = write(task, state, placement, now, context);
         if (failure.isPresent() || jobs && parts.jobs().waits(task)) {
             return control.rescheduleAfter(pauses.next(state.taskUid()));
@@ -362,7 +361,9 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         if (written) {
             news.tell(task, state);
             news.unmatched(task, placement);
-            if (state.phase().terminal()) {
+            if (now.pullRequest() != null) {
+                parts.signals().one(parts.swarm().namespace(), task.getMetadata().getName());
+            } else if (state.phase().terminal()) {
                 keep(task, state);
             }
         }

@@ -38,10 +38,13 @@ final class TaskSender {
     private final TaskBinding binding = new TaskBinding();
     private final StatusWriter<SwarmTask, SwarmTaskStatus> status;
     private final RetryDelay pauses;
+    private final TaskDelivery delivery;
     /** What was sent for each task, by UID, so that this process sends it once. */
     private final Map<String, SentTask> sent = new ConcurrentHashMap<>();
 
-    TaskSender(SwarmTaskParts parts, StatusWriter<SwarmTask, SwarmTaskStatus> status, RetryDelay pauses) {
+    TaskSender(SwarmTaskParts parts, StatusWriter<SwarmTask, SwarmTaskStatus> status, RetryDelay pauses,
+            TaskDelivery delivery) {
+        this.delivery = delivery;
         this.parts = parts;
         this.status = status;
         this.pauses = pauses;
@@ -78,6 +81,9 @@ final class TaskSender {
         }
         if (TaskSpecMapper.suspended(task.getSpec())) {
             return hold(task, Phase.SUSPENDED, TaskSubmission.suspended(), context);
+        }
+        if (!delivery.admits(task, context)) {
+            return UpdateControl.noUpdate();
         }
         return parts.gate().open() ? submit(task, plan.orThrow(), context) : awaitHivemind(task, context);
     }

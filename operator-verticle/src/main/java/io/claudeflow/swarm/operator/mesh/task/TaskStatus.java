@@ -352,12 +352,12 @@ final class TaskStatus {
         return shown(Duration.between(from, to));
     }
 
-    private static String shown(Duration exact) {
+    static String shown(Duration exact) {
         var duration = exact.truncatedTo(ChronoUnit.MILLIS);
         return Durations.format(duration.compareTo(EXACT) < 0 ? duration : duration.truncatedTo(ChronoUnit.SECONDS));
     }
 
-    private static @Nullable String time(@Nullable Instant instant) {
+    static @Nullable String time(@Nullable Instant instant) {
         return instant == null ? null : instant.truncatedTo(ChronoUnit.MILLIS).toString();
     }
 }

@@ -103,6 +103,10 @@ public final class ConditionCatalog {
     public static final String DEADLINE_EXCEEDED = "DeadlineExceeded";
     public static final String POD_GONE = "PodGone";
     public static final String SUBTASK_FAILED = "SubtaskFailed";
+    public static final String REPOSITORY_FAILED = "RepositoryFailed";
+    public static final String DELIVERY_FAILED = "DeliveryFailed";
+    public static final String PULL_REQUEST_CLOSED = "PullRequestClosed";
+    public static final String BRANCH_CHANGED = "BranchChanged";
     public static final String RULES_WRITTEN = "RulesWritten";
     public static final String METRICS_ONLY = "MetricsOnly";
     public static final String NO_PROMETHEUS = "NoPrometheus";

@@ -7,10 +7,15 @@ import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.operator.Golden;
 import io.claudeflow.swarm.operator.TestSwarm;
+import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
+import io.claudeflow.swarm.operator.mesh.delivery.ForgeAccess;
+import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
 import io.claudeflow.swarm.operator.mesh.job.TaskJobs;
 import io.claudeflow.swarm.operator.mesh.job.TaskJobs.TaskJobsParts;
 import io.claudeflow.swarm.operator.mesh.ledger.Acknowledgements;
+import io.claudeflow.swarm.operator.mesh.template.IssueRuns;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ReconcileTriggers;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +26,9 @@ abstract class ReconcilerFixture {
     final Acknowledgements acknowledgements = new Acknowledgements(swarm.ledger, swarm.ledger.states,
             swarm.threads);
     Function<MemoryCommand, MemoryReply> memory = _ -> new MemoryReply.Kept(0, 0, 1, 0);
+    private final ForgeAccess forges = new ForgeAccess((url, _) -> {
+        throw ForgeException.refused(url + " is not reached in these tests");
+    }, swarm.client);
     final SwarmTaskReconciler reconciler = new SwarmTaskReconciler(
             new SwarmTaskParts(swarm.id, Golden.IMAGES,
                     new TaskJobs(new TaskJobsParts(swarm.id, Golden.IMAGES, swarm.ledger, swarm.ledger.declarations,
@@ -28,7 +36,12 @@ abstract class ReconcilerFixture {
                     swarm.clusters, swarm.agents, swarm.cache(SwarmTask.class), new ReconcileTriggers<>("test"),
                     swarm.ledger, command -> memory.apply(command), swarm.ledger.states, List::of, acknowledgements,
                     swarm.ledger.gate, () -> false, swarm.ledger.drain,
-                    swarm.pacing, swarm.eventRecorder, Tracer.none(), swarm.clock),
+                    swarm.pacing, swarm.eventRecorder, Tracer.none(), swarm.clock,
+                    new Deliveries(new Deliveries.Parts(forges, command -> memory.apply(command), swarm.ledger,
+                            Path.of("unused"), swarm.threads, _ -> {})),
+                    new IssueRuns(new IssueRuns.Parts(forges, swarm.cache(SwarmTask.class), swarm.eventRecorder,
+                            swarm.id.cluster(), swarm.threads, _ -> {})),
+                    false),
             swarm.nanos::get);
 
     @AfterEach

@@ -47,7 +47,7 @@ final class SavedTasks {
                 .stream()
                 .filter(owner -> owner.getKind().equals(task.getKind()))
                 .flatMap(owner -> cache.get(swarm.namespace(), owner.getName()).stream())
-                .filter(owner -> owner.getSpec().schedule() != null);
+                .filter(owner -> owner.getSpec().schedule() != null || owner.getSpec().repositories() != null);
     }
 
     static SwarmTask typed(GenericKubernetesResource task) {

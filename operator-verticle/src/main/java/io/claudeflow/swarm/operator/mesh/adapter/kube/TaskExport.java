@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record TaskExport(KubernetesClient client, PrimaryResourceCache<SwarmTask> cache, TaskSuccession succession) {
     /** The API server limits a page only by count. Tasks with the longest results make one of about 1 MiB. */
     private static final long PAGE_SIZE = 16;
-    /** Precedes the API server's continue token in a cursor. Any other cursor is the name of the last template that was read. */
+    /** Precedes the API server's continue token in a cursor. Any other cursor is the key of the last template that was read. */
     private static final String LIST = "/";
 
     public PartTransfer.Page read(String cursor) {
@@ -32,19 +32,25 @@ public record TaskExport(KubernetesClient client, PrimaryResourceCache<SwarmTask
 
     private PartTransfer.Page templates(String after) {
         var namespace = succession.swarm().namespace();
-        var names = cache.list(namespace)
+        var keys = cache.list(namespace)
                 .stream()
                 .filter(TaskExport::template)
-                .map(task -> task.getMetadata().getName())
-                .filter(name -> name.compareTo(after) > 0)
+                .map(TaskExport::key)
+                .filter(key -> key.compareTo(after) > 0)
                 .sorted()
-                .limit(PAGE_SIZE)
                 .toList();
-        var found = names.stream()
-                .map(name -> SavedTasks.api(client, namespace).withName(name).get())
+        // An owner has to be in the cache before its runs are restored, so they are on different pages.
+        var taken = keys.stream().filter(key -> key.charAt(0) == keys.getFirst().charAt(0)).limit(PAGE_SIZE).toList();
+        var found = taken.stream()
+                .map(key -> SavedTasks.api(client, namespace).withName(key.substring(1)).get())
                 .filter(Objects::nonNull)
                 .toList();
-        return page(found, TaskExport::template, names.size() < PAGE_SIZE ? LIST : names.getLast());
+        return page(found, TaskExport::template, taken.size() == keys.size() ? LIST : taken.getLast());
+    }
+
+    /** Schedules sort first, because their runs may be templates with repositories. */
+    private static String key(SwarmTask template) {
+        return (template.getSpec().schedule() == null ? "1" : "0") + template.getMetadata().getName();
     }
 
     private PartTransfer.Page others(String token) {
@@ -74,7 +80,7 @@ public record TaskExport(KubernetesClient client, PrimaryResourceCache<SwarmTask
             var task = SavedTasks.typed(object);
             if (wanted.test(task) && succession.saves(task)) {
                 saved.add(object);
-                incidental += template(task) || succession.predatesSwarm(
+                incidental += task.getSpec().schedule() != null || succession.predatesSwarm(
                         SavedTasks.templates(task, cache, succession.swarm()).findFirst().orElse(task)) ? 1 : 0;
             }
         }
@@ -88,6 +94,6 @@ public record TaskExport(KubernetesClient client, PrimaryResourceCache<SwarmTask
     }
 
     private static boolean template(SwarmTask task) {
-        return task.getSpec().schedule() != null;
+        return task.getSpec().schedule() != null || task.getSpec().repositories() != null;
     }
 }

@@ -1,0 +1,185 @@
+package io.claudeflow.swarm.operator.mesh.delivery;
+
+import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.api.v1alpha1.task.InputSpec;
+import io.claudeflow.swarm.api.v1alpha1.task.PullRequestSpec;
+import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.trace.TraceContext;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
+import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.operator.mesh.forge.Forge;
+import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
+import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
+import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls that deliver one task. Each can be repeated after a crash, because it first looks at what the server has already. Blocks; throws a
+ * ForgeException.
+ */
+final class Delivery {
+    private static final HivemindReply.Evidence NO_EVIDENCE = new HivemindReply.Evidence("", "", "");
+
+    private final SwarmTask task;
+    private final Deliveries.Parts parts;
+    private final PullRequestSpec wanted;
+    private final InputSpec.Git git;
+    private final Forge forge;
+    private final String branch;
+
+    Delivery(SwarmTask task, Deliveries.Parts parts) {
+        this.task = task;
+        this.parts = parts;
+        wanted = Deliveries.wanted(task);
+        var problem = DeliveryRules.problemOfPullRequest(task.getSpec());
+        if (problem != null) {
+            throw ForgeException.refused(problem);
+        }
+        git = Objects.requireNonNull(task.getSpec().inputs().getFirst().git());
+        forge = parts.access().open(task, git.url());
+        branch = Deliveries.branch(task);
+    }
+
+    /** Finds what would stop the delivery, before the work begins. */
+    Deliveries.Outcome check() {
+        forge.checkAccess(false);
+        var earlier = forge.newestPullRequest(branch).orElse(null);
+        var obstacle = obstacle(earlier);
+        if (obstacle != null) {
+            return obstacle;
+        }
+        if (earlier == null || earlier.state() != Forge.PullRequest.State.OPEN) {
+            var _ = Optional.ofNullable(namedBase()).map(this::existing);
+        }
+        return (earlier == null || earlier.state() != Forge.PullRequest.State.MERGED) && forge.isChangedByPerson(branch)
+                ? changedByPerson()
+                : new Deliveries.Outcome.Ready();
+    }
+
+    Deliveries.Outcome deliver(Path folder) throws IOException {
+        var stored = new StoredChanges(parts.memory(), task);
+        var changes = stored.download(folder);
+        if (changes.isEmpty()) {
+            return new Deliveries.Outcome.NoChanges();
+        }
+        var ciFile = Boolean.TRUE.equals(wanted.allowCiChanges())
+                ? Optional.<String>empty()
+                : StoredChanges.first(changes, CiFiles::matches);
+        if (ciFile.isPresent()) {
+            throw ForgeException.refused("the patch changes " + ciFile.get()
+                    + ", which CI would run with the secrets of the repository; read the patch, set spec.pullRequest.allowCiChanges to true, and retry the task");
+        }
+        var earlier = forge.newestPullRequest(branch).orElse(null);
+        boolean open = earlier != null && earlier.state() == Forge.PullRequest.State.OPEN;
+        if (earlier != null && !open && Description.isOf(task, earlier.description())
+                && earlier.state() == Forge.PullRequest.State.MERGED) {
+            return delivered(earlier, earlier.branchTip(), List.of());
+        }
+        var obstacle = obstacle(earlier);
+        if (obstacle != null) {
+            return obstacle;
+        }
+        var title = title();
+        var time = Instant
+                .parse(Objects.requireNonNull(Objects.requireNonNull(task.getStatus().pullRequest()).committedAt()));
+        var description = Description.of(task, evidence());
+        return switch (forge.push(new Forge.Commit(branch, stored.baseCommit(), changes, title + "\n", time,
+                task.getSpec().continues() != null, earlier == null || open ? "" : earlier.branchTip()))) {
+            case Forge.Pushed.Unchanged _ -> new Deliveries.Outcome.NoChanges();
+            // A person may have gone on with the pull request just before a crash kept its address out of the status.
+            case Forge.Pushed.ChangedByPerson _ when earlier != null && Description.isOf(task, earlier.description())
+                    && task.getSpec().rerun() == null ->
+                delivered(earlier, earlier.branchTip(), List.of());
+            case Forge.Pushed.ChangedByPerson _ -> changedByPerson();
+            case Forge.Pushed.Done(var commit) when earlier != null && open -> {
+                var merged = Description.merged(earlier.description(), description);
+                if (!merged.equals(earlier.description())) {
+                    forge.describe(earlier.number(), merged);
+                }
+                yield delivered(earlier, commit, List.of());
+            }
+            case Forge.Pushed.Done(var commit) -> {
+                var base = namedBase();
+                var opened = forge.open(new Forge.Proposal(branch, base == null ? forge.defaultBranch() : base, title,
+                        description, !Boolean.FALSE.equals(wanted.draft()), wanted.labels()));
+                yield delivered(opened.pullRequest(), commit, opened.warnings());
+            }
+        };
+    }
+
+    /** Only the next run of a schedule opens a further pull request from the same branch, and only after a merge. */
+    private Deliveries.@Nullable Outcome obstacle(Forge.@Nullable PullRequest earlier) {
+        if (earlier == null || earlier.state() == Forge.PullRequest.State.OPEN) {
+            return null;
+        }
+        if (earlier.state() == Forge.PullRequest.State.CLOSED) {
+            return new Deliveries.Outcome.Stopped(ConditionCatalog.PULL_REQUEST_CLOSED, "a person has closed "
+                    + earlier.url() + ", and it stays closed; reopen it, or set another spec.pullRequest.branch");
+        }
+        return task.getMetadata().getAnnotations().containsKey(Deliveries.RECURRING)
+                ? null
+                : new Deliveries.Outcome.Stopped(ConditionCatalog.PULL_REQUEST_CLOSED,
+                        earlier.url() + " has been merged already; submit a new task for further changes");
+    }
+
+    private Deliveries.Outcome changedByPerson() {
+        return new Deliveries.Outcome.Stopped(ConditionCatalog.BRANCH_CHANGED,
+                "a person has committed to the branch " + branch
+                        + ", so the swarm leaves it alone; merge or delete it, or set another spec.pullRequest.branch");
+    }
+
+    /** Null: the default branch. A task that continues another one has a commit as its ref. */
+    private @Nullable String namedBase() {
+        var ref = git.ref() == null || git.ref().equals("HEAD") || task.getSpec().continues() != null
+                ? null
+                : git.ref().replaceFirst("^refs/heads/", "");
+        return wanted.base() == null ? ref : wanted.base();
+    }
+
+    private String existing(String base) {
+        if (!forge.hasBranch(base)) {
+            throw ForgeException.refused(base + " is not a branch of " + git.url()
+                    + "; name the branch to merge into in spec.pullRequest.base");
+        }
+        return base;
+    }
+
+    private String title() {
+        var spec = task.getSpec();
+        var prompt = spec.executor() == SwarmTaskSpec.Executor.LLM
+                ? Markdown.title(Objects.toString(spec.task(), ""))
+                : "";
+        return wanted.title() != null
+                ? wanted.title()
+                : prompt.isEmpty() ? "Changes of the task " + task.getMetadata().getName() : prompt;
+    }
+
+    /** The ledger may have dropped a task whose delivery is retried much later. */
+    private HivemindReply.Evidence evidence() {
+        try {
+            return task.getStatus().decision() == null
+                    ? NO_EVIDENCE
+                    : (HivemindReply.Evidence) parts.hivemind()
+                            .ask(CommandTrigger.TASK_DELIVERED, new HivemindCommand.ReadEvidence(task.ledgerUid()),
+                                    TraceContext.ofUid(task.ledgerUid()));
+        } catch (SwarmException e) {
+            if (e.code().blame() != ErrorCode.Blame.USER) {
+                throw e;
+            }
+            return new HivemindReply.Evidence("The swarm no longer has the output of the check.", "", "");
+        }
+    }
+
+    private Deliveries.Outcome delivered(Forge.PullRequest pullRequest, String commit, List<String> warnings) {
+        return new Deliveries.Outcome.Delivered(pullRequest.url(), pullRequest.number(), pullRequest.base(), commit,
+                warnings);
+    }
+}

@@ -1,0 +1,79 @@
+package io.claudeflow.swarm.operator.mesh.delivery;
+
+import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.artifact.StoredArchive;
+import io.claudeflow.swarm.mesh.memory.MemoryCommand;
+import io.claudeflow.swarm.mesh.memory.MemoryReply;
+import io.claudeflow.swarm.operator.mesh.memory.MemoryGateway;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.zip.ZipFile;
+
+/** Reads what a task has changed from the shared memory, one part at a time. Blocks; throws a SwarmException if the memory does not answer. */
+record StoredChanges(MemoryGateway memory, SwarmTask task) {
+    /** The commit that the task's steps have worked on. */
+    String baseCommit() throws IOException {
+        return new String(
+                bytes(new MemoryCommand.ReadPin(task.ledgerUid(), "0"), "the commit that the task has worked on"),
+                StandardCharsets.UTF_8);
+    }
+
+    /** Writes the archives into that folder, and returns them in their order. */
+    List<Path> download(Path folder) throws IOException {
+        var uid = task.ledgerUid();
+        var decision = task.getStatus().decision();
+        var winner = decision == null || decision.winner() == null ? null : StoredArchive.step(decision.winner());
+        var files = new ArrayList<Path>();
+        // Once the ledger has dropped the task, the list also has the candidates that have lost.
+        for (var archive : ((MemoryReply.Archives) memory.ask(new MemoryCommand.ListChanges(uid))).archives()) {
+            if (archive.parts() > 0 && (winner == null || archive.producer().equals(winner))) {
+                files.add(folder.resolve(files.size() + ".zip"));
+                Files.copy(
+                        archive.open(uid,
+                                path -> bytes(new MemoryCommand.ReadPart(uid, archive,
+                                        Integer.parseInt(path.substring(path.lastIndexOf('/') + 1))), path)),
+                        files.getLast());
+            }
+        }
+        if (files.isEmpty() && task.getStatus().data().stream().anyMatch(total -> "changes".equals(total.kind()))) {
+            throw new FileNotFoundException("the patch is no longer in the shared memory; submit the task again");
+        }
+        return files;
+    }
+
+    /** The first file that the archives change, and that passes the test. */
+    static Optional<String> first(List<Path> archives, Predicate<String> test) throws IOException {
+        for (var archive : archives) {
+            try (var zip = new ZipFile(archive.toFile())) {
+                var found = zip.stream()
+                        .map(entry -> entry.getName().substring("a/".length()))
+                        .filter(test)
+                        .findFirst();
+                if (found.isPresent()) {
+                    return found;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private byte[] bytes(MemoryCommand command, String what) throws FileNotFoundException {
+        try {
+            return ((MemoryReply.Bytes) memory.ask(command)).decoded();
+        } catch (SwarmException e) {
+            if (e.code().equals(ErrorCode.NOT_FOUND)) {
+                throw new FileNotFoundException(what + " is no longer in the shared memory; submit the task again");
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package io.claudeflow.swarm.operator.mesh.template;
+
+import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.api.v1alpha1.task.PullRequestSpec;
+import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
+import io.claudeflow.swarm.operator.mesh.delivery.DeliveryRules;
+import io.claudeflow.swarm.operator.mesh.delivery.Markdown;
+import io.claudeflow.swarm.operator.mesh.forge.Forge;
+import io.claudeflow.swarm.operator.shared.adapter.kube.TaskOutlines;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One look at the issues of one repository: cancels the runs whose label is gone, starts those of new labels, and updates the comments. A run is
+ * created before its event is recorded, and is kept until its end is, so each step can be repeated after a crash. Blocks; throws a ForgeException.
+ */
+final class IssuePoll {
+    /** The label event of a run. */
+    static final String EVENT = "swarm.claudeflow.io/label-event";
+    /** What the issue's comment says about a run: its phase, and the number of its rerun. */
+    static final String REPORTED = "swarm.claudeflow.io/reported";
+
+    private static final int DEFAULT_MAX_OPEN = 10;
+    /** The issue is a parameter, and a part of each request to the model. */
+    private static final int MAX_ISSUE_BYTES = 96 << 10;
+
+    private final IssueRuns.Parts parts;
+    private final SwarmTask template;
+    private final String url;
+    private final String label;
+    private final Forge forge;
+    private final Map<Long, String> settled;
+    private final List<SwarmTask> runs;
+    private int free;
+
+    /**
+     * @param settled by the number of an issue, its version when it last needed nothing. This saves requests, and is updated
+     * @param runs those of this repository
+     * @param free how many further runs may begin
+     */
+    IssuePoll(IssueRuns.Parts parts, SwarmTask template, String url, Map<Long, String> settled, List<SwarmTask> runs,
+            int free) {
+        this.parts = parts;
+        this.template = template;
+        this.url = url;
+        this.settled = settled;
+        this.runs = new ArrayList<>(runs);
+        this.free = free;
+        label = Objects.requireNonNull(Objects.requireNonNull(template.getSpec().repositories()).issueLabel());
+        forge = parts.access().open(template, url);
+    }
+
+    static boolean isReported(SwarmTask run) {
+        return Runs.annotation(run, REPORTED).equals(report(run));
+    }
+
+    private static String report(SwarmTask run) {
+        return Runs.phase(run).terminal() ? Runs.phase(run).word() + " " + run.getStatus().rerun() : "Working";
+    }
+
+    private static long issue(SwarmTask run) {
+        return Optional.ofNullable(run.getSpec().pullRequest()).map(PullRequestSpec::issue).orElse(0L);
+    }
+
+    /** Returns how many further runs may begin. */
+    int run(boolean first, Instant due) {
+        if (first) {
+            forge.checkAccess(true);
+        }
+        report();
+        var issues = forge.issues(label);
+        var numbers = issues.stream().map(Forge.Issue::number).collect(Collectors.toSet());
+        settled.keySet().retainAll(numbers);
+        runs.stream().filter(run -> !numbers.contains(issue(run))).forEach(run -> Runs.cancel(run, client()));
+        for (var issue : issues) {
+            if (!issue.version().equals(settled.get(issue.number())) && look(issue, due)) {
+                settled.put(issue.number(), issue.version());
+            }
+        }
+        return free;
+    }
+
+    /** Updates the comments of the runs that have news. A run that a later label has replaced says nothing. */
+    void report() {
+        for (var run : List.copyOf(runs)) {
+            if (!isReported(run)) {
+                var comment = new OwnComment(issue(run));
+                var event = Runs.annotation(run, EVENT);
+                if (!comment.now.events().contains(event) || comment.now.events().getLast().equals(event)) {
+                    // The cache has no results.
+                    comment.write(event, !Runs.phase(run).terminal(),
+                            IssueComment.about(TaskOutlines.whole(run, client()).orElse(run)));
+                }
+                Runs.patch(run, Map.of("metadata", Map.of("annotations", Map.of(REPORTED, report(run)))), client());
+            }
+        }
+    }
+
+    /** Returns whether the issue needs nothing more until it changes. */
+    private boolean look(Forge.Issue issue, Instant due) {
+        var labeling = forge.labeling(issue.number(), label).orElse(null);
+        if (labeling == null) {
+            return false;
+        }
+        var event = IssueComment.event(labeling);
+        runs.stream()
+                .filter(run -> issue(run) == issue.number() && !Runs.annotation(run, EVENT).equals(event))
+                .forEach(run -> Runs.cancel(run, client()));
+        var name = TemplateRun.name("issue-" + issue.number() + "-" + TemplateRun.shortName(url),
+                url + " " + issue.number() + " " + event);
+        var present = client().resources(SwarmTask.class)
+                .inNamespace(template.getMetadata().getNamespace())
+                .withName(name)
+                .get();
+        if (present != null) {
+            return Runs.phase(present).terminal() && isReported(present);
+        }
+        var comment = new OwnComment(issue.number());
+        if (comment.now.events().contains(event)) {
+            if (comment.now.working() && comment.now.events().getLast().equals(event)) {
+                comment.write(event, false,
+                        "The swarm has stopped, because its task was deleted. " + IssueComment.AGAIN);
+            }
+            return true;
+        }
+        var text = text(issue);
+        var refusal = !forge.mayWrite(labeling.user())
+                ? "the label was set by somebody who may not write to this repository"
+                : labeling.editedSince()
+                        ? "the issue was edited after the label was set, and the label approves only the text that it had then"
+                        : text.getBytes(StandardCharsets.UTF_8).length > MAX_ISSUE_BYTES
+                                ? "the issue has more than " + (MAX_ISSUE_BYTES >> 10) + " KiB of text"
+                                : null;
+        if (refusal != null) {
+            comment.write(event, false, "The swarm has not begun, because " + refusal + ". " + IssueComment.AGAIN);
+            return true;
+        }
+        int maxOpen = Objects.requireNonNullElse(Objects.requireNonNull(template.getSpec().pullRequest()).maxOpen(),
+                DEFAULT_MAX_OPEN);
+        if (free <= 0) {
+            return false;
+        }
+        if (forge.countOpenPullRequests(Deliveries.BRANCH_PREFIX)
+                + runs.stream().filter(run -> !Runs.phase(run).terminal()).count() >= maxOpen) {
+            comment.write("", false, "This issue waits, because the swarm may have only " + maxOpen
+                    + " open pull requests here. It begins when one of them is merged or closed.");
+            return false;
+        }
+        var run = create(name, issue, event, text, due);
+        comment.write(event, true, IssueComment.about(run));
+        return false;
+    }
+
+    /** The title and the text, and the comments of those who may write. */
+    private String text(Forge.Issue issue) {
+        var text = new StringBuilder(issue.title() + "\n\n" + issue.text());
+        var writers = new HashMap<String, Boolean>();
+        for (var comment : forge.comments(issue.number())) {
+            if (IssueComment.parse(comment.text()).isEmpty()
+                    && writers.computeIfAbsent(comment.user(), forge::mayWrite)) {
+                text.append("\n\nA comment by ").append(comment.user()).append(":\n").append(comment.text());
+            }
+        }
+        return text.toString().replace("\0", "").strip();
+    }
+
+    private SwarmTask create(String name, Forge.Issue issue, String event, String text, Instant due) {
+        var run = new TemplateRun(template, parts.cluster(), name).on(url)
+                .annotate(EVENT, event)
+                .annotate(TemplateRun.DUE, due.toString());
+        run.spec().withObjectProperty("parameters").put("issue", text);
+        var pullRequest = run.spec()
+                .withObjectProperty("pullRequest")
+                .put("issue", issue.number())
+                .put("branch", Deliveries.BRANCH_PREFIX + "issue-" + issue.number() + "-" + event);
+        var title = Markdown.title(issue.title());
+        pullRequest.putIfAbsent("title",
+                pullRequest.textNode("Issue " + issue.number() + (title.isEmpty() ? "" : ": " + title)));
+        if (DeliveryRules.sharesToken(template.getSpec())) {
+            run.spec().put("sandbox", true);
+        }
+        run.create(client(), parts.events());
+        free--;
+        runs.add(run.build());
+        return runs.getLast();
+    }
+
+    private KubernetesClient client() {
+        return parts.access().client();
+    }
+
+    /** The swarm's comment on one issue. A comment of anybody else counts for nothing, whatever it claims. */
+    private final class OwnComment {
+        private final long issue;
+        private final Forge.@Nullable Comment stored;
+        private final IssueComment now;
+
+        OwnComment(long issue) {
+            this.issue = issue;
+            stored = forge.comments(issue)
+                    .stream()
+                    .filter(comment -> comment.own() && IssueComment.parse(comment.text()).isPresent())
+                    .findFirst()
+                    .orElse(null);
+            now = stored == null ? IssueComment.NONE : IssueComment.parse(stored.text()).orElseThrow();
+        }
+
+        /** @param event empty: none is handled yet */
+        void write(String event, boolean working, String message) {
+            var next = now.next(event, working, message);
+            if (stored == null) {
+                forge.comment(issue, next.stored());
+            } else if (!next.stored().equals(now.stored())) {
+                forge.editComment(issue, stored.id(), next.stored());
+            }
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.claudeflow.swarm.operator.mesh.template;
+
+import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesStatus;
+import io.claudeflow.swarm.operator.mesh.delivery.ForgeAccess;
+import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
+import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
+import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Polls the repositories of the templates with an issue label, each template on a thread of its own. Any thread. */
+public final class IssueRuns implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(IssueRuns.class);
+
+    private final Parts parts;
+    private final Map<String, Poller> byUid = new ConcurrentHashMap<>();
+
+    /** @param changed is told the name of a template whose poll has ended */
+    public record Parts(ForgeAccess access, PrimaryResourceCache<SwarmTask> tasks, EventRecorder events, String cluster,
+            ThreadFactory threads, Consumer<String> changed) {}
+
+    public IssueRuns(Parts parts) {
+        this.parts = parts;
+    }
+
+    public static boolean polls(SwarmTask template) {
+        var repositories = template.getSpec().repositories();
+        return repositories != null && repositories.issueLabel() != null;
+    }
+
+    /** Whether the issue of a run knows how it has ended. That is true of any task without an issue. */
+    public static boolean isReported(SwarmTask run) {
+        return Runs.annotation(run, IssuePoll.EVENT).isEmpty() || IssuePoll.isReported(run);
+    }
+
+    public static RepositoriesStatus count(List<SwarmTask> runs) {
+        return Runs.count(runs.stream().map(Runs::phase).toList(), runs.size(), runs);
+    }
+
+    /**
+     * Polls all repositories if that is due, and else those whose runs have news. Returns the problems of the last polls.
+     *
+     * @param due the last time at which the schedule has asked for a poll
+     * @param paused whether no further run may begin now
+     */
+    public List<String> advance(SwarmTask template, Instant due, boolean paused) {
+        var poller = byUid.computeIfAbsent(template.getMetadata().getUid(), _ -> new Poller());
+        poller.advance(template, due, paused);
+        return poller.problems.entrySet()
+                .stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(problem -> problem.getKey() + ": " + problem.getValue())
+                .toList();
+    }
+
+    public void forget(SwarmTask template) {
+        Optional.ofNullable(byUid.remove(template.getMetadata().getUid())).ifPresent(poller -> poller.stopped = true);
+    }
+
+    @Override
+    public void close() {
+        byUid.values().forEach(poller -> poller.stopped = true);
+    }
+
+    private final class Poller {
+        private final AtomicBoolean busy = new AtomicBoolean();
+        private final Map<String, String> problems = new ConcurrentHashMap<>();
+        /** By URL, for the repositories whose access has been checked. Only the polling thread uses it. */
+        private final Map<String, Map<Long, String>> settled = new HashMap<>();
+        private volatile String polled = "";
+        private volatile boolean stopped;
+
+        void advance(SwarmTask template, Instant due, boolean paused) {
+            var round = template.getMetadata().getGeneration() + " " + due;
+            var runs = Runs.of(template, parts.tasks()).stream().collect(Collectors.groupingBy(Runs::url));
+            boolean all = !round.equals(polled);
+            // A repository with a problem waits for the next round, so that a failure does not repeat at once.
+            var news = runs.entrySet()
+                    .stream()
+                    .filter(own -> !problems.containsKey(own.getKey())
+                            && !own.getValue().stream().allMatch(IssueRuns::isReported))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            if ((all || !news.isEmpty()) && busy.compareAndSet(false, true)) {
+                polled = round;
+                parts.threads().newThread(() -> {
+                    try {
+                        poll(template, all ? Objects.requireNonNull(template.getSpec().repositories()).urls() : news,
+                                runs, due, paused);
+                    } finally {
+                        busy.set(false);
+                        parts.changed().accept(template.getMetadata().getName());
+                    }
+                }).start();
+            }
+        }
+
+        private void poll(SwarmTask template, List<String> urls, Map<String, List<SwarmTask>> runs, Instant due,
+                boolean paused) {
+            long active = runs.values()
+                    .stream()
+                    .flatMap(List::stream)
+                    .filter(run -> !Runs.phase(run).terminal())
+                    .count();
+            int free = paused ? 0 : RepositoryRuns.parallelism(template) - (int) active;
+            problems.keySet().retainAll(Objects.requireNonNull(template.getSpec().repositories()).urls());
+            for (var url : urls) {
+                if (stopped) {
+                    return;
+                }
+                try {
+                    var known = settled.getOrDefault(url, new HashMap<>());
+                    free = new IssuePoll(parts, template, url, known, runs.getOrDefault(url, List.of()), free)
+                            .run(!settled.containsKey(url), due);
+                    settled.put(url, known);
+                    problems.remove(url);
+                } catch (ForgeException | KubernetesClientException e) {
+                    problems.put(url, String.valueOf(e.getMessage()));
+                } catch (RuntimeException e) {
+                    LOG.atError()
+                            .addKeyValue("task", template.getMetadata().getName())
+                            .setCause(e)
+                            .log("a poll of issues ended by a defect");
+                    problems.put(url, "a defect of the operator has ended the poll: " + e.getClass().getSimpleName());
+                }
+            }
+        }
+    }
+}

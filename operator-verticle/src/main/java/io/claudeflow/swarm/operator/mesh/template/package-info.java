@@ -1,0 +1,5 @@
+/** Creates the runs of templates, for times, repositories and labelled issues. The reconciler of SwarmTasks calls it on virtual threads. */
+@NullMarked
+package io.claudeflow.swarm.operator.mesh.template;
+
+import org.jspecify.annotations.NullMarked;
