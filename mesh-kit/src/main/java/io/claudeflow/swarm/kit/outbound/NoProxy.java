@@ -9,14 +9,14 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The value of NO_PROXY: {@code *}, domains with their subdomains, addresses and address ranges. Names may have a port. */
-record NoProxy(List<String> entries) {
-    static NoProxy of(String text) {
+public record NoProxy(List<String> entries) {
+    public static NoProxy of(String text) {
         return new NoProxy(
                 Stream.of(text.toLowerCase(Locale.ROOT).split("[,\\s]+")).filter(entry -> !entry.isEmpty()).toList());
     }
 
     /** Resolves no name. */
-    boolean matches(URI target) {
+    public boolean matches(URI target) {
         var host = Objects.requireNonNullElse(target.getHost(), "").toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
         int port = target.getPort() >= 0 ? target.getPort() : "https".equals(target.getScheme()) ? 443 : 80;
         return entries.stream()

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,14 +19,16 @@ import org.jspecify.annotations.Nullable;
  * @param kubeconfigs files that are merged, at least one
  * @param unreachable message for when it does not answer
  * @param option the option that has selected it, with a leading blank; empty: none
+ * @param variables the environment of the command, for proxies and credential plugins
  */
-public record KubeTarget(List<Path> kubeconfigs, String unreachable, String option) {
+public record KubeTarget(List<Path> kubeconfigs, String unreachable, String option, Map<String, String> variables) {
     public KubeTarget {
         kubeconfigs = List.copyOf(kubeconfigs);
+        variables = Map.copyOf(variables);
     }
 
     public KubeTarget(Path kubeconfig, String unreachable) {
-        this(List.of(kubeconfig), unreachable, "");
+        this(List.of(kubeconfig), unreachable, "", Map.of());
     }
 
     /**
@@ -35,7 +38,7 @@ public record KubeTarget(List<Path> kubeconfigs, String unreachable, String opti
     public static KubeTarget choose(CommandContext context, @Nullable Path kubeconfig, @Nullable String name,
             @Nullable Path directory) {
         if (kubeconfig != null) {
-            return files(List.of(context.resolve(kubeconfig)), "--kubeconfig");
+            return files(List.of(context.resolve(kubeconfig)), "--kubeconfig", context);
         }
         var variable = context.variable("KUBECONFIG");
         var files = variable == null || name != null || directory != null
@@ -45,7 +48,9 @@ public record KubeTarget(List<Path> kubeconfigs, String unreachable, String opti
                         .map(file -> context.resolve(Path.of(file)))
                         .distinct()
                         .toList();
-        return files.isEmpty() ? local(DataDirectory.of(context, name, directory)) : files(files, "KUBECONFIG");
+        return files.isEmpty()
+                ? local(DataDirectory.of(context, name, directory))
+                : files(files, "KUBECONFIG", context);
     }
 
     /** The local swarm in that directory, which must be running. */
@@ -55,11 +60,11 @@ public record KubeTarget(List<Path> kubeconfigs, String unreachable, String opti
             throw new SwarmException(ErrorCode.UNAVAILABLE, sentence);
         }
         return new KubeTarget(List.of(data.kubeconfig()), "the local swarm in " + data.path()
-                + " does not answer; see 'swarm status' and " + data.log(), data.option());
+                + " does not answer; see 'swarm status' and " + data.log(), data.option(), Map.of());
     }
 
     /** Uses the files that exist. */
-    private static KubeTarget files(List<Path> named, String from) {
+    private static KubeTarget files(List<Path> named, String from, CommandContext context) {
         var there = named.stream().filter(Files::exists).toList();
         (there.isEmpty() ? named : there).stream()
                 .filter(file -> !Files.isReadable(file))
@@ -70,7 +75,8 @@ public record KubeTarget(List<Path> kubeconfigs, String unreachable, String opti
                 });
         return new KubeTarget(there, "the API server of " + there.getFirst()
                 + " does not answer; is it running? For a local swarm: swarm up",
-                from.startsWith("--") ? " " + from + " " + Phrases.quoted(there.getFirst().toString()) : "");
+                from.startsWith("--") ? " " + from + " " + Phrases.quoted(there.getFirst().toString()) : "",
+                context.variables());
     }
 
     /** The data directory of the local swarm that this kubeconfig belongs to; empty for any other cluster. */

@@ -37,6 +37,7 @@ final class Body extends InputStream {
             if (left == 0) {
                 // So that further reads also return -1.
                 left = -1;
+                skipTrailers();
             }
         }
         if (left <= 0) {
@@ -56,6 +57,14 @@ final class Body extends InputStream {
             Exchange.line(in);
         }
         return read;
+    }
+
+    /** Reads up to the end of the response, so that the connection can carry another one. */
+    private void skipTrailers() throws IOException {
+        var trailer = Exchange.line(in);
+        while (!trailer.isEmpty()) {
+            trailer = Exchange.line(in);
+        }
     }
 
     @Override

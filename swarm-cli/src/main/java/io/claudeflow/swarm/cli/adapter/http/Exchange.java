@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One HTTP request and its response on a connection of their own. Headers are UTF-8. */
+/** One HTTP request and its response on a connection that nothing else uses meanwhile. Headers are UTF-8. */
 public final class Exchange {
     static final String LENGTH = "Content-Length";
 
@@ -21,9 +23,16 @@ public final class Exchange {
      * A request.
      *
      * @param path encoded, with a leading slash
+     * @param headers without {@code Connection}, the server is asked to close the connection after its response
+     * @param repeated further headers, whose names may occur several times
      * @param body null: none
      */
-    public record Request(String method, String path, Map<String, String> headers, byte @Nullable [] body) {}
+    public record Request(String method, String path, Map<String, String> headers,
+            List<Map.Entry<String, String>> repeated, byte @Nullable [] body) {
+        public Request(String method, String path, Map<String, String> headers, byte @Nullable [] body) {
+            this(method, path, headers, List.of(), body);
+        }
+    }
 
     /** A response whose body may still be arriving. Closing the body closes the underlying stream. */
     public record Answer(int status, Map<String, String> headers, InputStream body) {
@@ -54,9 +63,15 @@ public final class Exchange {
     private static byte[] bytes(Request request) throws IOException {
         var head = new StringBuilder(request.method()).append(' ')
                 .append(request.path())
-                .append(" HTTP/1.1\r\nConnection: close\r\n");
-        request.headers()
-                .forEach((name, value) -> head.append(name).append(": ").append(oneLine(value)).append("\r\n"));
+                .append(" HTTP/1.1\r\n");
+        if (!request.headers().containsKey("Connection")) {
+            head.append("Connection: close\r\n");
+        }
+        Stream.concat(request.headers().entrySet().stream(), request.repeated().stream())
+                .forEach(header -> head.append(header.getKey())
+                        .append(": ")
+                        .append(oneLine(header.getValue()))
+                        .append("\r\n"));
         var body = request.body();
         if (body != null) {
             head.append(LENGTH).append(": ").append(body.length).append("\r\n");

@@ -8,7 +8,6 @@ import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +37,7 @@ public final class KubeApi implements AutoCloseable {
 
     private final Kubeconfig kubeconfig;
     private final Transport transport;
+    private final Map<String, String> variables;
     private final String base;
     private final String unreachable;
     private final String option;
@@ -45,7 +45,9 @@ public final class KubeApi implements AutoCloseable {
 
     private KubeApi(Kubeconfig kubeconfig, KubeTarget target) {
         this.kubeconfig = kubeconfig;
-        this.transport = kubeconfig.socket().orElseGet(() -> new HttpsTransport(kubeconfig.client(), DEADLINE));
+        this.variables = target.variables();
+        this.transport = kubeconfig.socket()
+                .orElseGet(() -> new HttpsTransport(kubeconfig, target.variables(), DEADLINE));
         this.base = kubeconfig.server();
         unreachable = target.unreachable();
         option = target.option();
@@ -55,7 +57,7 @@ public final class KubeApi implements AutoCloseable {
     public static KubeApi open(KubeTarget target) {
         try {
             return new KubeApi(Kubeconfig.read(target.kubeconfigs()), target);
-        } catch (KubernetesClientException | IllegalArgumentException e) {
+        } catch (IllegalArgumentException e) {
             throw new SwarmException(ErrorCode.INVALID, target.kubeconfigs().getFirst()
                     + " is not a kubeconfig that can be used: " + e.getMessage(), e);
         }
@@ -137,7 +139,8 @@ public final class KubeApi implements AutoCloseable {
 
     /** Opens a local port that leads to the port of a pod behind a Service. It stays open when this client is closed. */
     public PortForward forward(String namespace, String service, int port, String preferredPod) {
-        return new PortForward(kubeconfig.client(), namespace, service, port, preferredPod);
+        var https = transport instanceof HttpsTransport own ? own : new HttpsTransport(kubeconfig, variables, DEADLINE);
+        return PortForward.open(this, https, namespace, service, port, preferredPod);
     }
 
     private static Transport.Call call(String method, String path, String accept, @Nullable String contentType,
@@ -179,9 +182,19 @@ public final class KubeApi implements AutoCloseable {
     }
 
     private Transport.Answer tried(Transport.Call call, boolean whole) {
+        boolean renewed = false;
         for (int tries = 1;; tries++) {
             var answer = join(call.path(), transport.send(call, whole), whole ? DEADLINE : Duration.ofDays(1));
-            var pause = tries == TRIES ? Optional.<Duration>empty() : retryAfter(answer);
+            if (answer.status() == Transport.UNAUTHORIZED && !kubeconfig.secure() && !kubeconfig.account().isEmpty()) {
+                discard(answer.body());
+                throw kubeconfig.invalid("its server asks for credentials, which are sent only to an https:// server");
+            }
+            if (answer.status() == Transport.UNAUTHORIZED && !renewed && transport.renewsCredentials()) {
+                renewed = true;
+                discard(answer.body());
+                continue;
+            }
+            var pause = tries >= TRIES ? Optional.<Duration>empty() : retryAfter(answer);
             if (pause.isEmpty()) {
                 return answer;
             }
@@ -230,6 +243,9 @@ public final class KubeApi implements AutoCloseable {
             throw new SwarmException(ErrorCode.INDETERMINATE,
                     base + path + " gave no answer within " + deadline.toSeconds() + " s; try again", e);
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof SwarmException failure) {
+                throw failure;
+            }
             throw new SwarmException(ErrorCode.UNAVAILABLE, unreachable + reason(e.getCause()), e);
         } catch (InterruptedException e) {
             throw interrupted(path, e);

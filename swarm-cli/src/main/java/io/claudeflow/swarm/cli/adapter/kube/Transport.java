@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends requests to an API server. */
 interface Transport extends AutoCloseable {
+    int UNAUTHORIZED = 401;
+
     /**
      * A request.
      *
@@ -28,6 +30,11 @@ interface Transport extends AutoCloseable {
      * @param whole completes when the whole body is there, not at its beginning
      */
     CompletableFuture<Answer> send(Call call, boolean whole);
+
+    /** Whether the request after an answer 401 is sent with a new credential. */
+    default boolean renewsCredentials() {
+        return false;
+    }
 
     @Override
     void close();

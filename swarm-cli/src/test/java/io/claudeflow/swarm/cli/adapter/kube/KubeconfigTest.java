@@ -45,7 +45,8 @@ class KubeconfigTest {
                 """);
         var both = read("missing::sub/choice:sub/one:sub/two:sub/two");
         assertAll(() -> assertEquals("https://b/", both.server()), () -> assertEquals("n", both.namespace()),
-                () -> assertEquals(folder.resolve("sub/ca.crt").toString(), both.client().getCaCertFile()),
+                () -> assertEquals(folder.resolve("sub/ca.crt").toString(),
+                        Kubeconfig.text(both.cluster(), "certificate-authority")),
                 () -> assertTrue(both.socket().isEmpty()));
         var first = read("sub/one:sub/two:sub/choice");
         assertAll(() -> assertEquals("https://a/", first.server()), () -> assertEquals("default", first.namespace()));
