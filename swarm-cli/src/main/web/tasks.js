@@ -5,7 +5,7 @@ import { html, nothing } from './lib/lit-html.js';
 import { filterBy, linkTo, taskLink, withQuery } from './place.js';
 import { act, ago, badge, card, grouped, onSubmit, paged, span, table } from './widgets.js';
 
-const PHASES = ['Pending', 'Running', 'Suspended', 'Completed', 'Failed', 'Cancelled', 'Scheduled'];
+const PHASES = ['Pending', 'Running', 'Suspended', 'Completed', 'Failed', 'Refused', 'Cancelled', 'Scheduled'];
 
 /** @param {SwarmState} state @param {Place} place */
 export function taskList(state, place) {

@@ -8,7 +8,7 @@ const TONES = {
   good: ['Ready', 'Completed', 'Connected', 'Approved', 'Selected', 'confirmed', 'Bound', 'Leader', 'passed'],
   busy: ['Running', 'Open', 'Provisional', 'Starting', 'Follower'],
   warn: ['Pending', 'Suspended', 'Interrupted', 'Draining', 'disputed', 'Tied', 'NoMajority', 'NoQuorum', 'Disconnected'],
-  bad: ['Failed', 'Degraded', 'Lost', 'Rejected', 'Vetoed', 'Not ready', 'failed'],
+  bad: ['Failed', 'Refused', 'Degraded', 'Lost', 'Rejected', 'Vetoed', 'Not ready', 'failed'],
 };
 
 /** The class that colours a phase. @param {string} phase */

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.cli.status.Overview;
 import io.claudeflow.swarm.cli.task.Tasks;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.agent.v1.Refused;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class TaskDeleteCommand implements Callable<Integer> {
 
     /** Spelled as in a status. */
     enum Phase {
-        Pending, Running, Suspended, Completed, Failed, Cancelled
+        Pending, Running, Suspended, Completed, Failed, Refused, Cancelled
     }
 
     public TaskDeleteCommand(CommandContext context) {

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
     "For example: swarm task list --since 10m --phase Failed"})
 public final class TaskListCommand implements Callable<Integer> {
     private static final List<String> PHASES = List.of("Pending", "Running", "Suspended", "Completed", "Failed",
-            "Cancelled", "Scheduled");
+            "Refused", "Cancelled", "Scheduled");
 
     private final CommandContext context;
     @Mixin

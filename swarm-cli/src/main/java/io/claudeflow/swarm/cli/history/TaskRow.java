@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A task in the history.
  *
  * @param from {@code kubectl} for a SwarmTask, {@code agent}, or {@code client} for a person's task over HTTP, gRPC or the bus
- * @param phase {@code Scheduled} for a template
+ * @param phase {@code Scheduled} for a template, and {@code Refused} for a SwarmTask that the operator does not accept
  * @param ended null: it has not
  * @param schedule the name of the template whose run it is, or empty
  */
@@ -22,13 +22,14 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
 
     /** @param prefix stands before its name */
     public static TaskRow ofResource(KubeObject task, String prefix) {
-        var phase = task.text("status.phase");
+        var phase = task.refusal().isPresent() ? "Refused" : task.text("status.phase");
         boolean scheduled = !task.text("status.schedule.nextRunAt").isEmpty();
         return new TaskRow(prefix + task.name(), task.ledgerUid(), "kubectl",
                 scheduled ? "Scheduled" : phase.isEmpty() ? "Pending" : phase,
                 task.instant("metadata.creationTimestamp").orElse(Instant.EPOCH),
                 task.instant("status.finishedAt").orElse(null), task.text("status.duration"),
-                task.text("status.message"), task.json().at("/metadata/ownerReferences/0/name").asText(),
+                task.refusal().orElse(task.text("status.message")),
+                task.json().at("/metadata/ownerReferences/0/name").asText(),
                 task.holds("InputRequired"),
                 PersonName.printable(task.json().at("/metadata/annotations").path(PersonName.ANNOTATION).asText()));
     }

@@ -173,6 +173,10 @@ public final class TaskLog {
         var followed = new HashSet<String>();
         var task = first;
         while (TaskEnd.of(task).isEmpty() && !terminal.closed()) {
+            var refusal = TaskEnd.refusal(task);
+            if (refusal.isPresent()) {
+                throw refusal.get();
+            }
             for (var agent : task.texts("status.assignedAgents")) {
                 if (followed.add(agent)) {
                     Thread.ofVirtual().start(() -> live.follow(agent, printer.reading()));

@@ -2,6 +2,8 @@ package io.claudeflow.swarm.cli.task;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.Optional;
 
 /**
@@ -27,6 +29,11 @@ public record TaskEnd(int exitCode, String sentence) {
                     name + " failed" + (reason.isEmpty() ? "" : " (" + reason + ")") + colon(why) + details(task)));
             default -> Optional.empty();
         };
+    }
+
+    /** The failure of a command that waits for a task which the operator refuses; empty if it is not refused. */
+    public static Optional<SwarmException> refusal(KubeObject task) {
+        return task.refusal().map(why -> new SwarmException(ErrorCode.INVALID, label(task) + " was refused: " + why));
     }
 
     /** Names a task in messages. */

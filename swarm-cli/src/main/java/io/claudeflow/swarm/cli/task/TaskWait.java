@@ -153,7 +153,7 @@ public final class TaskWait {
         if (TaskEnd.of(task).isPresent()) {
             ended.complete(task);
         } else {
-            say(TaskStep.of(task));
+            TaskEnd.refusal(task).ifPresentOrElse(ended::completeExceptionally, () -> say(TaskStep.of(task)));
         }
     }
 

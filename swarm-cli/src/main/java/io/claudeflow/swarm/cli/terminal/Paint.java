@@ -10,7 +10,8 @@ public enum Paint {
             "Complete", "Active", "Bound", "Succeeded", "Established");
     private static final Set<String> BUSY_WORDS = Set.of("Pending", "Starting", "Progressing", "Draining", "Suspended",
             "Terminating", "Unknown", "ContainerCreating");
-    private static final Set<String> BAD_WORDS = Set.of("False", "Failed", "Degraded", "Disconnected", "Cancelled",
+    private static final Set<String> BAD_WORDS = Set.of("False", "Failed", "Refused", "Degraded", "Disconnected",
+            "Cancelled",
             "Error", "CrashLoopBackOff", "NotReady");
 
     private final String code;

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.history.TaskRow;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +20,21 @@ class TaskEndTest {
 
     private static Optional<TaskEnd> end(String status) throws JsonProcessingException {
         return TaskEnd.of(task(status));
+    }
+
+    @Test
+    void aRefusalOfThePresentSpecEndsTheWaitAndIsNotPending() throws JsonProcessingException {
+        var status = "{'phase':'Pending','conditions':[{'type':'Accepted','status':'False','reason':'%s','message':'why'}]}";
+        for (var reason : List.of("Invalid", "NotAvailable")) {
+            var refused = task(status.replace("%s", reason));
+            assertEquals("swarmtask/t was refused: why", TaskEnd.refusal(refused).orElseThrow().getMessage());
+            assertEquals("Refused", TaskRow.ofResource(refused, "").phase());
+            refused.json().withObject("/metadata").put("generation", 2);
+            assertTrue(TaskEnd.refusal(refused).isEmpty());
+        }
+        for (var reason : List.of("Exhausted", "WaitingForHivemind", "Waiting", "ChangeRefused")) {
+            assertTrue(TaskEnd.refusal(task(status.replace("%s", reason))).isEmpty());
+        }
     }
 
     @Test

@@ -96,6 +96,16 @@ public record KubeObject(JsonNode json) {
         return current && condition(type).filter(condition -> condition.status().equals("True")).isPresent();
     }
 
+    /** Why the operator refuses the present spec of a SwarmTask; empty if it does not. Such a task does not start by itself. */
+    public Optional<String> refusal() {
+        return condition("Accepted")
+                .filter(accepted -> accepted.status().equals("False")
+                        && List.of("Invalid", "NotAvailable").contains(accepted.reason())
+                        && List.of("", "Pending").contains(text("status.phase"))
+                        && number("status.observedGeneration", 0) >= number("metadata.generation", 0))
+                .map(Condition::message);
+    }
+
     private JsonNode at(String path) {
         var node = json;
         for (var field : path.split("\\.", -1)) {
