@@ -92,9 +92,12 @@ public final class TaskItemsCommand implements Callable<Integer> {
             terminal.say("These are the repositories of its last run, " + table.round().name() + ".");
         }
         // Nobody waits for a task that watches issues, so this is where people learn why nothing happens.
-Stream.concat(template.condition("Accepted").filter(accepted -> accepted.status().equals("False")).map(KubeObject.Condition::message).stream(), template.texts("status.warnings").stream())
-.forEach(problem -> terminal.say("swarm: warning: " + problem.replaceAll("\\p{Cc}", " ")));
-if (output == Format.json || output == Format.csv) {
+        Stream.concat(template.condition("Accepted")
+                .filter(accepted -> accepted.status().equals("False"))
+                .map(KubeObject.Condition::message)
+                .stream(), template.texts("status.warnings").stream())
+                .forEach(problem -> terminal.say("swarm: warning: " + problem.replaceAll("\\p{Cc}", " ")));
+        if (output == Format.json || output == Format.csv) {
             var whole = new TaskOutput(api, terminal).whole(task, table.rows()).runs();
             if (output == Format.json) {
                 terminal.line(Documents.json(JsonNodeFactory.instance.arrayNode().addAll(whole)));

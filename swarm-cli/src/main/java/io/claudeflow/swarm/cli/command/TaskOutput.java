@@ -64,9 +64,10 @@ final class TaskOutput {
             throws InterruptedException {
         if (!wait) {
             terminal.line("swarmtask.swarm.claudeflow.io/" + task.name() + " created");
-if (Templates.watchesIssues(task)) {
-terminal.say("To see its issues, and any problem with its repositories: swarm task items " + task.name());
-}
+            if (Templates.watchesIssues(task)) {
+                terminal.say(
+                        "To see its issues, and any problem with its repositories: swarm task items " + task.name());
+            }
             return ExitCode.OK;
         }
         terminal.say("swarmtask/" + task.name() + ": submitted");

@@ -106,6 +106,9 @@ public final class TaskRetryCommand implements Callable<Integer> {
         if (file != null || !retry.corrections().isEmpty()) {
             return "runs again with its corrections";
         }
+        if (PullRequests.state(task).equals("Refused")) {
+            return "checks the access to its repository again";
+        }
         if (!all && PullRequests.isUndelivered(task)) {
             return "delivers its stored patch again";
         }
