@@ -60,10 +60,22 @@ public final class ConversationLoop {
         return end.get();
     }
 
+    /** Tells the model why its patch is rejected, so that the next {@link #run} goes on. False: it has been told that already. */
+    public boolean reject(String reason, Consumer<Entry> added) {
+        var notice = new Entry.Notice(Entry.Notice.Kind.CONTINUE,
+                "The swarm says of your work: " + reason + ". Undo that change, and answer again.");
+        if (unfinishedRepair != null || conversation.recent(Entry.Notice.class).anyMatch(notice::equals)) {
+            return false;
+        }
+        conversation.add(notice);
+        added.accept(notice);
+        return true;
+    }
+
     /** What the model was not shown, and whether it was hurried, in this attempt or an earlier one. */
     public List<String> warnings() {
         var warnings = new ArrayList<>(turns.warnings());
-        if (hurried()) {
+        if (hurried() && unfinishedRepair == null) {
             warnings.add("the model was told to answer with what it had, because the budget was nearly spent");
         }
         if (unfinishedRepair != null) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What docs/environments.md says about borrowing, with the small projects of projects.sh. Only a local swarm borrows. */
-abstract class BorrowingScenarios extends RepairScenarios {
+abstract class BorrowingScenarios extends PullRequestScenarios {
     BorrowingScenarios() throws IOException {
         super(InetAddress.getLoopbackAddress());
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The scenarios with real pods. */
 @EnabledIfEnvironmentVariable(named = RealCluster.KUBECONFIG, matches = ".+", disabledReason = "SWARM_TEST_CLUSTER names no kubeconfig of a real cluster (CONTRIBUTING.md)")
 @Isolated("installs the operator")
-class RealUserFilesIT extends RepairScenarios {
+class RealUserFilesIT extends PullRequestScenarios {
     RealUserFilesIT() throws IOException {
         super(RealCluster.host());
         RealCluster.bash("./deploy/deploy-hivemind-operator.sh").ok();

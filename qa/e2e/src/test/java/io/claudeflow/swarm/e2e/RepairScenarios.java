@@ -67,6 +67,19 @@ abstract class RepairScenarios extends RetryScenarios {
     }
 
     @Test
+    void aRepairThatHasRunOutOfTurnsGoesOnInARetryAndAProtectedFileCanBeRestored() {
+        provider.model = turn -> switch (turn.outputs().size()) {
+            case 0 -> shell("echo 1 > f");
+            case 1 -> failedChecks(turn) == 0 ? "SAY Done." : shell("echo 2 > f; touch guarded");
+            default -> turn.outputs().size() == 2 && turn.request().toString().contains("Undo that change")
+                    ? shell("rm guarded")
+                    : "SAY Done.";
+        };
+        prints("touch f; fix later --check 'grep 2 f' --turns 2 --protect guarded; swarm task retry later --wait --turns 20",
+                "has ended early", "failed (Undecided)", "later is complete", "It has changed f\n");
+    }
+
+    @Test
     void aShellComesWithAnEditorATimeoutAndReadableOutput() {
         replies(call("edit_file", Map.of("path", "f", "old", "  b", "new", "  c")),
                 call("edit_file", Map.of("path", "f", "old", "\tb", "new", "\tc")),

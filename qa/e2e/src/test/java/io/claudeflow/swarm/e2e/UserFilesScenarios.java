@@ -238,7 +238,9 @@ abstract class UserFilesScenarios {
                             echo moved > README.md; commit; k patch configmap rules -p '{"data": {"style": "long"}}'
                             swarm task retry pinned --all --wait
                             """)
-                            .formatted(GitServer.TOKEN, documented("SWARM_PATCH"))
+                            .formatted(GitServer.TOKEN,
+                                    Files.readString(
+                                            LocalSwarm.REPOSITORY.resolve("qa/e2e/src/test/resources/push-branch.sh")))
                             .replace("https://example.com", git.url()),
                     "Failed", "mian; check git.ref", "Failed", "git.secretRef", "Completed", "submodules and",
                     "the shop",

@@ -203,6 +203,9 @@ public final class Borrowing {
                 "your other variables");
         return Stream.of("borrowed: " + joined(borrowed) + "; --no-borrow turns that off",
                 "hidden: " + joined(others) + "; --borrow-path PATH and --env NAME add them",
+                scope.hasLargeHistory()
+                        ? "the git history is hidden, because it has more than 1 GiB; --borrow-path .git adds it"
+                        : "",
                 unmasked.isEmpty()
                         ? ""
                         : "not masked: secrets in " + InputFiles.some(MAX_NAMED, unmasked)

@@ -34,6 +34,7 @@ final class Scope {
     private final Set<Path> named;
     private final boolean confined;
     private final Layout layout;
+    private boolean largeHistory;
     /** The place of each folder whose sources a step has. */
     private final Map<Path, String> projects = new TreeMap<>(Comparator.reverseOrder());
     private final Set<Path> sources = new TreeSet<>();
@@ -229,10 +230,16 @@ final class Scope {
                 repository.history(place(top)).ifPresent(histories::add);
             } else {
                 withheld.add(git);
+                largeHistory |= repository.bytes() > MAX_HISTORY_BYTES;
             }
         }
         return new Borrowed.Repository(histories, whole == null
                 ? List.of()
                 : whole.files().keySet().stream().filter(path -> !root.resolve(path).startsWith(directory)).toList());
+    }
+
+    /** Whether a history is withheld for its size. Call it after {@link #repository}. */
+    boolean hasLargeHistory() {
+        return largeHistory;
     }
 }

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.agent.executor.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.agent.files.ConfinedFile;
+import io.claudeflow.swarm.agent.files.FileVersion;
 import io.claudeflow.swarm.agent.llm.Tool;
 import io.claudeflow.swarm.kit.text.SecretMask;
 import java.io.IOException;
@@ -182,7 +183,14 @@ final class FileTools {
             }
             return replace(path, arguments.path("new").asText());
         }
-        var _ = read(path);
+        var version = file(path).version();
+        try {
+            var _ = read(path);
+        } catch (IOException e) {
+            throw version.mode() == FileVersion.Mode.LINK
+                    ? e
+                    : new IOException(path + " is binary, too long or not in UTF-8, so edit_file cannot change it", e);
+        }
         var text = new String(file(path).version().bytes(), StandardCharsets.UTF_8);
         var newline = text.contains("\r\n") && text.contains(given.replaceAll("\r?\n", "\r\n")) ? "\r\n" : "\n";
         var old = given.replaceAll("\r?\n", newline);

@@ -263,11 +263,21 @@ final class LlmRun implements StepRun {
                         : call(api, body.toString()),
                 parts.schemas());
         try {
-            var end = loop.run(this::report);
-            if (end instanceof ConversationLoop.Answered) {
-                folder.store();
+            while (true) {
+                var end = loop.run(this::report);
+                try {
+                    if (end instanceof ConversationLoop.Answered) {
+                        folder.store();
+                    }
+                    return end;
+                } catch (ProtectedFileException e) {
+                    // Such a patch never reaches its check, so it would get no repair.
+                    if (!work.getChecked()
+                            || !loop.reject(request.mask().on(String.valueOf(e.getMessage())), this::report)) {
+                        throw e;
+                    }
+                }
             }
-            return end;
         } finally {
             checkpoint = conversation.json();
             loop.warnings().forEach(listener.output()::warn);

@@ -49,8 +49,10 @@ record ShownOutput(StepFolder folder, Path work, SecretMask mask) {
                     .orElse(text) + note;
         }
         return TerminalText.cut(text, Math.max(MIN_CHARS, maxChars - NOTE_CHARS))
-                .map(cut -> cut.with("lines " + cut.firstLine() + " to " + cut.lastLine() + " of " + cut.lines()
-                        + " are left out; " + save(text, number)))
+                .map(cut -> cut.with((cut.firstLine() == cut.lastLine()
+                        ? "a part of line " + cut.firstLine() + " is"
+                        : "lines " + cut.firstLine() + " to " + cut.lastLine() + " of " + cut.lines() + " are")
+                        + " left out; " + save(text, number)))
                 .orElse(text);
     }
 

@@ -1,9 +1,8 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Turns the output of a command into what a terminal would show, and shortens it. Pure. */
 final class TerminalText {
@@ -11,6 +10,8 @@ final class TerminalText {
             .compile("\\e(?:\\[[0-?]*+[ -/]*+[@-~]|\\][^\\a\\e\\n]*+(?:\\a|\\e\\\\)|[ -/]*+[0-~])");
     /** These sequences clear a line or go to its beginning, after which a progress bar draws it again. */
     private static final Pattern REDRAW = Pattern.compile("\\e\\[(?:2K|[01]?G)|\\r\\e\\[0?K");
+    /** A display of several lines goes up, and draws them again. */
+    private static final Pattern CURSOR_UP = Pattern.compile("\\e\\[(\\d{0,2})[AF]");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\n\t]]");
 
     private TerminalText() {}
@@ -35,7 +36,16 @@ final class TerminalText {
         var lines = output.contains("\n") || output.contains("\u001b") || output.startsWith("\r")
                 ? output
                 : output.replace('\r', '\n');
-        return Stream.of(lines.split("\n", -1)).map(TerminalText::line).collect(Collectors.joining("\n"));
+        var shown = new ArrayList<String>();
+        for (var raw : lines.split("\n", -1)) {
+            int up = CURSOR_UP.matcher(raw)
+                    .results()
+                    .mapToInt(move -> move.group(1).isEmpty() ? 1 : Integer.parseInt(move.group(1)))
+                    .sum();
+            shown.subList(Math.max(0, shown.size() - up), shown.size()).clear();
+            shown.add(line(raw));
+        }
+        return String.join("\n", shown);
     }
 
     private static String line(String raw) {

@@ -18,6 +18,7 @@ class TerminalTextTest {
             a long line^[2K^[1Gshort<N>.             | short<N>.
             dos<R><N>file                            | dos<N>file
             old<R>mac                                | old<N>mac
+            top<N>a 1<N>b 1<N>^[2Aa 2<N>b 2          | top<N>a 2<N>b 2
             b<B>bold                                 | bold
             """)
     void onlyWhatATerminalShowsRemains(String raw, String shown) {

@@ -53,15 +53,15 @@ public final class Repairs {
         return next;
     }
 
-    /** What a candidate is told of its check in a further round; empty: this is its first round. The number of the run makes each text unique. */
+    /** What a candidate is told of its check in a further round; empty: this is its first round. The number of the attempt makes each text unique. */
     public static String checkReport(Task task, Step candidate) {
         var check = candidate.work().failedPatches().isEmpty()
                 ? null
                 : task.step(candidate.path().replace(StepKey.CANDIDATE, StepKey.CHECK));
         return check == null
                 ? ""
-                : "Run " + check.begun() + " of the check: "
-                        + (check.said().isEmpty() ? check.failure() : check.said());
+                : (check.said().isEmpty() ? check.failure() : check.said()) + "\n(This was attempt " + check.begun()
+                        + " of the check.)";
     }
 
     /** The number of rounds that have begun. */

@@ -103,7 +103,8 @@ class RepairsTest {
         assertEquals(List.of("candidate/1"), open());
         round(1, 6, false);
         assertEquals(List.of("candidate/0", "candidate/1"), open());
-        assertEquals("Run 1 of the check: output 1", Repairs.checkReport(ledger.task("t"), step("candidate/1")));
+        assertEquals("output 1\n(This was attempt 1 of the check.)",
+                Repairs.checkReport(ledger.task("t"), step("candidate/1")));
         assertNull(PatchVote.candidates(ledger.task("t")).getFirst().check());
         round(0, 7, false);
         round(1, 8, true);

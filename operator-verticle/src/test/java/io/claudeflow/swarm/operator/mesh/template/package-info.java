@@ -1,0 +1,5 @@
+/** Tests of templates. */
+@NullMarked
+package io.claudeflow.swarm.operator.mesh.template;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,154 @@
+package io.claudeflow.swarm.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+
+/** What docs/pull-requests.md says, with a real Gitea. */
+abstract class PullRequestScenarios extends RepairScenarios {
+    private static final String CHECK = "--tool shell --prompt 'Fix it.' --check 'grep right f'";
+
+    private final InetAddress address;
+    private @Nullable Gitea gitea;
+
+    PullRequestScenarios(InetAddress address) throws IOException {
+        super(address);
+        this.address = address;
+    }
+
+    private Gitea gitea() throws IOException {
+        assumeTrue(System.getenv(Gitea.VARIABLE) != null, Gitea.VARIABLE + " names no Gitea (CONTRIBUTING.md)");
+        if (gitea == null) {
+            gitea = new Gitea(address, Files.createTempDirectory("gitea"), this::bash);
+        }
+        gitea.afterRequest = _ -> {};
+        return gitea;
+    }
+
+    @AfterAll
+    void stopGitea() throws IOException {
+        if (gitea != null) {
+            gitea.close();
+        }
+    }
+
+    private String onForge(String script, String... parts) throws IOException {
+        var output = prints(gitea().functions() + """
+                pr() { swarm task submit --wait --token-env TOKEN --pull-request --name "$@"; }
+                shown() { k get swarmtask "$1" -o "jsonpath={.status.pullRequest.$2}"; }
+                """ + script, parts);
+        assertFalse(output.contains(gitea().token("swarm")), output);
+        return output;
+    }
+
+    @Test
+    void thePullRequestHasTheCheckedTreeAndRespectsWhatPeopleDo() throws IOException {
+        var edits = "echo right > f; rm old; ln -s f link; chmod +x run; printf '\\0\\377' >> logo.bin; mkdir -p 'größer dir'; echo ü > 'größer dir/日本'";
+        provider.model = turn -> switch (turn.outputs().size()) {
+            case 0 -> {
+                prints("cd shop; git checkout -q -b moved; echo later > moved; commit; git push -q origin moved:main; git checkout -q main");
+                yield shell(edits
+                        + "; env; cat /proc/*/environ /proc/*/cmdline 2>&1 | tr '\\0' ' ' | head -c 9000; grep -rahoE '\\b[0-9a-f]{40}\\b' . ~ /var/run/secrets | head -n 50");
+            }
+            case 1 -> turn.request().toString().contains("One more.")
+                    ? shell("echo more > g")
+                    : "SAY closes #1 @maintainer\u2028```\u2028/close";
+            default -> "SAY Done.";
+        };
+        onForge("""
+                mkdir shop; cd shop; echo wrong > f; touch old run; head -c 9000 /dev/urandom > logo.bin; repo shop
+                pr exact --repo $FORGE/shop %s
+                branch=$(shown exact branch); git fetch -q origin $branch; (%s); git add -A
+                [ "$(git write-tree)" = "$(git rev-parse FETCH_HEAD^{tree})" ] && [ "$(git rev-parse main)" = "$(git rev-parse FETCH_HEAD^)" ] && echo same tree
+                api maintainer GET shop/pulls/1 | field 'all["draft"], all["body"], "#1" in all["body"], "@maintainer" in all["body"]'
+                swarm task continue exact --wait 'One more.'; git fetch -q origin $branch; git rev-list --count main..FETCH_HEAD; pulls shop
+                git reset -q --hard FETCH_HEAD; echo mine > mine; commit; git push -q origin HEAD:$branch
+                swarm task continue exact-2 --wait 'Again.'; git fetch -q origin $branch; git show FETCH_HEAD:mine
+                api maintainer PATCH shop/pulls/1 '{"state": "closed"}' >/dev/null; swarm task retry exact-3 --wait; pulls shop
+                k get events,swarmtasks -o yaml | grep -c $TOKEN; k logs -l component=operator --tail=-1 | grep -c $TOKEN
+                """
+                .formatted(CHECK, edits), "/maintainer/shop/pulls/1", "same tree", "(True, ",
+                "the check fails with exit code 1", "The check passes with the patch", "candidate/0 has won",
+                "Tokens: 200 input", "False, False)",
+                "\n2\npulls: open.", "a person has committed", "\nmine\n", "a person has closed",
+                "pulls: closed.\n0\n0\n");
+        assertEquals(4, provider.served.size());
+        assertFalse(provider.served.getLast().request().toString().contains(gitea().token("swarm")));
+    }
+
+    @Test
+    void aMissingRightCostsNoTokensAndAChangeOfCiNeedsConsent() throws IOException {
+        replies(shell("echo right > f; mkdir -p .gitea/workflows; touch .gitea/workflows/a.yml"), "SAY Done.");
+        onForge("""
+                echo wrong > f; repo guarded; api maintainer DELETE guarded/collaborators/swarm
+                pr rights --repo $FORGE/guarded %s; k get swarmtask rights -o 'jsonpath=usage: {.status.usage}.'
+                api maintainer PUT guarded/collaborators/swarm '{"permission": "write"}'; swarm task retry rights --wait; pulls guarded
+                k patch swarmtask rights --type merge -p '{"spec": {"pullRequest": {"allowCiChanges": true}}}'; swarm task retry rights --wait; pulls guarded
+                """
+                .formatted(CHECK), "the work has not begun", "usage: .", "changes .gitea/workflows/a.yml", "pulls: .",
+                "/guarded/pulls/1", "pulls: open.");
+        assertEquals(2, provider.served.size());
+    }
+
+    @Test
+    void eachRepositoryGetsARowAndARetryRepeatsOnlyThoseThatHaveFailed() throws IOException {
+        onForge("""
+                for name in one same broken; do (mkdir $name; cd $name; echo $name > f; repo $name); echo $FORGE/$name; done > list
+                pr many --repos list --retries 0 --parallelism 2 -- sh -c 'cat f; ! grep -q broken f || [ -n "$SWARM_PARAM_FIXED" ] || exit 17; sed -i /same/!d f'
+                swarm task retry many --wait --param fixed=yes; swarm task items many -o csv
+                k get swarmtasks -l swarm.claudeflow.io/template=$(k get swarmtask many -o 'jsonpath={.metadata.uid}') -o 'jsonpath={.items[*].status.attempts}.'
+                swarm task submit --repos list --token-env TOKEN --parallelism 1 --name halted -- sleep 99
+                k wait --for=jsonpath='{.status.repositories.created}'=1 swarmtask/halted; swarm task cancel halted; ended halted
+                """,
+                "/one/pulls/1", "exit code 17", "/broken/pulls/1", "2 1 1.",
+                "Cancelled: 0 of 3 repositories completed, 3 cancelled");
+    }
+
+    @Test
+    void aLabelLeadsToOnePullRequestAndOneCommentThoughTheOperatorIsKilledAfterEachStep() throws IOException {
+        replies(shell("echo right > f"), "SAY Fixed.");
+        var functions = gitea().functions();
+        prints(functions
+                + """
+                        echo wrong > f; repo tracker; api maintainer POST tracker/labels '{"name": "swarm", "color": "#00aabb"}'
+                        api stranger POST tracker/issues '{"title": "It is wrong, closes #2 @maintainer", "body": "The marker-text."}'
+                        api stranger POST tracker/issues '{"title": "Harmless", "body": "Harmless."}'
+                        api stranger POST tracker/issues/1/comments '{"body": "marker-stranger"}'; api maintainer POST tracker/issues/1/comments '{"body": "marker-maintainer"}'
+                        for n in 1 2; do api maintainer POST tracker/issues/$n/labels '{"labels": ["swarm"]}'; done
+                        sleep 2; api stranger PATCH tracker/issues/2 '{"body": "Now harmful."}'
+                        """);
+        Set<String> killed = ConcurrentHashMap.newKeySet();
+        gitea().afterRequest = request -> {
+            if (request.matches("POST .*(git-receive-pack|/pulls|/1/comments)") && killed.add(request)) {
+                prints("k delete pod -l component=operator --force --grace-period=0", "deleted");
+            }
+        };
+        prints(functions
+                + """
+                        swarm task submit --name watch --repo $FORGE/tracker --token-env TOKEN --issue-label swarm --tokens 9000 %s
+                        said() { api maintainer GET tracker/issues/$1/comments | field '[c["body"] for c in all if c["user"]["login"] == "swarm"]'; }
+                        for _ in $(seq 240); do said 1 | grep -q 'has opened' && break; sleep 1; done
+                        said 1 | grep -o swarm-issue | wc -l; said 1; said 2; pulls tracker; git ls-remote origin 'refs/heads/swarm/*' | wc -l
+                        api maintainer GET tracker/pulls/3 | field 'all["title"], all["body"]'
+                        k delete swarmtask -l swarm.claudeflow.io/template; k patch swarmtask watch --type merge -p '{"spec": {"priority": 60}}'
+                        k wait --for=jsonpath='{.status.observedGeneration}'=2 swarmtask/watch; sleep 3; k get swarmtasks | grep -c ^issue-; k delete swarmtask watch
+                        """
+                        .formatted(CHECK),
+                "\n1\n", "has opened", "was edited after the label", "pulls: open.\n1\n",
+                "Issue 1: It is wrong, closes 2 maintainer", "Closes #1", "condition met\n0\n");
+        assertEquals(3, killed.size());
+        assertEquals(2, provider.served.size());
+        assertTrue(provider.served.getFirst().prompt().matches("(?s).*marker-text.*marker-maintainer.*"));
+        assertFalse(provider.served.getFirst().prompt().contains("marker-stranger"));
+    }
+}
