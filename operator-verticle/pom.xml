@@ -28,6 +28,8 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
+    <dependency><groupId>org.eclipse.jgit</groupId><artifactId>org.eclipse.jgit</artifactId></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>local-cluster</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kube-api-test</artifactId><scope>test</scope></dependency>
@@ -52,8 +54,12 @@
             <!-- It signs the requests of mesh-kit's S3Storage. -->
             <ignoredUnusedDeclaredDependency>software.amazon.awssdk:http-auth-aws</ignoredUnusedDeclaredDependency>
           </ignoredUnusedDeclaredDependencies>
-          <!-- S3Proxy's store, in the version that it brings. -->
-          <ignoredUsedUndeclaredDependencies><dependency>org.apache.jclouds</dependency></ignoredUsedUndeclaredDependencies>
+          <ignoredUsedUndeclaredDependencies>
+            <!-- S3Proxy's store, in the version that it brings. -->
+            <dependency>org.apache.jclouds</dependency>
+            <!-- The builders of commons-compress extend its classes. -->
+            <dependency>commons-io</dependency>
+          </ignoredUsedUndeclaredDependencies>
         </configuration>
       </plugin>
     </plugins>

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator;
 
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
+import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.kit.time.LeaseClock;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.OtlpTracer;
@@ -16,6 +17,7 @@ import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.OperatorVariables;
 import io.claudeflow.swarm.operator.shared.lease.LeaseTimes;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
@@ -36,11 +38,13 @@ import org.jspecify.annotations.Nullable;
  * @param monitoring cluster operator: settings for the alert rules and dashboards of all swarms
  * @param restores mesh operator: whether its swarm was founded from a backup
  * @param leaseTimes how patient its leader election is
+ * @param outbound mesh operator: the proxy and the CA for the servers of repositories
+ * @param scratch mesh operator: the folder for temporary files
  */
 record OperatorSettings(String podName, String podNamespace, String address, int monitoringPort, String lease,
         Images images, @Nullable String namespace, MeshOperators meshOperators, Issuance issuance,
         @Nullable SwarmId swarm, LeaseTimes leaseTimes,
-        Tracer tracer, MonitoringSettings monitoring, boolean restores) {
+        Tracer tracer, MonitoringSettings monitoring, boolean restores, Outbound outbound, Path scratch) {
     private static final String ANY_ADDRESS = "0.0.0.0";
 
     enum Role {
@@ -80,10 +84,11 @@ record OperatorSettings(String podName, String podNamespace, String address, int
                 .on(LeaseClock.from(settings));
         var monitoring = MonitoringSettings.from(settings);
         boolean restores = settings.flag(OperatorVariables.RESTORES, false);
+        var outbound = role == Role.MESH ? Outbound.from(settings, environment) : Outbound.DIRECT;
         settings.check();
         return new OperatorSettings(pod, podNamespace, address, port, lease, images,
                 namespace.isEmpty() ? null : namespace, meshOperators, issuance, swarm, leaseTimes,
-                tracer, monitoring, restores);
+                tracer, monitoring, restores, outbound, environment.path("/tmp"));
     }
 
     private static Images images(Settings settings) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class OutboundAccess {
     private static final Set<String> COMPONENTS = Set.of(Labels.NEURAL, Labels.MODEL_GATEWAY, Labels.LLM,
             Labels.MEMORY_GATEWAY,
-            Labels.BACKUP,
+            Labels.BACKUP, Labels.OPERATOR,
             Labels.AUTOSCALER, Labels.AGENT, Labels.JOB);
     private static final String VOLUME = "trusted-ca";
     private static final String FOLDER = "/etc/swarm/trusted-ca";

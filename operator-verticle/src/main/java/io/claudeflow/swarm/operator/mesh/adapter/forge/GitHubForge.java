@@ -1,0 +1,167 @@
+package io.claudeflow.swarm.operator.mesh.adapter.forge;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** A repository on github.com or on GitHub Enterprise Server. */
+final class GitHubForge extends RestForge {
+    private static final String LAST_EDIT = "query($owner: String!, $name: String!, $number: Int!) {"
+            + " repository(owner: $owner, name: $name) { issue(number: $number) { lastEditedAt } } }";
+
+    private final RestApi server;
+    private final RestApi repository;
+    private final RestApi pulls;
+    private final RestApi issues;
+    private final Account account;
+    private final String name;
+
+    /** @param name {@code OWNER/REPOSITORY} */
+    GitHubForge(RestApi api, Branches branches, Account account, String name) {
+        super(branches);
+        this.server = api.below("", "a user, which the token of a GitHub App has not");
+        this.repository = api.below("/repos/" + name, "access to this repository (classic: the scope repo)");
+        this.pulls = repository.below("", "the permission Pull requests: write (classic: the scope repo)");
+        this.issues = repository.below("", "the permission Issues: write (classic: the scope repo)");
+        this.account = account;
+        this.name = name;
+    }
+
+    @Override
+    public void checkAccess(boolean withIssues) {
+        var reply = repository.read("");
+        var json = repository.json(reply);
+        require(!json.path("archived").asBoolean(), name + " is archived, so it takes no pull requests");
+        require(json.path("has_pull_requests").asBoolean(true), "pull requests are turned off in the settings of " + name);
+        require(!withIssues || json.path("has_issues").asBoolean(true), "issues are turned off in the settings of " + name);
+        checkMayPush();
+        // A classic token that may push has all other rights. The rights of a fine-grained one can only be tried.
+        if (reply.header("x-oauth-scopes").orElse("").isBlank()) {
+            pulls.checkMayPost("/pulls");
+            if (withIssues) {
+                issues.checkMayPost("/issues");
+            }
+        }
+        if (withIssues) {
+            var _ = ownUser();
+        }
+    }
+
+    @Override
+    public String defaultBranch() {
+        return text(repository.get(""), "/default_branch");
+    }
+
+    @Override
+    Optional<JsonNode> findNewest(String branch, boolean onlyOpen) {
+        // The owner in the address is out of date if the repository was transferred.
+        var head = RestApi.encode(text(repository.get(""), "/owner/login") + ":" + branch);
+        return pulls.find("/pulls?per_page=100&sort=created&direction=desc&state=" + (onlyOpen ? "open" : "all") + "&head=" + head,
+                pull -> ownBranch(pull).equals(branch));
+    }
+
+    @Override
+    public int countOpenPullRequests(String branchPrefix) {
+        return count(pulls, "/pulls?per_page=100&state=open", pull -> !ownBranch(pull).isEmpty() && ownBranch(pull).startsWith(branchPrefix));
+    }
+
+    /** Empty for a pull request from a fork. */
+    private static String ownBranch(JsonNode pull) {
+        return pull.at("/head/repo/id").equals(pull.at("/base/repo/id")) ? text(pull, "/head/ref") : "";
+    }
+
+    @Override
+    Reply create(Proposal proposal, String title) {
+        var reply = create(proposal, title, proposal.draft());
+        boolean hasNoDrafts = proposal.draft() && reply.status() == 422
+                && reply.explanation().toLowerCase(Locale.ROOT).contains("draft pull requests are not supported");
+        return hasNoDrafts ? create(proposal, title, false) : reply;
+    }
+
+    private Reply create(Proposal proposal, String title, boolean draft) {
+        return pulls.tryWrite("POST", "/pulls",
+                Map.of("head", proposal.branch(), "base", proposal.base(), "title", title, "body", proposal.description(), "draft", draft));
+    }
+
+    @Override
+    JsonNode created(Reply reply) {
+        return pulls.json(reply);
+    }
+
+    @Override
+    JsonNode addLabels(long pullRequest, List<String> labels) {
+        return pulls.write("POST", "/issues/" + pullRequest + "/labels", Map.of("labels", labels));
+    }
+
+    @Override
+    PullRequest pullRequest(JsonNode json) {
+        var ended = json.hasNonNull("merged_at") ? PullRequest.State.MERGED : PullRequest.State.CLOSED;
+        return new PullRequest(json.path("number").asLong(), text(json, "/html_url"), text(json, "/state").equals("open") ? PullRequest.State.OPEN : ended,
+                text(json, "/base/ref"), text(json, "/head/sha"), text(json, "/body"));
+    }
+
+    @Override
+    public void describe(long pullRequest, String description) {
+        var _ = pulls.write("PATCH", "/pulls/" + pullRequest, Map.of("body", description));
+    }
+
+    @Override
+    public List<Issue> issues(String label) {
+        // A comma would separate two labels in the filter.
+        var filter = label.contains(",") ? "" : "&labels=" + RestApi.encode(label);
+        return labelled(issues.list("/issues?per_page=100&state=open&sort=created&direction=asc" + filter), label, "number", "body");
+    }
+
+    @Override
+    public Optional<Labeling> labeling(long issue, String label) {
+        var events = issues.list("/issues/" + issue + "/events?per_page=100");
+        return newest(events.stream().filter(event -> text(event, "/event").equals("labeled") && text(event, "/label/name").equals(label)))
+                .map(set -> {
+                    var since = time(set, "/created_at");
+                    boolean renamed = events.stream()
+                            .anyMatch(event -> text(event, "/event").equals("renamed") && !time(event, "/created_at").isBefore(since));
+                    return new Labeling(text(set, "/id"), text(set, "/actor/login"), renamed || isTextEdited(issue, since));
+                });
+    }
+
+    private boolean isTextEdited(long issue, Instant since) {
+        var fullName = text(repository.get(""), "/full_name").split("/", 2);
+        var edit = issues.query(server.root().replaceFirst("/v3$", "") + "/graphql", LAST_EDIT,
+                Map.of("owner", fullName[0], "name", fullName[fullName.length - 1], "number", issue)).at("/repository/issue/lastEditedAt");
+        return edit.isMissingNode() || !edit.isNull() && !time(edit, "").isBefore(since);
+    }
+
+    @Override
+    public boolean mayWrite(String user) {
+        if (user.isEmpty()) {
+            return false;
+        }
+        var reply = repository.read("/collaborators/" + RestApi.encode(user) + "/permission");
+        return reply.status() != 404 && Set.of("admin", "write").contains(text(repository.json(reply), "/permission"));
+    }
+
+    @Override
+    public List<Comment> comments(long issue) {
+        return issues.list("/issues/" + issue + "/comments?per_page=100").stream()
+                .map(json -> new Comment(json.path("id").asLong(), text(json, "/user/login"), text(json, "/user/id").equals(ownUser()), text(json, "/body")))
+                .toList();
+    }
+
+    private String ownUser() {
+        return account.user(() -> text(server.get("/user"), "/id"));
+    }
+
+    @Override
+    public void comment(long issue, String text) {
+        var _ = issues.write("POST", "/issues/" + issue + "/comments", Map.of("body", text));
+    }
+
+    @Override
+    public void editComment(long issue, long comment, String text) {
+        var _ = issues.write("PATCH", "/issues/comments/" + comment, Map.of("body", text));
+    }
+}

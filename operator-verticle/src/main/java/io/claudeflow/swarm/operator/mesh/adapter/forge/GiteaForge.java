@@ -1,0 +1,204 @@
+package io.claudeflow.swarm.operator.mesh.adapter.forge;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A repository on Gitea or Forgejo. */
+final class GiteaForge extends RestForge {
+    private static final Pattern REVISION_TIME = Pattern.compile("<relative-time [^>]*\\bdatetime=\"([^\"]+)\"");
+    /** An event and the issue's own time are written one after the other, and have whole seconds. */
+    private static final Duration EVENT_TOLERANCE = Duration.ofSeconds(1);
+
+    private final RestApi server;
+    private final RestApi repository;
+    private final RestApi issues;
+    private final Account account;
+    private final String name;
+    private final String page;
+    private final HttpTransport transport;
+
+    /**
+     * @param name {@code OWNER/REPOSITORY}
+     * @param page the address of the repository's web page
+     */
+    GiteaForge(RestApi api, Branches branches, Account account, String name, String page, HttpTransport transport) {
+        super(branches);
+        this.server = api.below("", "the scope read:user");
+        this.repository = api.below("/repos/" + name, Server.Kind.GITEA.pushRight());
+        this.issues = repository.below("/issues", "the scope write:issue");
+        this.account = account;
+        this.name = name;
+        this.page = page;
+        this.transport = transport;
+    }
+
+    @Override
+    public void checkAccess(boolean withIssues) {
+        var json = repository.get("");
+        require(!json.path("archived").asBoolean(), name + " is archived, so it takes no pull requests");
+        require(!json.path("mirror").asBoolean(), name + " is a mirror, so it takes no pull requests");
+        require(json.path("has_pull_requests").asBoolean(true), "pull requests are turned off in the settings of " + name);
+        // Git lets every reader begin a push here, because readers may push to refs/for.
+        require(json.at("/permissions/push").asBoolean(), "the token may not push to " + name + "; it needs " + repository.right());
+        checkMayPush();
+        if (withIssues) {
+            require(json.path("has_issues").asBoolean(true) && !json.hasNonNull("external_tracker"), "issues are turned off in the settings of " + name);
+            issues.checkMayPost("");
+            var _ = ownUser();
+        }
+    }
+
+    @Override
+    public String defaultBranch() {
+        return text(repository.get(""), "/default_branch");
+    }
+
+    /** The list has no filter for a branch, and begins with the newest. */
+    @Override
+    Optional<JsonNode> findNewest(String branch, boolean onlyOpen) {
+        return repository.find("/pulls?limit=50&state=" + (onlyOpen ? "open" : "all"), pull -> ownBranch(pull).equals(branch));
+    }
+
+    @Override
+    public int countOpenPullRequests(String branchPrefix) {
+        return count(repository, "/pulls?limit=50&state=open", pull -> !ownBranch(pull).isEmpty() && ownBranch(pull).startsWith(branchPrefix));
+    }
+
+    /** Empty for a pull request from a fork. Only the label keeps the name of a branch that was deleted. */
+    private static String ownBranch(JsonNode pull) {
+        return pull.at("/head/repo_id").equals(pull.at("/base/repo_id")) ? text(pull, "/head/label") : "";
+    }
+
+    @Override
+    Reply create(Proposal proposal, String title) {
+        return repository.tryWrite("POST", "/pulls", Map.of("head", proposal.branch(), "base", proposal.base(),
+                "title", (proposal.draft() ? "WIP: " : "") + title, "body", proposal.description()));
+    }
+
+    @Override
+    JsonNode created(Reply reply) {
+        return repository.json(reply);
+    }
+
+    @Override
+    JsonNode addLabels(long pullRequest, List<String> labels) {
+        return issues.write("POST", "/" + pullRequest + "/labels", Map.of("labels", labels));
+    }
+
+    @Override
+    PullRequest pullRequest(JsonNode json) {
+        var ended = json.path("merged").asBoolean() ? PullRequest.State.MERGED : PullRequest.State.CLOSED;
+        return new PullRequest(json.path("number").asLong(), text(json, "/html_url"), text(json, "/state").equals("open") ? PullRequest.State.OPEN : ended,
+                text(json, "/base/label"), text(json, "/head/sha"), text(json, "/body"));
+    }
+
+    @Override
+    public void describe(long pullRequest, String description) {
+        var _ = repository.write("PATCH", "/pulls/" + pullRequest, Map.of("body", description));
+    }
+
+    @Override
+    public List<Issue> issues(String label) {
+        // A comma would separate two labels in the filter.
+        var filter = label.contains(",") ? "" : "&labels=" + RestApi.encode(label);
+        return labelled(issues.list("?limit=50&state=open&type=issues" + filter), label, "number", "body");
+    }
+
+    @Override
+    public Optional<Labeling> labeling(long issue, String label) {
+        // The issue is read before its timeline, so that the timeline explains every time that the issue has.
+        var json = issues.get("/" + issue);
+        // Without a page, the server sends the whole timeline. The body of a label's event is 1 if the label was added.
+        var events = issues.list("/" + issue + "/timeline");
+        return newest(events.stream().filter(event -> text(event, "/type").equals("label") && text(event, "/body").equals("1")
+                && text(event, "/label/name").equals(label))).map(set -> {
+                    var later = events.stream().filter(event -> event.path("id").asLong() > set.path("id").asLong()).toList();
+                    boolean edited = later.stream().anyMatch(event -> text(event, "/type").equals("change_title"))
+                            || isEditedInHistory(issue, time(set, "/created_at")).orElseGet(() -> mayHideEdit(json, events, later));
+                    return new Labeling(text(set, "/id"), text(set, "/user/login"), edited);
+                });
+    }
+
+    /** The API has no history of an issue's text. The web page has one, but takes no token, so the result is empty unless the issue is public. */
+    private Optional<Boolean> isEditedInHistory(long issue, Instant since) {
+        var history = transport.getAnonymously(page + "/issues/" + issue + "/content-history/list?comment_id=0").json();
+        if (!history.has("results")) {
+            return Optional.empty();
+        }
+        // The first revision is the original text. An edit stays in the list even if its author deletes its content.
+        return Optional.of(history.path("results").valueStream()
+                .sorted(Comparator.comparingLong(revision -> revision.path("value").asLong()))
+                .skip(history.path("results").size() > 1 ? 1 : 0)
+                .anyMatch(revision -> !isBefore(text(revision, "/name"), since)));
+    }
+
+    private static boolean isBefore(String revision, Instant limit) {
+        var time = REVISION_TIME.matcher(revision);
+        try {
+            return time.find() && OffsetDateTime.parse(time.group(1)).toInstant().isBefore(limit);
+        } catch (DateTimeException e) {
+            return false;
+        }
+    }
+
+    /**
+     * An edit only moves the issue's time, and so does every later event. It is assumed if no event explains that time, or if an author without
+     * write access, who is the only such person who can edit, has caused an event that would hide it.
+     */
+    private boolean mayHideEdit(JsonNode issue, List<JsonNode> events, List<JsonNode> sinceLabel) {
+        if (issue.path("content_version").asInt(-1) == 0) {
+            return false;
+        }
+        var updated = time(issue, "/updated_at").minus(EVENT_TOLERANCE);
+        var author = text(issue, "/user/login");
+        var explaining = events.stream().filter(event -> !time(event, "/updated_at").isBefore(updated)).toList();
+        // An edit of an older comment is an event too.
+        var edits = explaining.stream().filter(event -> time(event, "/updated_at").isAfter(time(event, "/created_at")));
+        return explaining.isEmpty() || Stream.concat(sinceLabel.stream(), edits).anyMatch(event -> text(event, "/user/login").equals(author))
+                && !mayWrite(author);
+    }
+
+    @Override
+    public boolean mayWrite(String user) {
+        if (user.isEmpty()) {
+            return false;
+        }
+        // Only an administrator of the repository may ask for another person's permission.
+        var reply = repository.read("/collaborators/" + RestApi.encode(user) + "/permission");
+        if (reply.status() == 403) {
+            return repository.find("/assignees", person -> text(person, "/login").equalsIgnoreCase(user)).isPresent();
+        }
+        return reply.status() != 404 && Set.of("owner", "admin", "write").contains(text(repository.json(reply), "/permission"));
+    }
+
+    @Override
+    public List<Comment> comments(long issue) {
+        return issues.list("/" + issue + "/comments").stream()
+                .map(json -> new Comment(json.path("id").asLong(), text(json, "/user/login"), text(json, "/user/id").equals(ownUser()), text(json, "/body")))
+                .toList();
+    }
+
+    private String ownUser() {
+        return account.user(() -> text(server.get("/user"), "/id"));
+    }
+
+    @Override
+    public void comment(long issue, String text) {
+        var _ = issues.write("POST", "/" + issue + "/comments", Map.of("body", text));
+    }
+
+    @Override
+    public void editComment(long issue, long comment, String text) {
+        var _ = issues.write("PATCH", "/comments/" + comment, Map.of("body", text));
+    }
+}

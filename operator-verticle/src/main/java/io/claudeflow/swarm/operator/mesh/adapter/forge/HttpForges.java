@@ -1,0 +1,57 @@
+package io.claudeflow.swarm.operator.mesh.adapter.forge;
+
+import io.claudeflow.swarm.kit.outbound.Outbound;
+import io.claudeflow.swarm.operator.mesh.forge.Forge;
+import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** Opens repositories over HTTP. Any thread. It remembers the kinds of servers, the rate limit of each token, and replies that have an ETag. */
+public final class HttpForges implements Forge.Factory {
+    /** GitHub asks for a second between requests that change something. */
+    private static final Duration GITHUB_WRITE_INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_REMEMBERED = 2_000;
+    private static final int MAX_CACHED_BYTES = 8 << 20;
+
+    private final HttpTransport transport;
+    private final Path scratchFolder;
+    private final Duration gitHubWriteInterval;
+    private final LruCache<String, Server> servers = new LruCache<>(MAX_REMEMBERED, _ -> 1);
+    private final LruCache<String, Account> accounts = new LruCache<>(MAX_REMEMBERED, _ -> 1);
+    private final LruCache<String, Reply> replies = new LruCache<>(MAX_CACHED_BYTES, Reply::heapBytes);
+
+    /** @param scratchFolder for the packs of git; no file stays there, even if the process is killed */
+    public HttpForges(Outbound outbound, Path scratchFolder) {
+        this(outbound, scratchFolder, GITHUB_WRITE_INTERVAL);
+    }
+
+    HttpForges(Outbound outbound, Path scratchFolder, Duration gitHubWriteInterval) {
+        this.transport = new HttpTransport(outbound);
+        this.scratchFolder = scratchFolder;
+        this.gitHubWriteInterval = gitHubWriteInterval;
+    }
+
+    /** Blocks while it finds out the kind of a server that it does not know yet. */
+    @Override
+    public Forge open(String url, Forge.Credentials credentials) {
+        var repository = RepositoryUrl.parse(url);
+        var token = credentials.token().strip();
+        if (!token.matches("[!-~]+")) {
+            throw ForgeException.refused("the token for " + repository.origin() + " is empty, or has characters that no token has; check its Secret");
+        }
+        // One host may have several servers below different paths, so the result holds only for the repositories of one owner.
+        var server = servers.get(repository.prefix(repository.segments().size() - 1), () -> Server.detect(repository, transport));
+        boolean gitHub = server.kind() == Server.Kind.GITHUB;
+        var account = accounts.get(server.api() + " " + token, () -> new Account(gitHub ? gitHubWriteInterval : Duration.ZERO));
+        var usualName = gitHub ? "x-access-token" : "oauth2";
+        var client = new TokenClient(transport, account, credentials.username().isBlank() ? usualName : credentials.username().strip(), token);
+        var api = new RestApi(client, replies, server.api(), "");
+        var branches = new Branches(new GitRemote(client, repository, server.kind().pushRight(), scratchFolder), scratchFolder);
+        var name = String.join("/", repository.segments().subList(server.depth(), repository.segments().size()));
+        return switch (server.kind()) {
+            case GITHUB -> new GitHubForge(api, branches, account, name);
+            case GITLAB -> new GitLabForge(api, branches, account, name);
+            case GITEA -> new GiteaForge(api, branches, account, name, repository.toString(), transport);
+        };
+    }
+}

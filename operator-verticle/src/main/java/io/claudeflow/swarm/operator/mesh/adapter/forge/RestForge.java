@@ -1,0 +1,171 @@
+package io.claudeflow.swarm.operator.mesh.adapter.forge;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.operator.mesh.forge.Forge;
+import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What all kinds of servers have in common: branches through git, and the steps that open a pull request. */
+abstract sealed class RestForge implements Forge permits GitHubForge, GitLabForge, GiteaForge {
+    /** GitLab and Gitea allow 255 characters, including the mark of a draft. */
+    private static final int MAX_TITLE_LENGTH = 240;
+    private static final Pattern SPECIAL_TITLE = Pattern.compile("(?i)/|[\\[(]?(wip|draft)\\s*([\\]):-]|$)|wip\\s");
+    /** Times have whole seconds, so a second change within this interval may leave an issue's time as it is. */
+    private static final Duration TIME_RESOLUTION = Duration.ofSeconds(2);
+
+    private final Branches branches;
+
+    RestForge(Branches branches) {
+        this.branches = branches;
+    }
+
+    /** Pull requests from that branch of this repository, in the server's JSON. */
+    abstract Optional<JsonNode> findNewest(String branch, boolean onlyOpen);
+
+    /** Sends the request that creates the pull request, as a draft if that is wanted and possible. */
+    abstract Reply create(Proposal proposal, String title);
+
+    /** Throws if the reply of {@link #create} is an error. */
+    abstract JsonNode created(Reply reply);
+
+    /** Returns all labels that the pull request has afterwards. */
+    abstract JsonNode addLabels(long pullRequest, List<String> labels);
+
+    abstract PullRequest pullRequest(JsonNode json);
+
+    @Override
+    public boolean hasBranch(String name) {
+        return branches.exists(name);
+    }
+
+    @Override
+    public boolean isChangedByPerson(String branch) {
+        return branches.isChangedByPerson(branch);
+    }
+
+    @Override
+    public Pushed push(Commit commit) {
+        return branches.push(commit);
+    }
+
+    @Override
+    public Optional<PullRequest> newestPullRequest(String branch) {
+        return findNewest(branch, false).map(this::pullRequest);
+    }
+
+    @Override
+    public Opened open(Proposal proposal) {
+        var warnings = new ArrayList<String>();
+        // Servers refuse a second pull request only if it has the same base.
+        var json = findNewest(proposal.branch(), true).orElseGet(() -> createOrFind(proposal, warnings));
+        var pullRequest = pullRequest(json);
+        var missing = without(proposal.labels(), json.path("labels"));
+        try {
+            if (!missing.isEmpty()) {
+                without(missing, addLabels(pullRequest.number(), missing)).forEach(label -> warnings
+                        .add("The server has not taken the label '" + label + "'; check that the repository has it."));
+            }
+        } catch (ForgeException e) {
+            warnings.add("The labels " + missing + " were not set: " + e.getMessage());
+        }
+        return new Opened(pullRequest, List.copyOf(warnings));
+    }
+
+    private JsonNode createOrFind(Proposal proposal, List<String> warnings) {
+        var reply = create(proposal, plainTitle(proposal.title()));
+        if (reply.status() == 409 || reply.status() == 422) {
+            return findNewest(proposal.branch(), true).orElseGet(() -> created(reply));
+        }
+        var json = created(reply);
+        if (proposal.draft() && !json.path("draft").asBoolean(true)) {
+            warnings.add("The pull request is not a draft, because the server offers no drafts for this repository.");
+        }
+        return json;
+    }
+
+    /** One line that fits. It is put in quotes if a server would take its beginning for the mark of a draft or for a quick action. */
+    static String plainTitle(String title) {
+        var line = title.replaceAll("[\\p{Cc}\\p{Z}]+", " ").strip();
+        if (line.codePointCount(0, line.length()) > MAX_TITLE_LENGTH) {
+            line = line.substring(0, line.offsetByCodePoints(0, MAX_TITLE_LENGTH)) + "…";
+        }
+        return SPECIAL_TITLE.matcher(line).lookingAt() ? '"' + line + '"' : line;
+    }
+
+    private static List<String> without(List<String> wanted, JsonNode labels) {
+        var present = labelNames(labels);
+        return wanted.stream().filter(label -> present.stream().noneMatch(label::equalsIgnoreCase)).distinct().toList();
+    }
+
+    private static List<String> labelNames(JsonNode labels) {
+        return labels.valueStream().map(label -> label.isTextual() ? label.asText() : text(label, "/name")).toList();
+    }
+
+    /** The servers' own filters ignore case, or an unknown label altogether. An issue may be on two pages if the list changes meanwhile. */
+    static List<Issue> labelled(List<JsonNode> issues, String label, String numberField, String textField) {
+        var found = new TreeMap<Long, Issue>();
+        for (var issue : issues) {
+            if (!issue.hasNonNull("pull_request") && labelNames(issue.path("labels")).contains(label)) {
+                long number = issue.path(numberField).asLong();
+                var title = text(issue, "/title");
+                var body = text(issue, "/" + textField);
+                boolean recent = Duration.between(time(issue, "/updated_at"), Instant.now()).abs().compareTo(TIME_RESOLUTION) < 0;
+                int content = Objects.hash(title, body, labelNames(issue.path("labels")), text(issue, "/comments"), text(issue, "/user_notes_count"));
+                found.put(number, new Issue(number, title, body, text(issue, "/updated_at") + " " + content + (recent ? " recent" : "")));
+            }
+        }
+        return List.copyOf(found.values());
+    }
+
+    /** The number of items in all pages that match. */
+    static int count(RestApi api, String path, Predicate<JsonNode> wanted) {
+        var ids = new HashSet<Long>();
+        var _ = api.find(path, item -> {
+            if (wanted.test(item)) {
+                ids.add(item.path("id").asLong());
+            }
+            return false;
+        });
+        return ids.size();
+    }
+
+    static Optional<JsonNode> newest(Stream<JsonNode> events) {
+        return events.max(Comparator.comparingLong(event -> event.path("id").asLong()));
+    }
+
+    /** Empty if the value is missing or null. */
+    static String text(JsonNode json, String pointer) {
+        return json.at(pointer).asText("");
+    }
+
+    static Instant time(JsonNode json, String pointer) {
+        try {
+            return OffsetDateTime.parse(text(json, pointer)).toInstant();
+        } catch (DateTimeException e) {
+            throw ForgeException.refused("the server's answer has no valid time at " + pointer);
+        }
+    }
+
+    static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw ForgeException.refused(problem);
+        }
+    }
+
+    void checkMayPush() {
+        branches.checkMayPush();
+    }
+}

@@ -1,0 +1,55 @@
+package io.claudeflow.swarm.operator.mesh.adapter.forge;
+
+import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
+
+/**
+ * The server of a repository.
+ *
+ * @param api the root of its REST API
+ * @param depth the number of segments of a repository's path that belong to the server's own address
+ */
+record Server(Kind kind, String api, int depth) {
+    /** Forgejo has the API of Gitea. */
+    enum Kind {
+        GITHUB, GITLAB, GITEA;
+
+        String pushRight() {
+            return switch (this) {
+                case GITHUB -> "the permission Contents: write (classic: the scope repo), and a user who may push";
+                case GITLAB -> "the scope api, and the role Developer";
+                case GITEA -> "the scope write:repository, and a user who may push";
+            };
+        }
+    }
+
+    /** Asks only the repository's host, and sends no token. */
+    static Server detect(RepositoryUrl repository, HttpTransport transport) {
+        int depth = repository.segments().size() - 2;
+        if (repository.origin().matches("https?://(www\\.)?github\\.com") && depth == 0) {
+            return new Server(Kind.GITHUB, "https://api.github.com", 0);
+        }
+        if (repository.origin().equals("https://gitlab.com")) {
+            return new Server(Kind.GITLAB, "https://gitlab.com/api/v4", 0);
+        }
+        var root = repository.prefix(depth);
+        var first = transport.getAnonymously(root + "/api/v1/version");
+        if (first.json().has("version") || first.status() == 403 && first.json().path("message").asText().contains("signed in")) {
+            return new Server(Kind.GITEA, root + "/api/v1", depth);
+        }
+        var meta = transport.getAnonymously(root + "/api/v3/meta");
+        if (meta.header("x-github-enterprise-version").isPresent() || meta.json().has("verifiable_password_authentication")) {
+            return new Server(Kind.GITHUB, root + "/api/v3", depth);
+        }
+        // With subgroups, the path does not show where GitLab's own address ends.
+        for (int count = 0; count <= depth; count++) {
+            var api = repository.prefix(count) + "/api/v4";
+            var version = transport.getAnonymously(api + "/version").json();
+            if (version.has("revision") || version.path("message").asText().equals("401 Unauthorized")) {
+                return new Server(Kind.GITLAB, api, count);
+            }
+        }
+        throw ForgeException.refused(repository + " is not on GitHub, GitLab, Gitea or Forgejo: its server has none of their APIs, and answers "
+                + first.status() + first.header("location").map(_ -> " with a redirect").orElse("")
+                + "; use the address that the repository's page shows for cloning over HTTPS");
+    }
+}
