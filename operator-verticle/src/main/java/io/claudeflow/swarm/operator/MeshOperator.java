@@ -15,6 +15,7 @@ import io.claudeflow.swarm.operator.mesh.adapter.bus.ModelSync;
 import io.claudeflow.swarm.operator.mesh.adapter.bus.ScalingLoop;
 import io.claudeflow.swarm.operator.mesh.adapter.bus.TaskBackupServer;
 import io.claudeflow.swarm.operator.mesh.adapter.bus.VariableServer;
+import io.claudeflow.swarm.operator.mesh.adapter.forge.HttpForges;
 import io.claudeflow.swarm.operator.mesh.adapter.kube.AgentUsage;
 import io.claudeflow.swarm.operator.mesh.adapter.kube.ScaleWriter;
 import io.claudeflow.swarm.operator.mesh.adapter.kube.TokenKeys;
@@ -23,7 +24,6 @@ import io.claudeflow.swarm.operator.mesh.agent.SwarmAgentReconciler.SwarmAgentPa
 import io.claudeflow.swarm.operator.mesh.autoscaling.PendingRepositories;
 import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
 import io.claudeflow.swarm.operator.mesh.delivery.ForgeAccess;
-import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
 import io.claudeflow.swarm.operator.mesh.job.TaskJobs;
 import io.claudeflow.swarm.operator.mesh.job.TaskJobs.TaskJobsParts;
 import io.claudeflow.swarm.operator.mesh.ledger.Acknowledgements;
@@ -57,7 +57,6 @@ import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.spec.ClusterDefaults;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,11 +143,9 @@ final class MeshOperator {
         this.jobs = new TaskJobs(
                 new TaskJobsParts(swarm, settings.images(), hivemind, declarations, gate, ends, eventRecorder));
         Consumer<String> taskChanged = name -> taskSignals.one(swarm.namespace(), name);
-        var forges = new ForgeAccess((_, _) -> {
-            throw ForgeException.refused("TODO");
-        }, api.client());
+        var forges = new ForgeAccess(new HttpForges(settings.outbound(), settings.scratch()), api.client());
         this.deliveries = new Deliveries(
-                new Deliveries.Parts(forges, memory, hivemind, Path.of("/tmp"), threads, taskChanged));
+                new Deliveries.Parts(forges, memory, hivemind, settings.scratch(), threads, taskChanged));
         this.issues = new IssueRuns(
                 new IssueRuns.Parts(forges, tasks, eventRecorder, swarm.cluster(), threads, taskChanged));
         this.taskReconciler = new SwarmTaskReconciler(new SwarmTaskParts(swarm, settings.images(), jobs, clusters,

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.cli.adapter.kube.PagedList;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
+import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
 import io.claudeflow.swarm.taskjson.SpecScripts;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,14 @@ public final class Tasks {
                     .put("name", original.name())
                     .put("uid", original.uid())
                     .put("controller", true);
+            if (spec.path("pullRequest") instanceof ObjectNode pullRequest) {
+                // It updates the schedule's pull request, as any other of its runs would.
+                pullRequest.put("branch",
+                        Optional.ofNullable(original.json().at("/spec/pullRequest/branch").textValue())
+                                .orElseGet(() -> Deliveries.defaultBranch(original.name(),
+                                        original.json().at("/status/ledgerUid").asText(original.uid()))));
+                task.withObject("/metadata/annotations").put(Deliveries.RECURRING, "true");
+            }
         }
         return create(task.set("spec", spec));
     }

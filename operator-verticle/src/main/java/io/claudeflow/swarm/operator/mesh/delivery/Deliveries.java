@@ -84,12 +84,15 @@ public final class Deliveries implements AutoCloseable {
                 () -> new PullRequestSpec(null, null, List.of(), null, null, null, null, null, null));
     }
 
-    /** It follows from the ledger's UID, so a task that a backup has brought into another swarm finds its pull request again. */
     public static String branch(SwarmTask task) {
-        var name = task.getMetadata().getName().replace('.', '-');
         return Objects.requireNonNullElseGet(wanted(task).branch(),
-                () -> BRANCH_PREFIX + name.substring(0, Math.min(MAX_NAME_CHARS, name.length())) + "-"
-                        + Sha256.hex(task.ledgerUid()).substring(0, HASH_DIGITS));
+                () -> defaultBranch(task.getMetadata().getName(), task.ledgerUid()));
+    }
+
+    /** It follows from the ledger's UID, so a task that a backup has brought into another swarm finds its pull request again. */
+    public static String defaultBranch(String name, String ledgerUid) {
+        return BRANCH_PREFIX + name.substring(0, Math.min(MAX_NAME_CHARS, name.length())).replace('.', '-') + "-"
+                + Sha256.hex(ledgerUid).substring(0, HASH_DIGITS);
     }
 
     /** Begins the check of the task's present spec, unless that has begun. */
