@@ -59,7 +59,8 @@ final class Account {
         long now = System.nanoTime();
         long delay = Math.max(0, nextWrite - now);
         if (delay > MAX_WRITE_DELAY.toNanos()) {
-            throw ForgeException.unavailable("other requests with this token are waiting for the server's rate limit", Duration.ofNanos(delay));
+            throw ForgeException.unavailable("other requests with this token are waiting for the server's rate limit",
+                    Duration.ofNanos(delay));
         }
         nextWrite = now + delay + writeInterval.toNanos();
         return delay;

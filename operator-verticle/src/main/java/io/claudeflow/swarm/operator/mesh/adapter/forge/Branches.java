@@ -41,7 +41,8 @@ final class Branches {
     }
 
     boolean exists(String branch) {
-        return Repository.isValidRefName(Constants.R_HEADS + branch) && translated(() -> remote.tip(ref(branch))).isPresent();
+        return Repository.isValidRefName(Constants.R_HEADS + branch)
+                && translated(() -> remote.tip(ref(branch))).isPresent();
     }
 
     boolean isChangedByPerson(String branch) {
@@ -93,7 +94,8 @@ final class Branches {
             return new Forge.Pushed.Done(id.name());
         }
         if (!remote.tip(ref).equals(tip)) {
-            throw ForgeException.unavailable("the branch " + commit.branch() + " has moved during the push", Duration.ZERO);
+            throw ForgeException.unavailable("the branch " + commit.branch() + " has moved during the push",
+                    Duration.ZERO);
         }
         throw ForgeException.refused("the server refuses the push to " + commit.branch() + " (" + refusal.get()
                 + "); check the repository's rules for branches and commits, and the token's rights");
@@ -119,7 +121,8 @@ final class Branches {
 
     private static boolean isOwn(RevCommit commit) {
         return Stream.of(commit.getAuthorIdent(), commit.getCommitterIdent())
-                .allMatch(person -> person != null && person.getName().equals(NAME) && person.getEmailAddress().equals(EMAIL));
+                .allMatch(person -> person != null && person.getName().equals(NAME)
+                        && person.getEmailAddress().equals(EMAIL));
     }
 
     private static String ref(String branch) {

@@ -48,7 +48,8 @@ final class ChangeArchives implements Closeable {
             var present = tree.find(path);
             if (!EditedTree.Version.same(present, after.get(path))) {
                 if (!EditedTree.Version.same(present, before.get(path))) {
-                    throw EditedTree.refusal(path, "it was made for another version of that file than the commit and the earlier steps give");
+                    throw EditedTree.refusal(path,
+                            "it was made for another version of that file than the commit and the earlier steps give");
                 }
                 changed.add(path);
             }
@@ -76,7 +77,8 @@ final class ChangeArchives implements Closeable {
             if (content.read() >= 0) {
                 throw new IOException("a file is larger than its stated size");
             }
-            return new EditedTree.Version(entry.isUnixSymlink() ? FileMode.SYMLINK : fileMode, id, entry.getSize(), () -> zip.getInputStream(entry));
+            return new EditedTree.Version(entry.isUnixSymlink() ? FileMode.SYMLINK : fileMode, id, entry.getSize(),
+                    () -> zip.getInputStream(entry));
         }
     }
 

@@ -39,7 +39,9 @@ final class EditedTree {
      */
     record Version(FileMode mode, ObjectId id, long size, NewObjects.@Nullable Content content) implements Node {
         static boolean same(@Nullable Version one, @Nullable Version other) {
-            return one == null || other == null ? one == null && other == null : one.mode.getBits() == other.mode.getBits() && one.id.equals(other.id);
+            return one == null || other == null
+                    ? one == null && other == null
+                    : one.mode.getBits() == other.mode.getBits() && one.id.equals(other.id);
         }
 
         private boolean is(FileMode type) {
@@ -60,7 +62,8 @@ final class EditedTree {
     Version find(String path) throws IOException {
         var names = names(path);
         var parent = parent(path, names, false);
-        return parent != null && parent.entries().get(names.getLast()) instanceof Version file && !file.is(FileMode.TREE) ? file : null;
+        return parent != null && parent.entries().get(names.getLast()) instanceof Version file
+                && !file.is(FileMode.TREE) ? file : null;
     }
 
     void delete(String path) throws IOException {
@@ -146,7 +149,8 @@ final class EditedTree {
         for (parser.reset(fetched.content(tree, Constants.OBJ_TREE)); !parser.eof(); parser.next(1)) {
             var name = new byte[parser.getNameLength()];
             parser.getName(name, 0);
-            entries.put(new String(name, ISO_8859_1), new Version(parser.getEntryFileMode(), parser.getEntryObjectId(), 0, null));
+            entries.put(new String(name, ISO_8859_1),
+                    new Version(parser.getEntryFileMode(), parser.getEntryObjectId(), 0, null));
         }
         return new Folder(entries);
     }
@@ -158,13 +162,15 @@ final class EditedTree {
         } catch (CorruptObjectException e) {
             throw refusal(path, "git forbids that path");
         }
-        if (path.length() > MAX_PATH_LENGTH || path.contains("\0") || names.stream().anyMatch(NTFS_GIT.asMatchPredicate())) {
+        if (path.length() > MAX_PATH_LENGTH || path.contains("\0")
+                || names.stream().anyMatch(NTFS_GIT.asMatchPredicate())) {
             throw refusal(path, "git forbids that path");
         }
         return names;
     }
 
     static ForgeException refusal(String path, String reason) {
-        return ForgeException.refused("the change of " + path.replaceAll("\\p{Cc}", "?") + " cannot be committed: " + reason);
+        return ForgeException
+                .refused("the change of " + path.replaceAll("\\p{Cc}", "?") + " cannot be committed: " + reason);
     }
 }

@@ -54,7 +54,8 @@ final class FetchedObjects implements Closeable {
             for (int left = input.getInt(); left > 0; left--) {
                 readObject(input);
             }
-        } catch (DataFormatException | BufferUnderflowException | IllegalArgumentException | IndexOutOfBoundsException e) {
+        } catch (DataFormatException | BufferUnderflowException | IllegalArgumentException
+                | IndexOutOfBoundsException e) {
             throw new IOException("the server has sent a damaged pack", e);
         }
     }
@@ -97,7 +98,8 @@ final class FetchedObjects implements Closeable {
         return content.toByteArray();
     }
 
-    private static void inflate(ByteBuffer input, long size, OutputStream target) throws IOException, DataFormatException {
+    private static void inflate(ByteBuffer input, long size, OutputStream target)
+            throws IOException, DataFormatException {
         try (var inflater = new Inflater()) {
             inflater.setInput(input);
             var buffer = new byte[Math.clamp(size, 64, 64 << 10)];
@@ -113,7 +115,8 @@ final class FetchedObjects implements Closeable {
 
     private void checkLimits(long size) throws IOException {
         if (size < 0 || size > MAX_OBJECT_BYTES || locations.size() >= MAX_OBJECTS || file.size() > MAX_TOTAL_BYTES) {
-            throw ForgeException.refused("the repository has more than " + MAX_OBJECTS + " folders, or folders with too many files");
+            throw ForgeException.refused(
+                    "the repository has more than " + MAX_OBJECTS + " folders, or folders with too many files");
         }
     }
 

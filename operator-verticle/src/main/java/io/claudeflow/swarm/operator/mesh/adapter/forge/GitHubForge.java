@@ -36,8 +36,10 @@ final class GitHubForge extends RestForge {
         var reply = repository.read("");
         var json = repository.json(reply);
         require(!json.path("archived").asBoolean(), name + " is archived, so it takes no pull requests");
-        require(json.path("has_pull_requests").asBoolean(true), "pull requests are turned off in the settings of " + name);
-        require(!withIssues || json.path("has_issues").asBoolean(true), "issues are turned off in the settings of " + name);
+        require(json.path("has_pull_requests").asBoolean(true),
+                "pull requests are turned off in the settings of " + name);
+        require(!withIssues || json.path("has_issues").asBoolean(true),
+                "issues are turned off in the settings of " + name);
         checkMayPush();
         // A classic token that may push has all other rights. The rights of a fine-grained one can only be tried.
         if (reply.header("x-oauth-scopes").orElse("").isBlank()) {
@@ -60,13 +62,16 @@ final class GitHubForge extends RestForge {
     Optional<JsonNode> findNewest(String branch, boolean onlyOpen) {
         // The owner in the address is out of date if the repository was transferred.
         var head = RestApi.encode(text(repository.get(""), "/owner/login") + ":" + branch);
-        return pulls.find("/pulls?per_page=100&sort=created&direction=desc&state=" + (onlyOpen ? "open" : "all") + "&head=" + head,
+        return pulls.find(
+                "/pulls?per_page=100&sort=created&direction=desc&state=" + (onlyOpen ? "open" : "all") + "&head="
+                        + head,
                 pull -> ownBranch(pull).equals(branch));
     }
 
     @Override
     public int countOpenPullRequests(String branchPrefix) {
-        return count(pulls, "/pulls?per_page=100&state=open", pull -> !ownBranch(pull).isEmpty() && ownBranch(pull).startsWith(branchPrefix));
+        return count(pulls, "/pulls?per_page=100&state=open",
+                pull -> !ownBranch(pull).isEmpty() && ownBranch(pull).startsWith(branchPrefix));
     }
 
     /** Empty for a pull request from a fork. */
@@ -84,7 +89,8 @@ final class GitHubForge extends RestForge {
 
     private Reply create(Proposal proposal, String title, boolean draft) {
         return pulls.tryWrite("POST", "/pulls",
-                Map.of("head", proposal.branch(), "base", proposal.base(), "title", title, "body", proposal.description(), "draft", draft));
+                Map.of("head", proposal.branch(), "base", proposal.base(), "title", title, "body",
+                        proposal.description(), "draft", draft));
     }
 
     @Override
@@ -100,7 +106,8 @@ final class GitHubForge extends RestForge {
     @Override
     PullRequest pullRequest(JsonNode json) {
         var ended = json.hasNonNull("merged_at") ? PullRequest.State.MERGED : PullRequest.State.CLOSED;
-        return new PullRequest(json.path("number").asLong(), text(json, "/html_url"), text(json, "/state").equals("open") ? PullRequest.State.OPEN : ended,
+        return new PullRequest(json.path("number").asLong(), text(json, "/html_url"),
+                text(json, "/state").equals("open") ? PullRequest.State.OPEN : ended,
                 text(json, "/base/ref"), text(json, "/head/sha"), text(json, "/body"));
     }
 
@@ -113,25 +120,30 @@ final class GitHubForge extends RestForge {
     public List<Issue> issues(String label) {
         // A comma would separate two labels in the filter.
         var filter = label.contains(",") ? "" : "&labels=" + RestApi.encode(label);
-        return labelled(issues.list("/issues?per_page=100&state=open&sort=created&direction=asc" + filter), label, "number", "body");
+        return labelled(issues.list("/issues?per_page=100&state=open&sort=created&direction=asc" + filter), label,
+                "number", "body");
     }
 
     @Override
     public Optional<Labeling> labeling(long issue, String label) {
         var events = issues.list("/issues/" + issue + "/events?per_page=100");
-        return newest(events.stream().filter(event -> text(event, "/event").equals("labeled") && text(event, "/label/name").equals(label)))
+        return newest(events.stream()
+                .filter(event -> text(event, "/event").equals("labeled") && text(event, "/label/name").equals(label)))
                 .map(set -> {
                     var since = time(set, "/created_at");
                     boolean renamed = events.stream()
-                            .anyMatch(event -> text(event, "/event").equals("renamed") && !time(event, "/created_at").isBefore(since));
-                    return new Labeling(text(set, "/id"), text(set, "/actor/login"), renamed || isTextEdited(issue, since));
+                            .anyMatch(event -> text(event, "/event").equals("renamed")
+                                    && !time(event, "/created_at").isBefore(since));
+                    return new Labeling(text(set, "/id"), text(set, "/actor/login"),
+                            renamed || isTextEdited(issue, since));
                 });
     }
 
     private boolean isTextEdited(long issue, Instant since) {
         var fullName = text(repository.get(""), "/full_name").split("/", 2);
         var edit = issues.query(server.root().replaceFirst("/v3$", "") + "/graphql", LAST_EDIT,
-                Map.of("owner", fullName[0], "name", fullName[fullName.length - 1], "number", issue)).at("/repository/issue/lastEditedAt");
+                Map.of("owner", fullName[0], "name", fullName[fullName.length - 1], "number", issue))
+                .at("/repository/issue/lastEditedAt");
         return edit.isMissingNode() || !edit.isNull() && !time(edit, "").isBefore(since);
     }
 
@@ -146,8 +158,10 @@ final class GitHubForge extends RestForge {
 
     @Override
     public List<Comment> comments(long issue) {
-        return issues.list("/issues/" + issue + "/comments?per_page=100").stream()
-                .map(json -> new Comment(json.path("id").asLong(), text(json, "/user/login"), text(json, "/user/id").equals(ownUser()), text(json, "/body")))
+        return issues.list("/issues/" + issue + "/comments?per_page=100")
+                .stream()
+                .map(json -> new Comment(json.path("id").asLong(), text(json, "/user/login"),
+                        text(json, "/user/id").equals(ownUser()), text(json, "/body")))
                 .toList();
     }
 

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 final class GitLabForge extends RestForge {
     private static final int DEVELOPER = 30;
     /** The notes with which GitLab records an edit. They are in English for every user, and newer ones begin with a tag of HTML. */
-    private static final Pattern EDIT_NOTE = Pattern.compile("changed (the )?(description|title)|marked the (task|checklist item)");
+    private static final Pattern EDIT_NOTE = Pattern
+            .compile("changed (the )?(description|title)|marked the (task|checklist item)");
 
     private final RestApi server;
     private final RestApi project;
@@ -34,8 +35,10 @@ final class GitLabForge extends RestForge {
     public void checkAccess(boolean issues) {
         var json = project.get("");
         require(!json.path("archived").asBoolean(), name + " is archived, so it takes no merge requests");
-        require(!text(json, "/merge_requests_access_level").equals("disabled"), "merge requests are turned off in the settings of " + name);
-        require(!issues || !text(json, "/issues_access_level").equals("disabled"), "issues are turned off in the settings of " + name);
+        require(!text(json, "/merge_requests_access_level").equals("disabled"),
+                "merge requests are turned off in the settings of " + name);
+        require(!issues || !text(json, "/issues_access_level").equals("disabled"),
+                "issues are turned off in the settings of " + name);
         checkMayPush();
         // A token with the scopes read_api and write_repository gets this far.
         project.checkMayPost("/merge_requests");
@@ -48,8 +51,10 @@ final class GitLabForge extends RestForge {
 
     @Override
     Optional<JsonNode> findNewest(String branch, boolean onlyOpen) {
-        return project.find("/merge_requests?per_page=100&order_by=created_at&sort=desc&state=" + (onlyOpen ? "opened" : "all")
-                + "&source_branch=" + RestApi.encode(branch), request -> ownBranch(request).equals(branch));
+        return project.find(
+                "/merge_requests?per_page=100&order_by=created_at&sort=desc&state=" + (onlyOpen ? "opened" : "all")
+                        + "&source_branch=" + RestApi.encode(branch),
+                request -> ownBranch(request).equals(branch));
     }
 
     @Override
@@ -60,13 +65,17 @@ final class GitLabForge extends RestForge {
 
     /** Empty for a merge request from a fork. */
     private static String ownBranch(JsonNode request) {
-        return request.path("source_project_id").equals(request.path("target_project_id")) ? text(request, "/source_branch") : "";
+        return request.path("source_project_id").equals(request.path("target_project_id"))
+                ? text(request, "/source_branch")
+                : "";
     }
 
     @Override
     Reply create(Proposal proposal, String title) {
-        return project.tryWrite("POST", "/merge_requests", Map.of("source_branch", proposal.branch(), "target_branch", proposal.base(),
-                "title", (proposal.draft() ? "Draft: " : "") + title, "description", proposal.description(), "labels", joined(proposal.labels())));
+        return project.tryWrite("POST", "/merge_requests",
+                Map.of("source_branch", proposal.branch(), "target_branch", proposal.base(),
+                        "title", (proposal.draft() ? "Draft: " : "") + title, "description", proposal.description(),
+                        "labels", joined(proposal.labels())));
     }
 
     /** GitLab would make two labels of one with a comma. */
@@ -83,7 +92,8 @@ final class GitLabForge extends RestForge {
     JsonNode addLabels(long pullRequest, List<String> labels) {
         return joined(labels).isEmpty()
                 ? MissingNode.getInstance()
-                : project.write("PUT", "/merge_requests/" + pullRequest, Map.of("add_labels", joined(labels))).path("labels");
+                : project.write("PUT", "/merge_requests/" + pullRequest, Map.of("add_labels", joined(labels)))
+                        .path("labels");
     }
 
     @Override
@@ -93,7 +103,8 @@ final class GitLabForge extends RestForge {
             case "closed" -> PullRequest.State.CLOSED;
             default -> PullRequest.State.OPEN;
         };
-        return new PullRequest(json.path("iid").asLong(), text(json, "/web_url"), state, text(json, "/target_branch"), text(json, "/sha"),
+        return new PullRequest(json.path("iid").asLong(), text(json, "/web_url"), state, text(json, "/target_branch"),
+                text(json, "/sha"),
                 text(json, "/description"));
     }
 
@@ -106,24 +117,32 @@ final class GitLabForge extends RestForge {
     public List<Issue> issues(String label) {
         // These two words have a meaning of their own in the filter.
         var filter = label.matches("(?i)none|any") ? "" : "&labels=" + RestApi.encode(label);
-        return labelled(project.list("/issues?per_page=100&state=opened&order_by=created_at&sort=asc" + filter), label, "iid", "description");
+        return labelled(project.list("/issues?per_page=100&state=opened&order_by=created_at&sort=asc" + filter), label,
+                "iid", "description");
     }
 
     @Override
     public Optional<Labeling> labeling(long issue, String label) {
         var events = project.list("/issues/" + issue + "/resource_label_events?per_page=100");
-        return newest(events.stream().filter(event -> text(event, "/action").equals("add") && text(event, "/label/name").equals(label)))
-                .map(set -> new Labeling(text(set, "/id"), text(set, "/user/username"), isEdited(issue, time(set, "/created_at"))));
+        return newest(events.stream()
+                .filter(event -> text(event, "/action").equals("add") && text(event, "/label/name").equals(label)))
+                .map(set -> new Labeling(text(set, "/id"), text(set, "/user/username"),
+                        isEdited(issue, time(set, "/created_at"))));
     }
 
     private boolean isEdited(long issue, Instant since) {
-        return project.find(notes(issue), note -> note.path("system").asBoolean() && EDIT_NOTE.matcher(text(note, "/body")).find()
-                && !time(note, "/updated_at").isBefore(since)).isPresent();
+        return project
+                .find(notes(issue),
+                        note -> note.path("system").asBoolean() && EDIT_NOTE.matcher(text(note, "/body")).find()
+                                && !time(note, "/updated_at").isBefore(since))
+                .isPresent();
     }
 
     @Override
     public boolean mayWrite(String user) {
-        var found = user.isEmpty() ? MissingNode.getInstance() : server.get("/users?username=" + RestApi.encode(user)).path(0);
+        var found = user.isEmpty()
+                ? MissingNode.getInstance()
+                : server.get("/users?username=" + RestApi.encode(user)).path(0);
         if (!text(found, "/username").equalsIgnoreCase(user) || !found.has("id")) {
             return false;
         }
@@ -138,9 +157,12 @@ final class GitLabForge extends RestForge {
     /** Internal notes are left out, because what a model reads may appear in a public merge request. */
     @Override
     public List<Comment> comments(long issue) {
-        return project.list(notes(issue)).stream()
-                .filter(note -> Stream.of("system", "internal", "confidential").noneMatch(flag -> note.path(flag).asBoolean()))
-                .map(note -> new Comment(note.path("id").asLong(), text(note, "/author/username"), text(note, "/author/id").equals(ownUser()),
+        return project.list(notes(issue))
+                .stream()
+                .filter(note -> Stream.of("system", "internal", "confidential")
+                        .noneMatch(flag -> note.path(flag).asBoolean()))
+                .map(note -> new Comment(note.path("id").asLong(), text(note, "/author/username"),
+                        text(note, "/author/id").equals(ownUser()),
                         text(note, "/body")))
                 .toList();
     }

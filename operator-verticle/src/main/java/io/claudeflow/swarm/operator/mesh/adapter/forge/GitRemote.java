@@ -75,7 +75,8 @@ final class GitRemote {
     void fetch(ObjectId commit, boolean withTrees, FetchedObjects target) throws IOException {
         var service = uploads();
         var filter = service.filters() ? line(withTrees ? "filter blob:none" : "filter tree:0") : "";
-        var request = line("command=fetch") + DELIMITER + line("want " + commit.name()) + line("deepen 1") + filter + line("no-progress")
+        var request = line("command=fetch") + DELIMITER + line("want " + commit.name()) + line("deepen 1") + filter
+                + line("no-progress")
                 + line("done") + FLUSH;
         try (var pack = new ScratchFile(scratchFolder)) {
             var output = pack.output();
@@ -86,7 +87,8 @@ final class GitRemote {
                 }
             });
             if (pack.size() == 0) {
-                throw ForgeException.refused(repository + " does not send the commit " + commit.name() + "; a forced push may have removed it");
+                throw ForgeException.refused(repository + " does not send the commit " + commit.name()
+                        + "; a forced push may have removed it");
             }
             target.read(pack);
         }
@@ -100,10 +102,12 @@ final class GitRemote {
         var messages = new ByteArrayOutputStream();
         try (var request = new ScratchFile(scratchFolder)) {
             var output = new BufferedOutputStream(request.output());
-            output.write((packet(expected.name() + " " + commit.name() + " " + ref + "\0 report-status side-band-64k") + FLUSH).getBytes(UTF_8));
+            output.write((packet(expected.name() + " " + commit.name() + " " + ref + "\0 report-status side-band-64k")
+                    + FLUSH).getBytes(UTF_8));
             objects.writePack(output);
             output.flush();
-            var body = HttpRequest.BodyPublishers.fromPublisher(HttpRequest.BodyPublishers.ofInputStream(() -> request.input(0)), request.size());
+            var body = HttpRequest.BodyPublishers
+                    .fromPublisher(HttpRequest.BodyPublishers.ofInputStream(() -> request.input(0)), request.size());
             post(service, body, TRANSFER_TIMEOUT, payload -> {
                 var band = payload[0] == 1 ? report : messages;
                 if (band.size() < MAX_TEXT_BYTES) {
@@ -112,7 +116,8 @@ final class GitRemote {
             });
         }
         var lines = new ArrayList<String>();
-        readPackets(new ByteArrayInputStream(report.toByteArray()), payload -> lines.add(new String(payload, UTF_8).strip()));
+        readPackets(new ByteArrayInputStream(report.toByteArray()),
+                payload -> lines.add(new String(payload, UTF_8).strip()));
         if (lines.isEmpty()) {
             throw new EOFException("the server has not reported the result of the push");
         }
@@ -120,7 +125,8 @@ final class GitRemote {
             return Optional.empty();
         }
         lines.remove("unpack ok");
-        return Optional.of(client.quote(String.join("; ", lines).replace("ng " + ref, "") + " " + messages.toString(UTF_8)));
+        return Optional
+                .of(client.quote(String.join("; ", lines).replace("ng " + ref, "") + " " + messages.toString(UTF_8)));
     }
 
     private Service uploads() throws IOException {
@@ -139,17 +145,22 @@ final class GitRemote {
             // The capabilities are at the beginning, and the refs that may follow are not needed.
             var head = new String(response.input(0).readNBytes(MAX_TEXT_BYTES), UTF_8);
             if (head.contains("object-format=sha256")) {
-                throw ForgeException.refused(repository + " names its objects with SHA-256, and the swarm can push only with SHA-1");
+                throw ForgeException.refused(
+                        repository + " names its objects with SHA-256, and the swarm can push only with SHA-1");
             }
             if (name.equals(UPLOAD) && !head.contains("version 2")) {
-                throw ForgeException.refused(repository + " does not answer with version 2 of git's protocol; let its proxy pass the header Git-Protocol");
+                throw ForgeException.refused(repository
+                        + " does not answer with version 2 of git's protocol; let its proxy pass the header Git-Protocol");
             }
-            return new Service(name, reply.uri().resolve("../" + name).toString(), Pattern.compile("fetch=.*\\bfilter\\b").matcher(head).find());
+            return new Service(name, reply.uri().resolve("../" + name).toString(),
+                    Pattern.compile("fetch=.*\\bfilter\\b").matcher(head).find());
         }
     }
 
-    private void post(Service service, HttpRequest.BodyPublisher body, Duration timeout, PacketHandler handler) throws IOException {
-        var request = HttpTransport.request(service.url()).timeout(timeout)
+    private void post(Service service, HttpRequest.BodyPublisher body, Duration timeout, PacketHandler handler)
+            throws IOException {
+        var request = HttpTransport.request(service.url())
+                .timeout(timeout)
                 .header("Content-Type", "application/x-" + service.name() + "-request")
                 .header("Accept", "application/x-" + service.name() + "-result")
                 .POST(body);
@@ -160,12 +171,14 @@ final class GitRemote {
     }
 
     private Reply send(HttpRequest.Builder request, String service, String kind, ScratchFile response) {
-        var reply = client.sendToGit(service.equals(UPLOAD) ? request.header("Git-Protocol", "version=2") : request, response.output());
+        var reply = client.sendToGit(service.equals(UPLOAD) ? request.header("Git-Protocol", "version=2") : request,
+                response.output());
         if (reply.status() != 200) {
             throw client.refusal(reply, right);
         }
         if (!reply.header("content-type").orElse("").startsWith("application/x-" + service + "-" + kind)) {
-            throw ForgeException.refused(repository + " does not answer as a git server; check whether a login page or a proxy is in front of it");
+            throw ForgeException.refused(repository
+                    + " does not answer as a git server; check whether a login page or a proxy is in front of it");
         }
         return reply;
     }
@@ -187,7 +200,8 @@ final class GitRemote {
                 throw new IOException(client.quote(new String(payload, UTF_8)));
             }
             if (new String(payload, 0, Math.min(4, payload.length), ISO_8859_1).equals("ERR ")) {
-                throw ForgeException.refused(repository + " answers: " + client.quote(new String(payload, UTF_8).substring(4)));
+                throw ForgeException
+                        .refused(repository + " answers: " + client.quote(new String(payload, UTF_8).substring(4)));
             }
             handler.accept(payload);
         }

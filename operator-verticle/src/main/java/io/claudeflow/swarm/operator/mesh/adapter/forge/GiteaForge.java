@@ -47,12 +47,15 @@ final class GiteaForge extends RestForge {
         var json = repository.get("");
         require(!json.path("archived").asBoolean(), name + " is archived, so it takes no pull requests");
         require(!json.path("mirror").asBoolean(), name + " is a mirror, so it takes no pull requests");
-        require(json.path("has_pull_requests").asBoolean(true), "pull requests are turned off in the settings of " + name);
+        require(json.path("has_pull_requests").asBoolean(true),
+                "pull requests are turned off in the settings of " + name);
         // Git lets every reader begin a push here, because readers may push to refs/for.
-        require(json.at("/permissions/push").asBoolean(), "the token may not push to " + name + "; it needs " + repository.right());
+        require(json.at("/permissions/push").asBoolean(),
+                "the token may not push to " + name + "; it needs " + repository.right());
         checkMayPush();
         if (withIssues) {
-            require(json.path("has_issues").asBoolean(true) && !json.hasNonNull("external_tracker"), "issues are turned off in the settings of " + name);
+            require(json.path("has_issues").asBoolean(true) && !json.hasNonNull("external_tracker"),
+                    "issues are turned off in the settings of " + name);
             issues.checkMayPost("");
             var _ = ownUser();
         }
@@ -66,12 +69,14 @@ final class GiteaForge extends RestForge {
     /** The list has no filter for a branch, and begins with the newest. */
     @Override
     Optional<JsonNode> findNewest(String branch, boolean onlyOpen) {
-        return repository.find("/pulls?limit=50&state=" + (onlyOpen ? "open" : "all"), pull -> ownBranch(pull).equals(branch));
+        return repository.find("/pulls?limit=50&state=" + (onlyOpen ? "open" : "all"),
+                pull -> ownBranch(pull).equals(branch));
     }
 
     @Override
     public int countOpenPullRequests(String branchPrefix) {
-        return count(repository, "/pulls?limit=50&state=open", pull -> !ownBranch(pull).isEmpty() && ownBranch(pull).startsWith(branchPrefix));
+        return count(repository, "/pulls?limit=50&state=open",
+                pull -> !ownBranch(pull).isEmpty() && ownBranch(pull).startsWith(branchPrefix));
     }
 
     /** Empty for a pull request from a fork. Only the label keeps the name of a branch that was deleted. */
@@ -98,7 +103,8 @@ final class GiteaForge extends RestForge {
     @Override
     PullRequest pullRequest(JsonNode json) {
         var ended = json.path("merged").asBoolean() ? PullRequest.State.MERGED : PullRequest.State.CLOSED;
-        return new PullRequest(json.path("number").asLong(), text(json, "/html_url"), text(json, "/state").equals("open") ? PullRequest.State.OPEN : ended,
+        return new PullRequest(json.path("number").asLong(), text(json, "/html_url"),
+                text(json, "/state").equals("open") ? PullRequest.State.OPEN : ended,
                 text(json, "/base/label"), text(json, "/head/sha"), text(json, "/body"));
     }
 
@@ -120,11 +126,16 @@ final class GiteaForge extends RestForge {
         var json = issues.get("/" + issue);
         // Without a page, the server sends the whole timeline. The body of a label's event is 1 if the label was added.
         var events = issues.list("/" + issue + "/timeline");
-        return newest(events.stream().filter(event -> text(event, "/type").equals("label") && text(event, "/body").equals("1")
-                && text(event, "/label/name").equals(label))).map(set -> {
-                    var later = events.stream().filter(event -> event.path("id").asLong() > set.path("id").asLong()).toList();
+        return newest(events.stream()
+                .filter(event -> text(event, "/type").equals("label") && text(event, "/body").equals("1")
+                        && text(event, "/label/name").equals(label)))
+                .map(set -> {
+                    var later = events.stream()
+                            .filter(event -> event.path("id").asLong() > set.path("id").asLong())
+                            .toList();
                     boolean edited = later.stream().anyMatch(event -> text(event, "/type").equals("change_title"))
-                            || isEditedInHistory(issue, time(set, "/created_at")).orElseGet(() -> mayHideEdit(json, events, later));
+                            || isEditedInHistory(issue, time(set, "/created_at"))
+                                    .orElseGet(() -> mayHideEdit(json, events, later));
                     return new Labeling(text(set, "/id"), text(set, "/user/login"), edited);
                 });
     }
@@ -136,7 +147,8 @@ final class GiteaForge extends RestForge {
             return Optional.empty();
         }
         // The first revision is the original text. An edit stays in the list even if its author deletes its content.
-        return Optional.of(history.path("results").valueStream()
+        return Optional.of(history.path("results")
+                .valueStream()
                 .sorted(Comparator.comparingLong(revision -> revision.path("value").asLong()))
                 .skip(history.path("results").size() > 1 ? 1 : 0)
                 .anyMatch(revision -> !isBefore(text(revision, "/name"), since)));
@@ -164,7 +176,8 @@ final class GiteaForge extends RestForge {
         var explaining = events.stream().filter(event -> !time(event, "/updated_at").isBefore(updated)).toList();
         // An edit of an older comment is an event too.
         var edits = explaining.stream().filter(event -> time(event, "/updated_at").isAfter(time(event, "/created_at")));
-        return explaining.isEmpty() || Stream.concat(sinceLabel.stream(), edits).anyMatch(event -> text(event, "/user/login").equals(author))
+        return explaining.isEmpty() || Stream.concat(sinceLabel.stream(), edits)
+                .anyMatch(event -> text(event, "/user/login").equals(author))
                 && !mayWrite(author);
     }
 
@@ -178,13 +191,16 @@ final class GiteaForge extends RestForge {
         if (reply.status() == 403) {
             return repository.find("/assignees", person -> text(person, "/login").equalsIgnoreCase(user)).isPresent();
         }
-        return reply.status() != 404 && Set.of("owner", "admin", "write").contains(text(repository.json(reply), "/permission"));
+        return reply.status() != 404
+                && Set.of("owner", "admin", "write").contains(text(repository.json(reply), "/permission"));
     }
 
     @Override
     public List<Comment> comments(long issue) {
-        return issues.list("/" + issue + "/comments").stream()
-                .map(json -> new Comment(json.path("id").asLong(), text(json, "/user/login"), text(json, "/user/id").equals(ownUser()), text(json, "/body")))
+        return issues.list("/" + issue + "/comments")
+                .stream()
+                .map(json -> new Comment(json.path("id").asLong(), text(json, "/user/login"),
+                        text(json, "/user/id").equals(ownUser()), text(json, "/body")))
                 .toList();
     }
 

@@ -37,16 +37,21 @@ public final class HttpForges implements Forge.Factory {
         var repository = RepositoryUrl.parse(url);
         var token = credentials.token().strip();
         if (!token.matches("[!-~]+")) {
-            throw ForgeException.refused("the token for " + repository.origin() + " is empty, or has characters that no token has; check its Secret");
+            throw ForgeException.refused("the token for " + repository.origin()
+                    + " is empty, or has characters that no token has; check its Secret");
         }
         // One host may have several servers below different paths, so the result holds only for the repositories of one owner.
-        var server = servers.get(repository.prefix(repository.segments().size() - 1), () -> Server.detect(repository, transport));
+        var server = servers.get(repository.prefix(repository.segments().size() - 1),
+                () -> Server.detect(repository, transport));
         boolean gitHub = server.kind() == Server.Kind.GITHUB;
-        var account = accounts.get(server.api() + " " + token, () -> new Account(gitHub ? gitHubWriteInterval : Duration.ZERO));
+        var account = accounts.get(server.api() + " " + token,
+                () -> new Account(gitHub ? gitHubWriteInterval : Duration.ZERO));
         var usualName = gitHub ? "x-access-token" : "oauth2";
-        var client = new TokenClient(transport, account, credentials.username().isBlank() ? usualName : credentials.username().strip(), token);
+        var client = new TokenClient(transport, account,
+                credentials.username().isBlank() ? usualName : credentials.username().strip(), token);
         var api = new RestApi(client, replies, server.api(), "");
-        var branches = new Branches(new GitRemote(client, repository, server.kind().pushRight(), scratchFolder), scratchFolder);
+        var branches = new Branches(new GitRemote(client, repository, server.kind().pushRight(), scratchFolder),
+                scratchFolder);
         var name = String.join("/", repository.segments().subList(server.depth(), repository.segments().size()));
         return switch (server.kind()) {
             case GITHUB -> new GitHubForge(api, branches, account, name);

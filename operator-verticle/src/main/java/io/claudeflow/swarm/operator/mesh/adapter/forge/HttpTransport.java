@@ -35,7 +35,9 @@ final class HttpTransport {
     }
 
     static HttpRequest.Builder request(String url) {
-        return HttpRequest.newBuilder(URI.create(url)).timeout(REQUEST_TIMEOUT).header("User-Agent", "git/swarm-operator");
+        return HttpRequest.newBuilder(URI.create(url))
+                .timeout(REQUEST_TIMEOUT)
+                .header("User-Agent", "git/swarm-operator");
     }
 
     /** Throws if the server is away or limits the rate. */
@@ -43,7 +45,8 @@ final class HttpTransport {
         // A client with a proxy's password throws on a 401, unless the request has this header. Servers ignore an unknown scheme.
         var reply = send(request(url).header("Authorization", "None").build(), null);
         if (reply.status() == 429 || reply.status() >= 500) {
-            throw ForgeException.unavailable(outbound.describe(reply.uri()) + " answers " + reply.status(), reply.requestedDelay());
+            throw ForgeException.unavailable(outbound.describe(reply.uri()) + " answers " + reply.status(),
+                    reply.requestedDelay());
         }
         return reply;
     }
@@ -64,7 +67,9 @@ final class HttpTransport {
         } catch (ExecutionException e) {
             throw failure(request.uri(), e);
         } catch (TimeoutException e) {
-            throw ForgeException.unavailable(outbound.describe(request.uri()) + " has not answered within " + timeout.toSeconds() + " s", Duration.ZERO);
+            throw ForgeException.unavailable(
+                    outbound.describe(request.uri()) + " has not answered within " + timeout.toSeconds() + " s",
+                    Duration.ZERO);
         } catch (InterruptedException e) {
             throw interrupted();
         } finally {
@@ -105,15 +110,19 @@ final class HttpTransport {
                 return ForgeException.refused("the certificate of " + server
                         + " is not trusted, has expired or is for another name; add a private CA to spec.network.trustedCa of the SwarmCluster");
             } else if (link instanceof UncheckedIOException) {
-                return ForgeException.unavailable("the mesh operator cannot write to its temporary folder: " + text, Duration.ZERO);
+                return ForgeException.unavailable("the mesh operator cannot write to its temporary folder: " + text,
+                        Duration.ZERO);
             } else if (text.contains("exceeds capacity")) {
-                return ForgeException.refused("the response of " + server + " for " + target.getPath() + " is too large");
-            } else if (text.matches("(?s)too many authentication attempts.*|No credentials provided.*|Tunnel failed, got: 40[37].*")) {
+                return ForgeException
+                        .refused("the response of " + server + " for " + target.getPath() + " is too large");
+            } else if (text.matches(
+                    "(?s)too many authentication attempts.*|No credentials provided.*|Tunnel failed, got: 40[37].*")) {
                 return proxyRefuses(target);
             }
         }
         return ForgeException.unavailable(server + " cannot be reached (" + cause.getClass().getSimpleName()
-                + "); check the address, spec.network.proxy of the SwarmCluster, and that the cluster allows egress from the mesh operator's pod", Duration.ZERO);
+                + "); check the address, spec.network.proxy of the SwarmCluster, and that the cluster allows egress from the mesh operator's pod",
+                Duration.ZERO);
     }
 
     private ForgeException proxyRefuses(URI target) {

@@ -49,7 +49,11 @@ final class NewObjects {
     void writePack(OutputStream target) throws IOException {
         var digest = Constants.newMessageDigest();
         var output = new DigestOutputStream(target, digest);
-        output.write(ByteBuffer.allocate(12).put("PACK".getBytes(UTF_8)).putInt(PACK_VERSION).putInt(entries.size()).array());
+        output.write(ByteBuffer.allocate(12)
+                .put("PACK".getBytes(UTF_8))
+                .putInt(PACK_VERSION)
+                .putInt(entries.size())
+                .array());
         for (var entry : entries.values()) {
             int next = (entry.type() << 4) | (int) (entry.size() & 15);
             for (long rest = entry.size() >>> 4; rest > 0; rest >>>= 7) {

@@ -93,7 +93,8 @@ final class Reply {
     Duration requestedDelay() {
         // Times are compared with the server's own clock.
         var now = header("date").flatMap(Reply::date).orElseGet(Instant::now);
-        var retryAfter = number("retry-after").map(now::plusSeconds).or(() -> header("retry-after").flatMap(Reply::date));
+        var retryAfter = number("retry-after").map(now::plusSeconds)
+                .or(() -> header("retry-after").flatMap(Reply::date));
         var reset = Stream.of("x-ratelimit-", "ratelimit-")
                 .filter(prefix -> number(prefix + "remaining").equals(Optional.of(0L)))
                 .flatMap(prefix -> number(prefix + "reset").stream())

@@ -100,7 +100,8 @@ record RestApi(TokenClient client, LruCache<String, Reply> cache, String root, S
     private static String following(String page) {
         var number = Pattern.compile("(?<=[?&]page=)\\d{1,6}").matcher(page);
         return number.find()
-                ? number.replaceFirst(String.valueOf(Integer.parseInt(number.group()) + 1)).replaceAll("&after=[^&]*", "")
+                ? number.replaceFirst(String.valueOf(Integer.parseInt(number.group()) + 1))
+                        .replaceAll("&after=[^&]*", "")
                 : page + "&page=2";
     }
 
@@ -130,7 +131,8 @@ record RestApi(TokenClient client, LruCache<String, Reply> cache, String root, S
             throw client.limitReached(reply);
         }
         if (result.hasNonNull("errors")) {
-            throw ForgeException.refused(url + " answers " + client.quote(reply.explanation()) + "; the token needs " + right);
+            throw ForgeException
+                    .refused(url + " answers " + client.quote(reply.explanation()) + "; the token needs " + right);
         }
         return result.path("data");
     }
@@ -142,7 +144,8 @@ record RestApi(TokenClient client, LruCache<String, Reply> cache, String root, S
         }
         var json = reply.json();
         if (json.isMissingNode() && reply.status() != 204) {
-            throw ForgeException.refused(root + " does not answer with JSON; check whether a login page or a proxy is in front of it");
+            throw ForgeException.refused(
+                    root + " does not answer with JSON; check whether a login page or a proxy is in front of it");
         }
         return json;
     }

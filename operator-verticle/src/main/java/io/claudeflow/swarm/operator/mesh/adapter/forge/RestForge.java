@@ -122,9 +122,13 @@ abstract sealed class RestForge implements Forge permits GitHubForge, GitLabForg
                 long number = issue.path(numberField).asLong();
                 var title = text(issue, "/title");
                 var body = text(issue, "/" + textField);
-                boolean recent = Duration.between(time(issue, "/updated_at"), Instant.now()).abs().compareTo(TIME_RESOLUTION) < 0;
-                int content = Objects.hash(title, body, labelNames(issue.path("labels")), text(issue, "/comments"), text(issue, "/user_notes_count"));
-                found.put(number, new Issue(number, title, body, text(issue, "/updated_at") + " " + content + (recent ? " recent" : "")));
+                boolean recent = Duration.between(time(issue, "/updated_at"), Instant.now())
+                        .abs()
+                        .compareTo(TIME_RESOLUTION) < 0;
+                int content = Objects.hash(title, body, labelNames(issue.path("labels")), text(issue, "/comments"),
+                        text(issue, "/user_notes_count"));
+                found.put(number, new Issue(number, title, body,
+                        text(issue, "/updated_at") + " " + content + (recent ? " recent" : "")));
             }
         }
         return List.copyOf(found.values());

@@ -18,7 +18,8 @@ final class ScratchFile implements Closeable {
     private final FileChannel channel;
 
     ScratchFile(Path folder) throws IOException {
-        channel = FileChannel.open(Files.createTempFile(Files.createDirectories(folder), "git", null), StandardOpenOption.READ,
+        channel = FileChannel.open(Files.createTempFile(Files.createDirectories(folder), "git", null),
+                StandardOpenOption.READ,
                 StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
     }
 

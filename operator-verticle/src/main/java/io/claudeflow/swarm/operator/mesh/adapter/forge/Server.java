@@ -33,11 +33,13 @@ record Server(Kind kind, String api, int depth) {
         }
         var root = repository.prefix(depth);
         var first = transport.getAnonymously(root + "/api/v1/version");
-        if (first.json().has("version") || first.status() == 403 && first.json().path("message").asText().contains("signed in")) {
+        if (first.json().has("version")
+                || first.status() == 403 && first.json().path("message").asText().contains("signed in")) {
             return new Server(Kind.GITEA, root + "/api/v1", depth);
         }
         var meta = transport.getAnonymously(root + "/api/v3/meta");
-        if (meta.header("x-github-enterprise-version").isPresent() || meta.json().has("verifiable_password_authentication")) {
+        if (meta.header("x-github-enterprise-version").isPresent()
+                || meta.json().has("verifiable_password_authentication")) {
             return new Server(Kind.GITHUB, root + "/api/v3", depth);
         }
         // With subgroups, the path does not show where GitLab's own address ends.
@@ -48,7 +50,8 @@ record Server(Kind kind, String api, int depth) {
                 return new Server(Kind.GITLAB, api, count);
             }
         }
-        throw ForgeException.refused(repository + " is not on GitHub, GitLab, Gitea or Forgejo: its server has none of their APIs, and answers "
+        throw ForgeException.refused(repository
+                + " is not on GitHub, GitLab, Gitea or Forgejo: its server has none of their APIs, and answers "
                 + first.status() + first.header("location").map(_ -> " with a redirect").orElse("")
                 + "; use the address that the repository's page shows for cloning over HTTPS");
     }

@@ -60,7 +60,8 @@ final class TokenClient {
             }
             builder.uri(redirectTarget(request.uri(), location.get()));
         }
-        throw ForgeException.refused(builder.build().uri().getHost() + " redirects more than " + MAX_REDIRECTS + " times; check the repository's address");
+        throw ForgeException.refused(builder.build().uri().getHost() + " redirects more than " + MAX_REDIRECTS
+                + " times; check the repository's address");
     }
 
     private URI redirectTarget(URI from, String location) {
