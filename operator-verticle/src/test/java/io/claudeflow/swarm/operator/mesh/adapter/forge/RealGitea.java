@@ -1,0 +1,130 @@
+package io.claudeflow.swarm.operator.mesh.adapter.forge;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** The Gitea of qa/gitea/start. */
+final class RealGitea implements TestServer {
+    private static final Path SCRIPTS = Path.of("../qa/gitea").toAbsolutePath();
+
+    private final HttpClient client = HttpClient.newHttpClient();
+    private final Path folder;
+    private final String url;
+
+    RealGitea(Path folder) {
+        this.folder = folder;
+        this.url = Programs.text(SCRIPTS, SCRIPTS.resolve("start").toString(), folder.toString(), "127.0.0.1");
+    }
+
+    @Override
+    public String create(String repository) {
+        call("maintainer", "POST", "/user/repos", Map.of("name", repository, "default_branch", "main"));
+        call("maintainer", "PUT", path(repository) + "/collaborators/swarm", Map.of("permission", "write"));
+        call("maintainer", "PUT", path(repository) + "/collaborators/stranger", Map.of("permission", "read"));
+        call("maintainer", "POST", path(repository) + "/labels", Map.of("name", "swarm", "color", "#ffffff"));
+        return url + "/maintainer/" + repository;
+    }
+
+    @Override
+    public String token(String user) {
+        try {
+            return Files.readString(folder.resolve(user + ".token"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public String readOnlyToken() {
+        return tokenWith("read:repository", "read:issue", "read:user");
+    }
+
+    String tokenWith(String... scopes) {
+        return call("swarm", "POST", "/users/swarm/tokens",
+                Map.of("name", UUID.randomUUID().toString(), "scopes", List.of(scopes))).path("sha1").asText();
+    }
+
+    @Override
+    public void configure(String repository, String setting, boolean value) {
+        call("maintainer", "PATCH", path(repository), Map.of(setting, value));
+        if (setting.equals("private")) {
+            // Gitea has not recorded the right to read while everybody had it.
+            call("maintainer", "DELETE", path(repository) + "/collaborators/stranger", Map.of());
+            call("maintainer", "PUT", path(repository) + "/collaborators/stranger", Map.of("permission", "read"));
+        }
+    }
+
+    @Override
+    public void closePullRequest(String repository, long number) {
+        call("maintainer", "PATCH", path(repository) + "/pulls/" + number, Map.of("state", "closed"));
+    }
+
+    @Override
+    public String pullRequestTitle(String repository, long number) {
+        return call("maintainer", "GET", path(repository) + "/pulls/" + number, Map.of()).path("title").asText();
+    }
+
+    @Override
+    public boolean isDraft(String repository, long number) {
+        return call("maintainer", "GET", path(repository) + "/pulls/" + number, Map.of()).path("draft").asBoolean();
+    }
+
+    @Override
+    public long openIssue(String repository, String title) {
+        return call("stranger", "POST", path(repository) + "/issues", Map.of("title", title, "body", "text"))
+                .path("number")
+                .asLong();
+    }
+
+    @Override
+    public void label(String repository, long issue) {
+        var labels = path(repository) + "/issues/" + issue + "/labels";
+        call("maintainer", "DELETE", labels, Map.of());
+        call("maintainer", "POST", labels, Map.of("labels", List.of("swarm")));
+    }
+
+    @Override
+    public void edit(String repository, long issue, String field, String value) {
+        call("stranger", "PATCH", path(repository) + "/issues/" + issue, Map.of(field, value));
+    }
+
+    @Override
+    public void stop() {
+        client.close();
+        Programs.text(SCRIPTS, SCRIPTS.resolve("stop").toString(), folder.toString());
+    }
+
+    private static String path(String repository) {
+        return "/repos/maintainer/" + repository;
+    }
+
+    private JsonNode call(String user, String method, String path, Map<String, ?> body) {
+        var login = "Basic " + Base64.getEncoder().encodeToString((user + ":password").getBytes(UTF_8));
+        // Only a password may create tokens, and checking one is slow.
+        var request = HttpRequest.newBuilder(URI.create(url + "/api/v1" + path))
+                .header("Authorization", path.endsWith("/tokens") ? login : "token " + token(user))
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(Reply.JSON.valueToTree(body).toString()));
+        try {
+            var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            assertEquals(2, response.statusCode() / 100, response::body);
+            return Reply.JSON.readTree(response.body());
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
