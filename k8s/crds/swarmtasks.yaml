@@ -1627,8 +1627,8 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: a task that has begun keeps its spec, except priority, suspend,
-            cancel, rerun, budget, unmasked and ttlSecondsAfterFinished; delete it
-            and apply it again, or apply it under another name
+            cancel, rerun, budget, unmasked, pullRequest and ttlSecondsAfterFinished;
+            delete it and apply it again, or apply it under another name
           rule: '!has(oldSelf.status) || !has(oldSelf.status.startedAt) && !has(oldSelf.status.finishedAt)
             || (has(self.spec.agentSelector) ? has(oldSelf.spec.agentSelector) &&
             self.spec.agentSelector == oldSelf.spec.agentSelector : !has(oldSelf.spec.agentSelector))
@@ -1676,12 +1676,10 @@ spec:
             && self.spec.preferredSpecialization == oldSelf.spec.preferredSpecialization
             : !has(oldSelf.spec.preferredSpecialization)) && (has(self.spec.protect)
             ? has(oldSelf.spec.protect) && self.spec.protect == oldSelf.spec.protect
-            : !has(oldSelf.spec.protect)) && (has(self.spec.pullRequest) ? has(oldSelf.spec.pullRequest)
-            && self.spec.pullRequest == oldSelf.spec.pullRequest : !has(oldSelf.spec.pullRequest))
-            && (has(self.spec.queueTimeout) ? has(oldSelf.spec.queueTimeout) && self.spec.queueTimeout
-            == oldSelf.spec.queueTimeout : !has(oldSelf.spec.queueTimeout)) && (has(self.spec.repositories)
-            ? has(oldSelf.spec.repositories) && self.spec.repositories == oldSelf.spec.repositories
-            : !has(oldSelf.spec.repositories)) && (has(self.spec.requiredCapabilities)
+            : !has(oldSelf.spec.protect)) && (has(self.spec.queueTimeout) ? has(oldSelf.spec.queueTimeout)
+            && self.spec.queueTimeout == oldSelf.spec.queueTimeout : !has(oldSelf.spec.queueTimeout))
+            && (has(self.spec.repositories) ? has(oldSelf.spec.repositories) && self.spec.repositories
+            == oldSelf.spec.repositories : !has(oldSelf.spec.repositories)) && (has(self.spec.requiredCapabilities)
             ? has(oldSelf.spec.requiredCapabilities) && self.spec.requiredCapabilities
             == oldSelf.spec.requiredCapabilities : !has(oldSelf.spec.requiredCapabilities))
             && (has(self.spec.resources) ? has(oldSelf.spec.resources) && self.spec.resources
