@@ -2349,7 +2349,7 @@ spec:
                     type: object
                   proxy:
                     description: The HTTP proxy through which models, S3, providers,
-                      MCP servers and Prometheus are reached.
+                      MCP servers, repositories and Prometheus are reached.
                     properties:
                       noProxy:
                         description: Hosts, domains and address ranges that are reached

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What docs/pull-requests.md says, with a real Gitea. */
@@ -150,5 +151,44 @@ abstract class PullRequestScenarios extends RepairScenarios {
         assertEquals(2, provider.served.size());
         assertTrue(provider.served.getFirst().prompt().matches("(?s).*marker-text.*marker-maintainer.*"));
         assertFalse(provider.served.getFirst().prompt().contains("marker-stranger"));
+    }
+
+    /** The backup is made while the first repository's script runs, and before the second one has a task. */
+    @Test
+    @Tag("thorough")
+    void aSwarmThatIsRestoredFromAnEarlierBackupOpensNoSecondPullRequest() throws IOException {
+        onForge("""
+                for name in first second; do (mkdir $name; cd $name; touch f; repo $name); done
+                kubectl create namespace restored; trap 'kubectl delete namespace restored --wait=false' EXIT
+                k() { kubectl -n restored "$@"; }; swarm() { anywhere_swarm "$@" -n restored; }
+                start() {
+                  swarm apply -f - <<<"{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: c},
+                    spec: {topology: mesh, replicas: 1, memory: {replication: 1}, neural: {enabled: false}, hiveMind: {replicas: 1, backupEnabled: true, $1}}}"
+                  k wait --for=condition=Ready swarmcluster/c --timeout=5m
+                }
+                start; anywhere_swarm task submit -n restored --name both --repo $FORGE/first --repo $FORGE/second --token-env TOKEN --pull-request \\
+                  --parallelism 1 -- sh -c 'sleep 20; date +%N > f'
+                k wait --for=jsonpath='{.status.repositories.created}'=1 swarmtask/both; id=$(swarm backup create); ended both; pulls first; pulls second
+                k delete swarmtasks --all; k delete swarmcluster c --timeout=5m; start "restoreFrom: $id"
+                k get swarmtask both -o 'jsonpath={.status.phase}'; k patch swarmtask both --type merge -p '{"spec": {"suspend": false}}'
+                ended both; pulls first; pulls second; k get swarmtasks --no-headers | wc -l
+                """,
+                "pull requests: 2", "pulls: open.\npulls: open.", "Suspended", "pull requests: 2",
+                "pulls: open.\npulls: open.\n3\n");
+    }
+
+    @Test
+    @Tag("thorough")
+    void aScheduleKeepsOneOpenPullRequestWhileItsBaseMoves() throws IOException {
+        onForge("""
+                touch f; repo nightly
+                create nightly "task: 'date +%N > f', schedule: {cron: '@every 1m', keep: 0}, pullRequest: {},
+                  repositories: {urls: ['$FORGE/nightly'], secretRef: {name: nightly}}" && k create secret generic nightly --from-literal=token=$TOKEN
+                tip() { git fetch -q origin '+refs/heads/swarm/*:refs/tips/*'; git for-each-ref --format='%(parent)' refs/tips; }
+                follows() { for _ in $(seq 150); do [ "$(tip)" = "$(git rev-parse main)" ] && echo follows && break; sleep 1; done; }
+                follows; swarm task submit --from nightly --wait; pulls nightly
+                echo later > g; commit; git push -q origin main; follows; sleep 3; pulls nightly; swarm task items nightly; k delete swarmtask nightly
+                """,
+                "follows", "/nightly/pulls/1", "pulls: open.", "follows", "pulls: open.", "/nightly/pulls/1");
     }
 }

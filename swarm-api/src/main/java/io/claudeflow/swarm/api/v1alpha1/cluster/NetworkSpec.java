@@ -29,7 +29,7 @@ public record NetworkSpec(
         @JsonPropertyDescription("Whether event-bus clients may also connect over TCP, on port 7449 of the hive-mind."
                 + " Default false.") //
         @Nullable Boolean tcpBridge,
-        @JsonPropertyDescription("The HTTP proxy through which models, S3, providers, MCP servers and Prometheus are reached.") //
+        @JsonPropertyDescription("The HTTP proxy through which models, S3, providers, MCP servers, repositories and Prometheus are reached.") //
         @Nullable ProxySpec proxy,
         @JsonPropertyDescription("Certificate authorities that these connections trust in addition to the public ones.") //
         @Nullable TrustedCaSpec trustedCa,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.claudeflow.swarm.api.v1alpha1.schema.Absent;
+import io.claudeflow.swarm.api.v1alpha1.task.InputSpec.Reference;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
@@ -24,7 +25,7 @@ public record PullRequestSpec(
         @JsonPropertyDescription("Whether a patch may change the definitions of CI, which then run with the secrets of the repository. Default false.") //
         @Nullable Boolean allowCiChanges,
         @JsonPropertyDescription("Secret with a token that may write. It reaches no agent. Default: the Secret of the repository.") //
-        InputSpec.@Nullable Reference secretRef,
+        @Nullable Reference secretRef,
         @JsonPropertyDescription("The branch with the patch. It begins with swarm/. Default: one that follows from the name and the UID of the task.") //
         @Size(max = 200) @Pattern("^swarm/[A-Za-z0-9][A-Za-z0-9_-]*$") @Nullable String branch,
         @JsonPropertyDescription("The branch into which it is to be merged. Default: the ref of the input, else the default branch.") //

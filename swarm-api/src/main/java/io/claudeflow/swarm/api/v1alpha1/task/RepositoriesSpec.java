@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.claudeflow.swarm.api.v1alpha1.schema.Absent;
+import io.claudeflow.swarm.api.v1alpha1.task.InputSpec.Reference;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
@@ -19,7 +20,7 @@ public record RepositoriesSpec(
         @JsonPropertyDescription("Their URLs with http or https, without a user or password.") //
         @Required @Size(min = 1, max = RepositoriesSpec.MAX_URLS) List<@Size(max = 512) @Pattern("^https?://[^/@ ]+/[^ ?#]+$") String> urls,
         @JsonPropertyDescription("Secret with the key token or password, and optionally username. All repositories then have to be on one host.") //
-        InputSpec.@Nullable Reference secretRef,
+        @Nullable Reference secretRef,
         @JsonPropertyDescription("Runs once for each open issue on which a person with write access has set this label. The task gets the issue in the parameter issue. It needs schedule, pullRequest and budget.tokens.") //
         @Size(min = 1, max = 50) @Pattern("^[^,]+$") @Nullable String issueLabel,
         @JsonPropertyDescription("How many of its tasks run at the same time. Default 4.") //
