@@ -20,12 +20,14 @@ import io.claudeflow.swarm.mesh.agent.v1.StepResult;
 import io.claudeflow.swarm.mesh.agent.v1.SubmitTask;
 import io.claudeflow.swarm.mesh.agent.v1.TaskSubmitted;
 import io.claudeflow.swarm.mesh.agent.v1.Welcome;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -35,6 +37,7 @@ public final class TestGateway implements AutoCloseable {
     /** One stream of the agent. */
     public static final class Session {
         private final GrpcServerRequest<AgentFrames, GatewayFrames> request;
+        private final Context context = Objects.requireNonNull(Vertx.currentContext());
         public final List<AgentFrame> heard = new CopyOnWriteArrayList<>();
         public volatile boolean ended;
 
@@ -150,10 +153,11 @@ public final class TestGateway implements AutoCloseable {
         send(last(), frame);
     }
 
+    /** A gRPC stream is not thread-safe: frames that a test and the event loop write at the same time would get mixed. */
     private static void send(Session session, GatewayFrame frame) {
-        session.request.response()
+        session.context.runOnContext(_ -> session.request.response()
                 .write(GatewayFrames.newBuilder().addFrames(frame).build())
-                .onFailure(_ -> session.ended = true);
+                .onFailure(_ -> session.ended = true));
     }
 
     public void assign(Assign.Builder assign) {
@@ -179,7 +183,8 @@ public final class TestGateway implements AutoCloseable {
 
     /** Closes the newest session's connection, like a failing network. */
     public void drop() {
-        last().request.connection().close().onFailure(_ -> {});
+        var session = last();
+        session.context.runOnContext(_ -> session.request.connection().close().onFailure(_ -> {}));
     }
 
     /** The lease outlasts a stall of a busy machine, which would otherwise end the session that a test watches. */
