@@ -58,7 +58,7 @@ class ContractJsonTest {
                 new HivemindCommand.ReadDecision("d", Duration.ofSeconds(3)),
                 new HivemindCommand.Vote("d", "token", "b", "a", "why"), new HivemindCommand.ReadPresence(),
                 new HivemindCommand.CordonAgents(Set.of("u"), Duration.ofSeconds(30)),
-                new HivemindCommand.ReadDurations(),
+                new HivemindCommand.ReadDurations(), new HivemindCommand.ReadEvidence("t"),
                 new HivemindCommand.AdmitModelCall(1, STEP, "a-0", "p", new SwarmBudget(9L, Duration.ofDays(1), 50),
                         Instant.EPOCH, Duration.ZERO),
                 new HivemindCommand.RecordUsage(1, "t", new TokenUsage(1, 2, 3, 4), 5),
@@ -96,7 +96,8 @@ class ContractJsonTest {
                 new HivemindReply.Counted(1, "h"), new HivemindReply.BusyAgents(Set.of("u")),
                 new HivemindReply.StepDurations(List.of(new StepDuration("k", "a-0", "coder", 0, 1.5))),
                 new HivemindReply.Register("v", 3), new HivemindReply.CallAdmitted("n", 1, 2),
-                new HivemindReply.CallQueued(), new HivemindReply.FoundTasks(Set.of("t")),
+                new HivemindReply.CallQueued(), new HivemindReply.Evidence("fails", "ok", "it passed"),
+                new HivemindReply.FoundTasks(Set.of("t")),
                 new HivemindReply.Artifacts(
                         List.of(new HivemindReply.Artifacts.Archive("a",
                                 new DataPiece(DataPiece.Kind.ARTIFACTS, "sub/a", 1, "0f", 9))),
