@@ -69,7 +69,8 @@ class AnswersIT {
         embedded = ContractServer.embedded(Files.createDirectories(folder.resolve("embedded")));
         for (var server : List.of(real, embedded)) {
             try (var client = server.client()) {
-                client.load(AnswersIT.class.getResourceAsStream("widgets-crd.yaml")).create();
+                // The client repeats a request that a busy server answers too late, and then gets a conflict.
+                client.resource(AnswersIT.class.getResourceAsStream("widgets-crd.yaml")).createOr(_ -> null);
                 client.apiextensions()
                         .v1()
                         .customResourceDefinitions()
