@@ -289,6 +289,11 @@ public final class RunFiles implements AutoCloseable {
         MaskedEdits.firstWithNewSecret(changes, output.mask())
                 .ifPresent(path -> output.warn("it has written a secret into " + path
                         + ", so the patch has it, and so do backups until you delete the task"));
+        if (workspace.inputs().stream().anyMatch(input -> input.gitUrl() != null)) {
+            LineEndings.firstNotNormalized(changes, inputs)
+                    .ifPresent(path -> output.warn(path
+                            + " now has CRLF line endings, which git may normalize by .gitattributes, but the patch keeps them; run git add --renormalize on it"));
+        }
         var upload = memory.upload(key.taskUid(), StoredArchive.CHANGES + StoredArchive.step(key.path()), key.attempt(),
                 warning -> Optional.of(warning.replace("artifacts", "changes"))
                         .filter(_ -> workspace.hasFiles())
