@@ -153,6 +153,18 @@ abstract class PullRequestScenarios extends RepairScenarios {
         assertFalse(provider.served.getFirst().prompt().contains("marker-stranger"));
     }
 
+    @Test
+    @Tag("thorough")
+    void newWorkAfterAMergeIsNotReportedAsDeliveredAndLineEndingsAreWarnedOf() throws IOException {
+        onForge("""
+                echo '*.txt text' > .gitattributes; repo merged; pr merged --repo $FORGE/merged -- sh -c 'printf "a\\r\\n" > dos.txt'
+                api maintainer PATCH merged/pulls/1 '{"title": "Ready"}' >/dev/null
+                for _ in $(seq 30); do api maintainer POST merged/pulls/1/merge '{"Do": "merge"}' | grep -q message || break; sleep 1; done
+                echo 'touch other' | swarm task retry merged --all --wait -f -; pulls merged
+                """,
+                "dos.txt now has CRLF", "/merged/pulls/1", "has been merged already", "pulls: closed.");
+    }
+
     /** The backup is made while the first repository's script runs, and before the second one has a task. */
     @Test
     @Tag("thorough")

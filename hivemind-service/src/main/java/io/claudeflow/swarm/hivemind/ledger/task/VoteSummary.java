@@ -37,7 +37,9 @@ public record VoteSummary(List<PatchVote.Candidate> candidates, @Nullable String
         var vote = of(task, decision);
         var check = vote.winner() == null ? null : PatchVote.check(task, vote.winner());
         return new HivemindReply.Evidence(Objects.toString(vote.baseline(), ""), check == null ? "" : check.said(),
-                Objects.toString(vote.reason(), ""));
+                vote.reason() == null
+                        ? ""
+                        : vote.reason() + " (" + PatchVote.message(task).replaceFirst("^[^;]*; ", "") + ")");
     }
 
     private static boolean won(Task task, Step step) {

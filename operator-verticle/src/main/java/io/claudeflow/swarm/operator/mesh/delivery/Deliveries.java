@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -82,6 +83,12 @@ public final class Deliveries implements AutoCloseable {
     static PullRequestSpec wanted(SwarmTask task) {
         return Objects.requireNonNullElseGet(task.getSpec().pullRequest(),
                 () -> new PullRequestSpec(null, null, List.of(), null, null, null, null, null, null));
+    }
+
+    /** When the work of a task that is being delivered was done. */
+    static Instant committedAt(SwarmTask task) {
+        return Instant
+                .parse(Objects.requireNonNull(Objects.requireNonNull(task.getStatus().pullRequest()).committedAt()));
     }
 
     public static String branch(SwarmTask task) {

@@ -15,7 +15,6 @@ import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -88,15 +87,13 @@ final class Delivery {
             return obstacle;
         }
         var title = title();
-        var time = Instant
-                .parse(Objects.requireNonNull(Objects.requireNonNull(task.getStatus().pullRequest()).committedAt()));
+        var time = Deliveries.committedAt(task);
         var description = Description.of(task, evidence());
         return switch (forge.push(new Forge.Commit(branch, stored.baseCommit(), changes, title + "\n", time,
                 task.getSpec().continues() != null, earlier == null || open ? "" : earlier.branchTip()))) {
             case Forge.Pushed.Unchanged _ -> new Deliveries.Outcome.NoChanges();
             // A person may have gone on with the pull request just before a crash kept its address out of the status.
-            case Forge.Pushed.ChangedByPerson _ when earlier != null && Description.isOf(task, earlier.description())
-                    && task.getSpec().rerun() == null ->
+            case Forge.Pushed.ChangedByPerson _ when earlier != null && Description.isOf(task, earlier.description()) ->
                 delivered(earlier, earlier.branchTip(), List.of());
             case Forge.Pushed.ChangedByPerson _ -> changedByPerson();
             case Forge.Pushed.Done(var commit) when earlier != null && open -> {

@@ -4,10 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
-import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
-import io.claudeflow.swarm.operator.shared.condition.Conditions;
 import io.claudeflow.swarm.taskjson.SpecScripts;
-import io.fabric8.kubernetes.api.model.Condition;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -43,11 +40,8 @@ final class Description {
         }
         var winner = status.decision() == null ? null : status.decision().winner();
         if (winner != null) {
-            var vote = Conditions.find(status.conditions(), ConditionCatalog.DECIDED)
-                    .map(Condition::getMessage)
-                    .orElse("");
-            section(parts, "The vote", winner + " has won"
-                    + (evidence.reason().isEmpty() ? "" : ", because " + evidence.reason()) + ".\n" + vote);
+            section(parts, "The vote",
+                    winner + " has won" + (evidence.reason().isEmpty() ? "" : ", because " + evidence.reason()) + ".");
         }
         if (!status.warnings().isEmpty()) {
             parts.add("### Warnings");
@@ -74,11 +68,12 @@ final class Description {
         }
     }
 
+    /** The time tells the work of a retry from that before it. */
     private static String end(SwarmTask task) {
-        return "<!-- swarm: end " + task.ledgerUid() + " -->";
+        return "<!-- swarm: end " + task.ledgerUid() + "-" + Deliveries.committedAt(task).toEpochMilli() + " -->";
     }
 
-    /** Whether that task has written the swarm's part. */
+    /** Whether the task's present work has written the swarm's part. */
     static boolean isOf(SwarmTask task, String description) {
         return description.contains(end(task));
     }

@@ -55,7 +55,8 @@ record IssueComment(List<String> events, boolean working, String text) {
         return switch (Runs.phase(run)) {
             case PENDING, RUNNING, SUSPENDED -> "The swarm is working on this issue, in " + name
                     + ". Removing the label or closing the issue cancels that.";
-            case CANCELLED -> "The swarm has stopped, because " + name + " was cancelled. " + AGAIN;
+            case CANCELLED -> "The swarm has stopped, because " + name
+                    + " was cancelled. Removing the label or closing the issue does that too. To try again, set the label anew while the issue is open.";
             case FAILED -> "There is no pull request, because " + name + " has failed:\n\n"
                     + Markdown.block(Objects.toString(status.message(), "")) + "\n\n" + AGAIN;
             case COMPLETED -> status.pullRequest() != null && status.pullRequest().url() != null

@@ -151,8 +151,9 @@ final class IssuePoll {
         }
         if (forge.countOpenPullRequests(Deliveries.BRANCH_PREFIX)
                 + runs.stream().filter(run -> !Runs.phase(run).terminal()).count() >= maxOpen) {
-            comment.write("", false, "This issue waits, because the swarm may have only " + maxOpen
-                    + " open pull requests here. It begins when one of them is merged or closed.");
+            comment.write("", false,
+                    "This issue waits, because the swarm has reached its limit of open pull requests here, which is "
+                            + maxOpen + ". It begins when one of them is merged or closed.");
             return false;
         }
         var run = create(name, issue, event, text, due);

@@ -107,7 +107,7 @@ final class TokenClient {
         return ForgeException.refused(describe(reply) + switch (reply.status()) {
             case 401 -> "; check that the token in the Secret is valid, and has " + right;
             case 403 -> "; the token needs " + right;
-            case 404 -> "; check the address, and that the token has " + right;
+            case 404 -> "; check the address, that the repository is not empty, and that the token has " + right;
             default -> "";
         });
     }
