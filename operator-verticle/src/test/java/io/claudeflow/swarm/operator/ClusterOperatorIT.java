@@ -107,7 +107,7 @@ class ClusterOperatorIT {
         await().until(() -> condition("MemoryReady").equals("False/Starting"));
         assertEquals("False/Starting", condition("Ready"));
 
-        await().during(Duration.ofSeconds(1)).until(this::quiet);
+        await().during(Duration.ofSeconds(3)).until(this::quiet);
         long writes = operator.apiWrites();
         touch();
         await().during(Duration.ofSeconds(2)).until(() -> operator.apiWrites() == writes);
