@@ -7,7 +7,6 @@ import io.claudeflow.swarm.cli.status.Overview;
 import io.claudeflow.swarm.cli.task.Tasks;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.agent.v1.Refused;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
