@@ -81,7 +81,9 @@ final class Gitea implements AutoCloseable {
                 FORGE=http://%s:%d/maintainer; export TOKEN=%s
                 api() { curl -sS --noproxy '*' -u "$1:password" -X "$2" -H 'Content-Type: application/json' ${4:+-d "$4"} "%s/api/v1/repos/maintainer/$3"; }
                 field() { python3 -c 'import json, sys; all = json.load(sys.stdin); print(eval(sys.argv[1]))' "$1"; }
-                repo() { commit; git remote add origin %s/maintainer/$1.git; git push -q origin main 2>/dev/null; api maintainer PUT "$1/collaborators/swarm" '{"permission": "write"}'; }
+                repo() { commit; git remote add origin %s/maintainer/$1.git; git push -q origin main 2>/dev/null; api maintainer PUT "$1/collaborators/swarm" '{"permission": "write"}'
+                  # Gitea takes note of a first push in the background.
+                  for _ in $(seq 300); do api maintainer GET "$1" | grep -q '"empty":false' && break; sleep 0.2; done; }
                 pulls() { api maintainer GET "$1/pulls?state=all" | field '"pulls: " + " ".join(p["state"] for p in all) + "."'; }
                 """
                 .formatted(proxy.getAddress().getAddress().getHostAddress(), proxy.getAddress().getPort(),
