@@ -394,7 +394,8 @@
       <id>faults</id>
       <activation><property><name>faults</name></property></activation>
       <properties><groups>fault</groups>
-        <integration.tests>*IT</integration.tests><excludedGroups>thorough</excludedGroups><tests.timeout>10m</tests.timeout></properties>
+        <integration.tests>*IT</integration.tests><excludedGroups>thorough</excludedGroups><tests.timeout>10m</tests.timeout>
+        <tests.jvm.seconds>3600</tests.jvm.seconds></properties>
     </profile>
     <profile>
       <!-- All tests, also those that take minutes or download something, and all seeds of the simulations. -->
