@@ -38,8 +38,11 @@ public interface Forge {
     /** @param warnings what the server has not taken, such as the draft or a label */
     record Opened(PullRequest pullRequest, List<String> warnings) {}
 
-    /** @param version changes whenever the issue gets a label, a comment or another text */
-    record Issue(long number, String title, String text, String version) {}
+    /**
+     * @param version changes whenever the issue gets a label, a comment or another text
+     * @param confidential whether fewer people may read the issue than a pull request
+     */
+    record Issue(long number, String title, String text, String version, boolean confidential) {}
 
     /**
      * The last time that a label was set on an issue.

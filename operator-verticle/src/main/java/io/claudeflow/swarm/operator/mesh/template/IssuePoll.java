@@ -133,13 +133,7 @@ final class IssuePoll {
             return true;
         }
         var text = text(issue);
-        var refusal = !forge.mayWrite(labeling.user())
-                ? "the label was set by somebody who may not write to this repository"
-                : labeling.editedSince()
-                        ? "the issue was edited after the label was set, and the label approves only the text that it had then"
-                        : text.getBytes(StandardCharsets.UTF_8).length > MAX_ISSUE_BYTES
-                                ? "the issue has more than " + (MAX_ISSUE_BYTES >> 10) + " KiB of text"
-                                : null;
+        var refusal = refusal(issue, labeling, text);
         if (refusal != null) {
             comment.write(event, false, "The swarm has not begun, because " + refusal + ". " + IssueComment.AGAIN);
             return true;
@@ -159,6 +153,21 @@ final class IssuePoll {
         var run = create(name, issue, event, text, due);
         comment.write(event, true, IssueComment.about(run));
         return false;
+    }
+
+    private @Nullable String refusal(Forge.Issue issue, Forge.Labeling labeling, String text) {
+        if (!forge.mayWrite(labeling.user())) {
+            return "the label was set by somebody who may not write to this repository";
+        }
+        if (labeling.editedSince()) {
+            return "the issue was edited after the label was set, and the label approves only the text that it had then";
+        }
+        if (issue.confidential()) {
+            return "the issue is confidential, and its text could appear in a pull request that more people can read";
+        }
+        return text.getBytes(StandardCharsets.UTF_8).length > MAX_ISSUE_BYTES
+                ? "the issue has more than " + (MAX_ISSUE_BYTES >> 10) + " KiB of text"
+                : null;
     }
 
     /** The title and the text, and the comments of those who may write. */

@@ -115,8 +115,8 @@ final class GitLabForge extends RestForge {
 
     @Override
     public List<Issue> issues(String label) {
-        // These two words have a meaning of their own in the filter.
-        var filter = label.matches("(?i)none|any") ? "" : "&labels=" + RestApi.encode(label);
+        // These words have a meaning of their own in the filter.
+        var filter = label.matches("(?i)none|any|no label") ? "" : "&labels=" + RestApi.encode(label);
         return labelled(project.list("/issues?per_page=100&state=opened&order_by=created_at&sort=asc" + filter), label,
                 "iid", "description");
     }
@@ -151,7 +151,8 @@ final class GitLabForge extends RestForge {
             return false;
         }
         var member = project.json(reply);
-        return member.path("access_level").asInt() >= DEVELOPER && text(member, "/state").equals("active");
+        return member.path("access_level").asInt() >= DEVELOPER && text(member, "/state").equals("active")
+                && !text(member, "/membership_state").equals("awaiting");
     }
 
     /** Internal notes are left out, because what a model reads may appear in a public merge request. */

@@ -78,9 +78,10 @@ record RestApi(TokenClient client, LruCache<String, Reply> cache, String root, S
             var items = json(reply);
             var found = items.valueStream().filter(wanted).findFirst();
             var next = NEXT_QUERY.matcher(reply.header("link").orElse(""));
-            if (found.isPresent() || items.isEmpty()) {
+            if (found.isPresent()) {
                 return found;
             } else if (next.find()) {
+                // An empty page can have a successor, because GitLab removes unreadable notes after paging.
                 // Only the link's query is taken, so the token goes nowhere else, and a server that does not know its public address works.
                 page = resource + "?" + next.group(1).replaceAll("%(?!\\p{XDigit}{2})", "%25");
             } else if (reply.status() == 304 && isFull(page, items)) {

@@ -128,7 +128,8 @@ abstract sealed class RestForge implements Forge permits GitHubForge, GitLabForg
                 int content = Objects.hash(title, body, labelNames(issue.path("labels")), text(issue, "/comments"),
                         text(issue, "/user_notes_count"));
                 found.put(number, new Issue(number, title, body,
-                        text(issue, "/updated_at") + " " + content + (recent ? " recent" : "")));
+                        text(issue, "/updated_at") + " " + content + (recent ? " recent" : ""),
+                        issue.path("confidential").asBoolean()));
             }
         }
         return List.copyOf(found.values());

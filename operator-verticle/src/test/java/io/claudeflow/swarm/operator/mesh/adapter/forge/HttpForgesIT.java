@@ -135,6 +135,17 @@ class HttpForgesIT {
     }
 
     @Test
+    void anEmptyPageDoesNotEndAListAndAConfidentialIssueIsMarked() {
+        var issue = Map.of("number", 7, "labels", List.of(Map.of("name", "swarm")), "updated_at",
+                "2026-01-01T00:00:00Z", "confidential", true);
+        server.interceptor = request -> Optional.of(request.parameter("page").equals("2")
+                ? new Response(200, Map.of(), List.of(issue))
+                : new Response(200, Map.of("Link", "<" + server.origin() + "/issues?page=2>; rel=\"next\""),
+                        List.of()));
+        assertEquals(List.of(true), project.forge.issues("swarm").stream().map(Forge.Issue::confidential).toList());
+    }
+
+    @Test
     void pollingUsesETagsAndSeesAPageAfterAnUnchangedOne() {
         server.maxPageSize = 100;
         IntStream.range(0, 100).forEach(_ -> server.label("shop", server.openIssue("shop", "title")));
