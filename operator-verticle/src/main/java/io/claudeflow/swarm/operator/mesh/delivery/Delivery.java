@@ -56,7 +56,7 @@ final class Delivery {
             return obstacle;
         }
         if (earlier == null || earlier.state() != Forge.PullRequest.State.OPEN) {
-            var _ = Optional.ofNullable(namedBase()).map(this::existing);
+            checkBase();
         }
         return (earlier == null || earlier.state() != Forge.PullRequest.State.MERGED) && forge.isChangedByPerson(branch)
                 ? changedByPerson()
@@ -78,7 +78,7 @@ final class Delivery {
         }
         var earlier = forge.newestPullRequest(branch).orElse(null);
         boolean open = earlier != null && earlier.state() == Forge.PullRequest.State.OPEN;
-        if (earlier != null && !open && Description.isOf(task, earlier.description())
+        if (earlier != null && Description.isOf(task, earlier.description())
                 && earlier.state() == Forge.PullRequest.State.MERGED) {
             return delivered(earlier, earlier.branchTip(), List.of());
         }
@@ -141,12 +141,12 @@ final class Delivery {
         return wanted.base() == null ? ref : wanted.base();
     }
 
-    private String existing(String base) {
-        if (!forge.hasBranch(base)) {
+    private void checkBase() {
+        var base = namedBase();
+        if (base != null && !forge.hasBranch(base)) {
             throw ForgeException.refused(base + " is not a branch of " + git.url()
                     + "; name the branch to merge into in spec.pullRequest.base");
         }
-        return base;
     }
 
     private String title() {
