@@ -107,14 +107,19 @@ class MetricsIT {
         });
     }
 
-    private static void agree(TestSwarm swarm, int connected) throws Exception {
+    /** On a busy machine the replicas may hold an election at any time, and nobody reports the swarm's metrics during it. */
+    private static void agree(TestSwarm swarm, int connected) {
+        await().untilAsserted(() -> compare(swarm, connected));
+    }
+
+    private static void compare(TestSwarm swarm, int connected) throws Exception {
         var tasks = swarm.tasks().values();
         long completed = count(tasks, TaskPhase.COMPLETED);
         long failed = count(tasks, TaskPhase.FAILED);
         assertEquals(210, completed);
         assertEquals(60, failed);
         assertEquals(30, count(tasks, TaskPhase.CANCELLED));
-        await().until(() -> swarm.sum("swarm_tasks_completed_total", "") == completed);
+        assertEquals(completed, swarm.sum("swarm_tasks_completed_total", ""));
         assertEquals(failed, swarm.sum("swarm_task_failures_total", ""));
         // A name is shown as 0 for its first minute.
         assertTrue(swarm.sum("swarm_task_failures", "") <= failed);
@@ -132,11 +137,10 @@ class MetricsIT {
                     swarm.sum("swarm_task_duration_seconds_bucket", "le=\"" + bound + "\""));
         }
         assertEquals(seconds / ran.size(), swarm.sum("avg_task_duration", ""), 1e-6);
-        await()
-                .until(() -> swarm.sum("swarm_agents_total", "status=\"connected\"") == connected
-                        && swarm.sum("swarm_agents_total", "status=\"disconnected\"") == 4 - connected);
-        await()
-                .until(() -> swarm.sum("task_queue_depth", "") == 0 && swarm.sum("pending_tasks", "") == 0);
+        assertEquals(connected, swarm.sum("swarm_agents_total", "status=\"connected\""));
+        assertEquals(4 - connected, swarm.sum("swarm_agents_total", "status=\"disconnected\""));
+        assertEquals(0, swarm.sum("task_queue_depth", ""));
+        assertEquals(0, swarm.sum("pending_tasks", ""));
     }
 
     private static long millis(TaskState task) {
