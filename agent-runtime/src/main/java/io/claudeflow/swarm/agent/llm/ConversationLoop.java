@@ -78,6 +78,10 @@ public final class ConversationLoop {
         if (hurried() && unfinishedRepair == null) {
             warnings.add("the model was told to answer with what it had, because the budget was nearly spent");
         }
+        if (conversation.recent(Entry.Notice.class).anyMatch(notice -> notice.text().equals(RepeatedFailures.STOP))) {
+            warnings.add("the model repeated a failing call " + RepeatedFailures.STOP_AFTER
+                    + " times, and was told to answer with what it had");
+        }
         if (unfinishedRepair != null) {
             warnings.add("its repair of the patch has ended early: " + unfinishedRepair);
         }
@@ -173,7 +177,18 @@ public final class ConversationLoop {
                     "The budget is nearly spent. Give your final answer now, with what you have."));
         }
         // Given both tools and a format, small models call nothing and invent an answer.
-        turns.next(repairs ? List.of() : work.tools(), repairs ? work.answer() : null);
+        turns.next(repairs || stopsRepetition() ? List.of() : work.tools(), repairs ? work.answer() : null);
+    }
+
+    /** Tells a model that repeats a failing call. True: it has to answer without tools. */
+    private boolean stopsRepetition() {
+        int count = RepeatedFailures.count(conversation.entries());
+        if ((count == RepeatedFailures.ADVICE_AFTER || count == RepeatedFailures.STOP_AFTER)
+                && !(conversation.entries().getLast() instanceof Entry.Notice)) {
+            conversation.add(new Entry.Notice(Entry.Notice.Kind.CONTINUE,
+                    count == RepeatedFailures.ADVICE_AFTER ? RepeatedFailures.ADVICE : RepeatedFailures.STOP));
+        }
+        return count >= RepeatedFailures.STOP_AFTER;
     }
 
     private Optional<End> conclude(Entry.Reply reply) {
@@ -236,6 +251,7 @@ public final class ConversationLoop {
     /** Whether the model was told to finish early. */
     public boolean hurried() {
         return conversation.recent(Entry.Notice.class)
+                .filter(notice -> !RepeatedFailures.isOwn(notice))
                 .map(Entry.Notice::kind)
                 .filter(kind -> kind == Entry.Notice.Kind.FINISH || kind == Entry.Notice.Kind.CONTINUE)
                 .reduce(Entry.Notice.Kind.CONTINUE, (_, later) -> later) == Entry.Notice.Kind.FINISH;

@@ -74,6 +74,25 @@ class ConversationLoopTest {
     }
 
     @Test
+    void aModelThatRepeatsAFailingCallIsAdvisedAndThenHasToAnswer() {
+        var world = new World(">nothing b", ">nothing a", ">nothing a", ">nothing a", ">nothing a", ">nothing a",
+                "done");
+        assertEquals("done", world.run());
+        assertEquals(List.of(4, 5, 6),
+                IntStream.range(0, 7)
+                        .filter(at -> world.requests.get(at).toString().contains(RepeatedFailures.ADVICE))
+                        .boxed()
+                        .toList());
+        assertEquals(List.of(6),
+                IntStream.range(0, 7).filter(at -> !world.requests.get(at).has("tools")).boxed().toList());
+        assertTrue(world.lastRequest().contains(RepeatedFailures.STOP));
+
+        var polling = new World(">read a", ">read a", ">read a", ">read a", ">read a", ">read a", "done");
+        polling.run();
+        assertFalse(polling.lastRequest().contains(RepeatedFailures.ADVICE));
+    }
+
+    @Test
     void eachCallNeedsItsOwnApproval() {
         var world = new World(">docs_delete c >docs_delete c", ">docs_delete c", "done");
         world.run();

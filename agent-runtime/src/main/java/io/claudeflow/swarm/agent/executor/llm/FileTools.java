@@ -199,7 +199,8 @@ final class FileTools {
         }
         int at = text.indexOf(old);
         if (at < 0) {
-            throw new IOException("old occurs nowhere in the file; " + nearMiss(text, old));
+            throw new IOException(
+                    "old occurs nowhere in the file; " + nearMiss(text, old, arguments.path("new").asText()));
         }
         if (at != text.lastIndexOf(old)) {
             throw new IOException("old occurs more than once, in the lines "
@@ -216,10 +217,12 @@ final class FileTools {
     }
 
     /** Models often get tabs and indentation wrong. */
-    private static String nearMiss(String text, String old) {
+    private static String nearMiss(String text, String old, String replacement) {
         int at = Collections.indexOfSubList(squeezed(text), squeezed(old.strip()));
         return at < 0 || old.isBlank()
-                ? "read it again"
+                ? "read it again" + (!replacement.isBlank() && text.contains(replacement)
+                        ? ", because the new text is there already"
+                        : "")
                 : "the text from line " + (at + 1) + " on differs only in its spaces or tabs";
     }
 
