@@ -137,6 +137,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         var registers = new RegisterService(view, log, releases);
         experience = new ExperienceStore(scheduler.experience(), view, registers);
         gateway = new GatewayRequests(view, log, releases, needs.wall(), now);
+        dispatch.limitConversations(gateway.usefulConversations());
         commands = new BusCommandHandler(view, log, submissions, taskChanges, decisions,
                 registers, placements, costs, dispatch, voters, gateway, states::presence,
                 ledger::certain);
@@ -340,10 +341,11 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         trimmer.tick();
         progress.due(now).forEach(log::note);
         experience.tick(log.now());
+        dispatch.limitConversations(gateway.usefulConversations());
         dispatch.retry();
         dispatch.cordons().expire(now);
         costs.expire(now);
-        load.tick(gateway.limited(now));
+        load.tick(gateway.limited(now) || dispatch.holdsBackConversations());
         taskChanges.wake(now);
 
         ticks.tick(now);

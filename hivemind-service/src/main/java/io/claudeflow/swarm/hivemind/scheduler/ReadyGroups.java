@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,10 +16,15 @@ final class ReadyGroups {
             Comparator.comparing((AgentGroup group) -> Objects.requireNonNull(group.first), StepQueue.ORDER)
                     .thenComparingLong(group -> group.number));
 
-    /** The group whose turn is first; null: nothing can be placed. */
+    /** The group whose turn is first, of those that may get a step; null: nothing can be placed. */
     @Nullable
-    AgentGroup first() {
-        return SortedSets.of(ready);
+    AgentGroup first(Predicate<AgentGroup> allowed) {
+        for (var group : ready) {
+            if (allowed.test(group)) {
+                return group;
+            }
+        }
+        return null;
     }
 
     void extract(Worker worker) {

@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 public final class Scheduler {
     /** Most empty queues that are kept, because the next task often has the same demand. */
     private static final int MAX_IDLE_QUEUES = 512;
+    /** An agent gets this many conversations whatever the others have, so that a slow provider does not hold up the agents of another one. */
+    private static final int MIN_CONVERSATIONS = 16;
+    /** After the limit of conversations has dropped, one still starts for this many that end, so that an urgent one need not wait for all the others. */
+    private static final int RELEASES_PER_START = 4;
 
     private final Workers workers;
     private final Map<AgentRequirements, StepQueue> queues = new HashMap<>();
@@ -44,6 +48,7 @@ public final class Scheduler {
     private Map<String, Set<String>> avoided = Map.of();
 
     private long revision;
+    private int maxConversations = Integer.MAX_VALUE;
 
     /** Passes of the submitter that was served last: a submitter that begins to wait starts with them, without debt or credit. */
     private long passes;
@@ -212,7 +217,7 @@ public final class Scheduler {
         var requirements = AgentRequirements.of(spec, false).avoiding(avoided(spec, ""));
         var queue = queue(only == null ? requirements : requirements.by(only));
         var best = queue.idle() ? queue.best() : null;
-        if (best == null) {
+        if (best == null || isHeldBack(best)) {
             return null;
         }
         var to = cheapest(spec, queue, best);
@@ -226,7 +231,8 @@ public final class Scheduler {
         var placed = new ArrayList<Placement>();
         deferred.offer(retry -> placed.size() < max
                 && place(retry.waiting().step(), retry.spec(), queue(retry.requirements()), placed));
-        for (var group = ready.first(); group != null && placed.size() < max; group = ready.first()) {
+        for (var group = ready.first(this::mayPlace); group != null
+                && placed.size() < max; group = ready.first(this::mayPlace)) {
             var queue = group.wanting.first();
             var submitter = queue.turns.first().submitter;
             var first = queue.turns.first().waiting.first();
@@ -239,6 +245,25 @@ public final class Scheduler {
             pass(submitter);
         }
         return placed;
+    }
+
+    /** Limits the conversations without a shell of all agents together, because more of them would only wait for the model. */
+    public void limitConversations(int total) {
+        maxConversations = total;
+    }
+
+    /** Whether that limit is reached. */
+    public boolean holdsBackConversations() {
+        return workers.runningConversations() >= maxConversations;
+    }
+
+    private boolean mayPlace(AgentGroup group) {
+        return !holdsBackConversations() || !isHeldBack(Objects.requireNonNull(group.wanting.first().best()));
+    }
+
+    private boolean isHeldBack(Worker worker) {
+        return holdsBackConversations() && worker.used >= MIN_CONVERSATIONS && workers.takesConversations(worker)
+                && workers.releasedInARow() < RELEASES_PER_START;
     }
 
     /** False: no agent is free for it. A retry goes to an agent on which it has not failed, if one is connected. */

@@ -27,6 +27,8 @@ final class Workers {
     /** The team of agents without one, and of all agents in pools of a selected name. */
     private final TeamLoad alone = TeamLoad.none();
     private Set<String> avoidedPods = Set.of();
+    private int runningConversations;
+    private int releasedInARow;
     private long uses;
     private long groups;
 
@@ -48,6 +50,7 @@ final class Workers {
         if (apart) {
             var second = new Worker(agent, assignment, place, alone, conversing.used(), conversing.places());
             conversations.put(agent.uid(), second);
+            runningConversations += second.used;
             enter(second, AgentGroup.Takes.CONVERSATIONS);
         }
     }
@@ -103,6 +106,7 @@ final class Workers {
     }
 
     void leave(String agentUid) {
+        runningConversations -= conversations.containsKey(agentUid) ? conversations.get(agentUid).used : 0;
         Stream.of(byUid.remove(agentUid), conversations.remove(agentUid)).filter(Objects::nonNull).forEach(this::leave);
     }
 
@@ -148,8 +152,27 @@ final class Workers {
                 worker.lastUsed = ++uses;
             }
             worker.team.change(worker.used - before, 0, 0);
+            if (takesConversations(worker)) {
+                runningConversations += worker.used - before;
+                releasedInARow = by < 0 ? releasedInARow + 1 : 0;
+            }
             ready.insert(worker);
         }
+    }
+
+    /** Whether it is the second worker of its agent. */
+    boolean takesConversations(Worker worker) {
+        return conversations.get(worker.agent.uid()) == worker;
+    }
+
+    /** How many places for conversations were released since one was taken. */
+    int releasedInARow() {
+        return releasedInARow;
+    }
+
+    /** The steps of all second workers together. */
+    int runningConversations() {
+        return runningConversations;
     }
 
     Scheduler.Load load(String team) {

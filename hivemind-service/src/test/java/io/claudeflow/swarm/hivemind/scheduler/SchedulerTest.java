@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
+import io.claudeflow.swarm.hivemind.ledger.swarm.Agent;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
@@ -23,6 +26,28 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class SchedulerTest extends TestScheduler {
+    @Test
+    void conversationsBeyondTheLimitWaitExceptTheFirstOfEachAgentAndOtherStepsGoOn() {
+        for (var name : List.of("fast", "slow")) {
+            var declaration = new AgentDeclaration(name, name, "pod-" + name, name, 50, List.of(), List.of(), Map.of(),
+                    1, true, 1, null);
+            scheduler.join(new Agent(declaration, order++, 0, false), new Assignment(name, name, "pod-" + name, "s"), 0,
+                    new Scheduler.Load(0, 512), new PlacementPreference(false, 0));
+        }
+        scheduler.limitConversations(20);
+        for (var type : List.of("slow", "fast")) {
+            for (int item = 0; item < 30; item++) {
+                add(type + item, spec(50, type, List.of(), List.of(), Map.of()).toBuilder().executor("llm").build());
+            }
+        }
+        add("script", plain(50));
+        assertEquals(20 + 16 + 1, place().size());
+        assertTrue(scheduler.holdsBackConversations());
+        scheduler.leave("fast");
+        scheduler.release(new Slot("slow", true));
+        assertEquals(List.of("slow20>slow"), place());
+    }
+
     @Test
     void typeCapabilitiesLabelsAndNameAreDemands() {
         join("demo-coder-0", "coder", 9, 50, List.of("a", "b"), List.of(), Map.of("zone", "x"));

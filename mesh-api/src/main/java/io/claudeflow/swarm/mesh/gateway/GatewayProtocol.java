@@ -23,6 +23,8 @@ public final class GatewayProtocol {
     public static final String TOOLS = PREFIX + "/tools/";
     /** The request header with {@link Run#header}. */
     public static final String RUN = "Swarm-Run";
+    /** The request header with an estimate of the tokens in an attached PDF, which the gateway cannot tell from its bytes. They are reserved in the budgets. */
+    public static final String ATTACHMENT_TOKENS = "Swarm-Attachment-Tokens";
     /** The response header with the spent share of the tightest budget, from 0. */
     public static final String SPENT = "Swarm-Budget-Spent";
     /** With the value {@code false}, the SDKs of OpenAI and Anthropic do not repeat a request. */

@@ -77,7 +77,7 @@ public final class ProviderQuirks {
         /** The prompt is too long. */
         CONTEXT(413,
                 "exceed_context_size|context_length_exceeded|maximum (context|prompt|model) length|(prompt|input) is too long|context (window|limit)"
-                        + "|exceeds the maximum number of tokens allowed",
+                        + "|exceeds the maximum number of tokens allowed|maximum of \\d+ PDF pages|request too large for",
                 "shorten the task, or use a larger context"),
         /** Waiting does not help, although the status may be 429. Gemini has one wording for all limits, and names the daily ones. */
         QUOTA(402,

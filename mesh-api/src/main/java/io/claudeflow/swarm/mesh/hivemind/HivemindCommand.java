@@ -363,12 +363,17 @@ public sealed interface HivemindCommand {
     }
 
     /**
-     * Adds a call to the usage of its task and of the swarm. Key: id. Answer: Committed.
+     * Adds a call to the usage of its task, and of the swarm in that {@link SwarmBudget#period}. Key: id. Answer: Committed.
      *
-     * @param period see {@link SwarmBudget#period}
+     * @param overloaded whether the provider has refused the call for its rate limit or its load
      */
     record RecordUsage(long id, String taskUid, TokenUsage usage, long period, @Nullable String model,
-            @Nullable BigDecimal cost) implements HivemindCommand {
+            @Nullable BigDecimal cost, boolean overloaded) implements HivemindCommand {
+        public RecordUsage(long id, String taskUid, TokenUsage usage, long period, @Nullable String model,
+                @Nullable BigDecimal cost) {
+            this(id, taskUid, usage, period, model, cost, false);
+        }
+
         /** Without the model. */
         public RecordUsage(long id, String taskUid, TokenUsage usage, long period) {
             this(id, taskUid, usage, period, null, null);

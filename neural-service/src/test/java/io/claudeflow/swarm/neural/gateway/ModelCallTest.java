@@ -45,6 +45,17 @@ class ModelCallTest {
     }
 
     @Test
+    void theLeaderLearnsWhichRefusalsAreAboutTheLoad() {
+        gateway.answer(429, "{}");
+        gateway.answer(529, "{}");
+        gateway.answer(429,
+                "{'error': {'message': 'Request too large for gpt-4o on tokens per min (TPM): Limit 30000, Requested 40571.'}}");
+        assertEquals(429, gateway.chat().join().statusCode());
+        Awaitility.await().until(() -> gateway.ended.size() == 3);
+        assertEquals(List.of(true, true, false), gateway.ended.stream().map(call -> call.overloaded()).toList());
+    }
+
+    @Test
     void aRefusalIsPassedOnWithoutTheKeyAndIsNotRepeated() {
         gateway.answer(401, "{'error': {'message': 'wrong key " + TestGateway.KEY + "'}}");
 

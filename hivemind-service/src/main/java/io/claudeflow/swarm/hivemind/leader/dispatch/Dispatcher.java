@@ -287,6 +287,15 @@ public final class Dispatcher {
         return durations.all();
     }
 
+    /** Takes effect with the next assignments. */
+    public void limitConversations(int total) {
+        scheduler.limitConversations(total);
+    }
+
+    public boolean holdsBackConversations() {
+        return scheduler.holdsBackConversations();
+    }
+
     public int waiting() {
         return scheduler.waiting();
     }

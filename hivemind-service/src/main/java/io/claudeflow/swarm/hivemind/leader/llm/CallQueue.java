@@ -106,7 +106,8 @@ final class CallQueue {
         admit(now);
     }
 
-    private void admit(long now) {
+    /** Lets the calls start that can. */
+    void admit(long now) {
         while (!admitted.isEmpty() && now - admitted.element() >= WINDOW) {
             admitted.remove();
         }

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.hivemind.ledger.llm.Account;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -75,13 +76,15 @@ final class CallsInFlight {
                 || answered.keySet().stream().anyMatch(step -> Account.of(step.taskUid()).equals(account));
     }
 
-    void expire(long now, Predicate<StepKey> runs) {
-        calls.entrySet()
+    /** Returns the ids of the calls that have expired. */
+    List<Long> expire(long now, Predicate<StepKey> runs) {
+        var expired = calls.entrySet()
                 .stream()
                 .filter(call -> now - call.getValue().seen() > EXPIRY_MILLIS)
                 .map(Map.Entry::getKey)
-                .toList()
-                .forEach(this::remove);
+                .toList();
+        expired.forEach(this::remove);
         answered.entrySet().removeIf(step -> now - step.getValue() > EXPIRY_MILLIS || !runs.test(step.getKey()));
+        return expired;
     }
 }

@@ -15,6 +15,7 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
+import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import io.claudeflow.swarm.mesh.llm.ModelUsage;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -46,11 +48,13 @@ public final class GatewayRequests {
     private final Budgets budgets;
     private final CallsInFlight inFlight = new CallsInFlight();
     private final Map<String, CallQueue> queues = new HashMap<>();
+    private final Map<String, CallLimit> limits = new HashMap<>();
     private final long callsKnownAt;
     private final long rateKnownAt;
     /** The gateways whose calls from before this term are counted. */
     private final Set<Long> reported = new HashSet<>();
     private long limitedUntil = Long.MIN_VALUE;
+    private long lastTick = Long.MIN_VALUE;
 
     public GatewayRequests(LedgerView view, TermProposer log, ReleaseCompatibility releases, InstantSource wall,
             long now) {
@@ -72,26 +76,34 @@ public final class GatewayRequests {
             if (spent.isPresent() && now >= callsKnownAt && !inFlight.hasUnstoredAnswers(Account.of(task.uid()))) {
                 throw spent.get().error();
             }
+            int parallelism = Optional.ofNullable(task.spec().workflow().of(call.step().path()))
+                    .map(Subtask::parallelism)
+                    .orElse(0);
             var opened = task.birth().choice() == null || view.llm().account(task.uid()) != null
                     ? Future.succeededFuture()
                     // An account keeps a task of the strategy adaptive from being hedged, already during its first call.
                     : log.submit(new LedgerCommand.CountUsage(~call.id(), task.uid(), TokenUsage.NONE, 0));
             return opened
                     .compose(_ -> queues.computeIfAbsent(call.provider(), _ -> new CallQueue())
-                            .ask(call, task.spec().priority(), time -> start(call, task, time), now))
+                            .ask(call, task.spec().priority(), time -> start(call, task, parallelism, time), now))
                     .map(go -> go ? admitted(task, call.budget()) : new HivemindReply.CallQueued());
         });
     }
 
     /** Counts the call as in flight, unless the others in flight may spend a budget, or fill the provider. */
-    private boolean start(HivemindCommand.AdmitModelCall call, Task task, long now) {
-        if (call.budget().requestsPerMinute() != null && now < rateKnownAt
+    private boolean start(HivemindCommand.AdmitModelCall call, Task task, int parallelism, long now) {
+        var limit = limits.computeIfAbsent(call.provider(), _ -> new CallLimit());
+        if (inFlight.count(call.provider()) >= limit.allowed(parallelism)
+                || call.budget().requestsPerMinute() != null && now < rateKnownAt
                 || call.slots() > 0 && inFlight.count(call.provider()) >= call.slots()
                 || budgets.of(task, call.budget())
                         .anyMatch(budget -> now < callsKnownAt || budget.left() <= inFlight.tokens(budget.account()))) {
             return false;
         }
         reserve(call, now);
+        if (call.estimate() > 0) {
+            limit.started(call.id(), task.uid(), parallelism, now);
+        }
         return true;
     }
 
@@ -135,7 +147,27 @@ public final class GatewayRequests {
                 ? Future.succeededFuture(new LedgerResult.Done(view.seq()))
                 : log.submit(
                         new LedgerCommand.CountUsage(call.id(), call.taskUid(), call.usage(), call.period(), models));
-        return written.andThen(_ -> inFlight.end(call.id(), now));
+        for (var limit : limits.values()) {
+            if (call.overloaded()) {
+                limit.refused(call.id(), now);
+            } else if (call.usage().equals(TokenUsage.NONE)) {
+                limit.forget(call.id(), now);
+            } else {
+                limit.answered(call.id(), now);
+            }
+        }
+        return written.andThen(_ -> {
+            inFlight.end(call.id(), now);
+            queues.values().forEach(queue -> queue.admit(Math.max(now, lastTick)));
+        });
+    }
+
+    /** How many conversations keep the providers busy: one for each call in flight, and a quarter more that are ready to take their places. */
+    public int usefulConversations() {
+        int calls = limits.isEmpty()
+                ? CallLimit.DEFAULT_MAX
+                : limits.values().stream().mapToInt(CallLimit::capacity).sum();
+        return calls + calls / 4;
     }
 
     /** Whether calls have recently had to wait, so that more agents would only wait too. */
@@ -213,7 +245,12 @@ public final class GatewayRequests {
     }
 
     public void tick(long now) {
-        inFlight.expire(now, step -> view.held(step) != null);
+        lastTick = now;
+        inFlight.expire(now, step -> view.held(step) != null)
+                .forEach(id -> limits.values().forEach(limit -> limit.forget(id, now)));
+        limits.entrySet()
+                .removeIf(limit -> limit.getValue().isIdle(now)
+                        && !Objects.requireNonNull(queues.get(limit.getKey())).hasWaiting());
         queues.values().forEach(queue -> queue.tick(now));
         if (queues.values().stream().anyMatch(CallQueue::hasWaiting)) {
             limitedUntil = now + LIMITED_MILLIS;

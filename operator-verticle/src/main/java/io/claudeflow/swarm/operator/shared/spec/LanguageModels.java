@@ -40,7 +40,8 @@ public final class LanguageModels {
     /** The contexts of the local model's slots together, unless one is larger. Its memory grows with them. */
     private static final int LOCAL_CONTEXTS = 16_384;
     private static final int MAX_LOCAL_SLOTS = 4;
-    private static final int CONVERSATIONS = 16;
+    /** The hive-mind assigns only as many of them as the provider keeps up with. */
+    private static final int CONVERSATIONS = 512;
     private static final int ID_DIGITS = 12;
     private static final String BOUND_SECRET = "-key-for-";
     /** The options are part of a request's headers. */

@@ -46,7 +46,7 @@ public record AgentTemplateSpec(
         @Nullable Quantity storage,
         @JsonPropertyDescription("Overrides by agent type, field by field.") //
         @Size(max = 64) Map<String, AgentTypeSpec> types,
-        @JsonPropertyDescription("Steps that each agent runs at once, 1 to 1000. Default: one, and beside it up to 16 conversations without a shell.") //
+        @JsonPropertyDescription("Steps that each agent runs at once, 1 to 1000. Default: one, and beside it up to 512 conversations without a shell.") //
         @Min(1) @Max(1000) @Nullable Integer maxConcurrentTasks,
         @JsonPropertyDescription("Adds the agent and its Java to each agent's own image, which needs only glibc and bash. Default false: the image has them.") //
         @Nullable Boolean injectAgent,

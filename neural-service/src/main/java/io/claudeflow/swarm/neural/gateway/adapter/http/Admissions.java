@@ -105,12 +105,12 @@ final class Admissions {
     }
 
     /** Completes when the ledger has the usage. */
-    Future<HivemindReply> record(Turn turn, ModelUsage used) {
+    Future<HivemindReply> record(Turn turn, ModelUsage used, boolean overloaded) {
         var call = turn.call();
         inFlight.remove(call.id());
         Promise<HivemindReply> recorded = Promise.promise();
         ask(new HivemindCommand.RecordUsage(call.id(), call.step().taskUid(), used.usage(), budget.period(now()),
-                used.model(), used.cost()),
+                used.model(), used.cost(), overloaded),
                 () -> false,
                 deadline(), recorded);
         return recorded.future();

@@ -32,4 +32,10 @@ record GatewayCaller(HttpServerRequest request, String agent, GatewayProtocol.Ru
                 .addKeyValue("agent", agent)
                 .addKeyValue("sha256", sha256.substring(0, HASH_DIGITS));
     }
+
+    /** See {@link GatewayProtocol#ATTACHMENT_TOKENS}. */
+    long attachmentTokens() {
+        var header = request.getHeader(GatewayProtocol.ATTACHMENT_TOKENS);
+        return header != null && header.matches("[0-9]{1,9}") ? Long.parseLong(header) : 0;
+    }
 }

@@ -23,7 +23,6 @@ import io.vertx.core.http.HttpServerResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -45,6 +44,8 @@ final class ModelCall {
     private static final int MAX_MODEL_CHARS = 200;
     /** A connection outlives a shorter pause of this machine, and a second request would be paid for too. */
     private static final Duration MIN_SLEEP = Duration.ofSeconds(30);
+    /** A busy server turns a connection away within this time. One that is lost later has probably been worked on. */
+    private static final Duration MAX_REFUSAL_DELAY = Duration.ofSeconds(15);
     private static final long SLEEP_CHECK_MILLIS = 1_000;
 
     private final Parts parts;
@@ -59,6 +60,10 @@ final class ModelCall {
     private final Promise<Void> done = Promise.promise();
     private HivemindReply.CallAdmitted admitted = new HivemindReply.CallAdmitted("", 0, 0);
     private @Nullable Long firstFailureNanos;
+    private long lastFailureNanos;
+    private long sentNanos;
+    /** Whether the provider has refused the present request for its load, or has left it waiting. */
+    private boolean overloaded;
     private Duration sleptBeforeRequest = Duration.ZERO;
     private @Nullable HttpClientRequest upstream;
     private TokenUsage usage = TokenUsage.NONE;
@@ -139,14 +144,19 @@ final class ModelCall {
         long asked = System.nanoTime();
         meter = new UsageMeter(request);
         accepted = false;
-        parts.admissions().admit(caller, provider, meter.estimate(), since, hold).compose(granted -> {
-            turn = granted;
-            sleptBeforeRequest = parts.clock().slept();
-            admitted = granted.budget();
-            parts.metrics().admitted(System.nanoTime() - asked);
-            return provider.send(new Provider.Call(request, caller.request().headers(), parts.timeout(),
-                    opened -> upstream = opened)).compose(this::answered);
-        }).onFailure(this::unanswered);
+        overloaded = false;
+        parts.admissions()
+                .admit(caller, provider, meter.estimate() + caller.attachmentTokens(), since, hold)
+                .compose(granted -> {
+                    turn = granted;
+                    sentNanos = parts.clock().nanos();
+                    sleptBeforeRequest = parts.clock().slept();
+                    admitted = granted.budget();
+                    parts.metrics().admitted(System.nanoTime() - asked);
+                    return provider.send(new Provider.Call(request, caller.request().headers(), parts.timeout(),
+                            opened -> upstream = opened)).compose(this::answered);
+                })
+                .onFailure(this::unanswered);
     }
 
     private Future<?> answered(HttpClientResponse answer) {
@@ -154,6 +164,7 @@ final class ModelCall {
             return answer.body().onSuccess(body -> refused(answer, answer.statusCode(), body));
         }
         accepted = true;
+        provider.answers().answered(sentNanos, parts.clock().nanos());
         if (String.valueOf(answer.getHeader(HttpReply.CONTENT_TYPE)).startsWith("text/event-stream")) {
             stream(answer);
             return Future.succeededFuture();
@@ -201,6 +212,7 @@ final class ModelCall {
 
     private void refused(HttpClientResponse answer, int status, Buffer error) {
         var body = parts.keys().masked(error.toString());
+        overloaded = RetryRule.overloaded(status, body);
         var _ = endTurn(meter.counted());
         if (!retried(status, answer.headers(), body) && !fellBack(status, body)) {
             head(answer).setStatusCode(status)
@@ -211,8 +223,13 @@ final class ModelCall {
     }
 
     private void unanswered(Throwable cause) {
+        long now = parts.clock().nanos();
         boolean slept = sleptSinceRequest();
-        boolean timedOut = cause instanceof TimeoutException && !slept;
+        // A server that takes one call at a time has not even begun with a request that waits behind others.
+        boolean queued = cause instanceof TimeoutException && !accepted && provider.answers().isQueued(sentNanos, now);
+        boolean timedOut = cause instanceof TimeoutException && !slept && !queued;
+        overloaded = queued || turn != null && !accepted && !caller.gone() && !(cause instanceof SwarmException)
+                && now - sentNanos < MAX_REFUSAL_DELAY.toNanos();
         // The provider may have read the prompt.
         endTurn(accepted || upstream != null && (timedOut || slept || caller.gone())).onComplete(_ -> {
             if (cause instanceof SwarmException) {
@@ -239,7 +256,11 @@ final class ModelCall {
     private boolean retried(int status, MultiMap headers, String body) {
         upstream = null;
         long now = parts.clock().nanos();
-        firstFailureNanos = Objects.requireNonNullElse(firstFailureNanos, now);
+        if (firstFailureNanos == null || overloaded && provider.answers().hasAnsweredSince(lastFailureNanos)
+                && retries.waitsForBusyProvider()) {
+            firstFailureNanos = now;
+        }
+        lastFailureNanos = now;
         var pause = retries.pause(status, headers, body, Duration.ofNanos(now - firstFailureNanos));
         if (pause.isPresent() && status == RetryRule.TOO_MANY_REQUESTS) {
             // The leader holds back all calls to this provider, so that priorities apply afterwards.
@@ -262,7 +283,8 @@ final class ModelCall {
         usage = usage.plus(used);
         return parts.admissions()
                 .record(ending,
-                        new ModelUsage(modelLabel, used, price == null ? null : price.of(used, meter.cacheWrites())))
+                        new ModelUsage(modelLabel, used, price == null ? null : price.of(used, meter.cacheWrites())),
+                        overloaded)
                 .onFailure(cause -> LOG.atWarn()
                         .addKeyValue("tokens", usage.tokens())
                         .setCause(cause)

@@ -45,6 +45,7 @@ final class Provider {
     private final HttpClient client;
     private final String id;
     private final Map<ModelApi, Style> accepted = new EnumMap<>(ModelApi.class);
+    private final AnswerHistory answers = new AnswerHistory();
     private Instant downUntil = Instant.MIN;
 
     /** What the endpoint does not tell: whether {@code /v1} has to follow it, and which header takes the key. */
@@ -79,6 +80,10 @@ final class Provider {
 
     GatewayConfig.Provider config() {
         return config;
+    }
+
+    AnswerHistory answers() {
+        return answers;
     }
 
     String host() {

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.vertx.core.MultiMap;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Decides whether a request that a provider has not served is sent again, and when. */
@@ -21,11 +22,16 @@ final class RetryRule {
     private static final Duration LONGEST = Duration.ofSeconds(8);
     /** A model that fails on a prompt usually fails again, after working as long. */
     private static final int SERVER_ERRORS = 3;
+    private static final int MAX_BUSY_WAITS = 20;
+    private static final int UNAVAILABLE = 503;
+    /** Anthropic's status for too much load. */
+    private static final int OVERLOADED = 529;
 
     private final boolean local;
     private final boolean hasFallback;
     private final Backoff backoff = new Backoff(FIRST, LONGEST);
     private int serverErrors;
+    private int busyWaits;
 
     RetryRule(boolean local, boolean hasFallback) {
         this.hasFallback = hasFallback;
@@ -39,7 +45,9 @@ final class RetryRule {
      */
     Optional<Duration> pause(int status, MultiMap headers, String body, Duration failing) {
         var refusal = ProviderQuirks.Refusal.of(status, body);
-        if (refusal == ProviderQuirks.Refusal.QUOTA || refusal == ProviderQuirks.Refusal.MALFORMED) {
+        // A request with more tokens than the limit per minute gets the status 429, and would never pass.
+        if (refusal == ProviderQuirks.Refusal.QUOTA || refusal == ProviderQuirks.Refusal.MALFORMED
+                || refusal == ProviderQuirks.Refusal.CONTEXT && status == TOO_MANY_REQUESTS) {
             return Optional.empty();
         }
         boolean limited = status == TOO_MANY_REQUESTS;
@@ -53,6 +61,19 @@ final class RetryRule {
                 .orElseGet(() -> Duration.ofMillis(backoff.nextJittered()));
         var patience = hasFallback ? limited ? SHORT : BEFORE_FALLBACK : limited || starting ? LONG : SHORT;
         return Optional.of(pause).filter(_ -> failing.plus(pause).compareTo(patience) <= 0);
+    }
+
+    /** Whether the status says that the provider has too many calls at once, or too many in a minute. */
+    static boolean overloaded(int status, String body) {
+        return status == TOO_MANY_REQUESTS
+                && !List.of(ProviderQuirks.Refusal.QUOTA, ProviderQuirks.Refusal.CONTEXT)
+                        .contains(ProviderQuirks.Refusal.of(status, body))
+                || status == UNAVAILABLE || status == OVERLOADED;
+    }
+
+    /** Whether the time of failing starts again, because the provider has answered other calls meanwhile, and so is only busy. */
+    boolean waitsForBusyProvider() {
+        return !hasFallback && ++busyWaits <= MAX_BUSY_WAITS;
     }
 
     /** Whether a request that is not repeated goes to the next provider. A wrong request or key does not, so that it gets fixed. */
