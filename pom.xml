@@ -66,6 +66,15 @@
     <jgit.version>7.8.1.202611041320-r</jgit.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <pdfbox.version>3.0.8</pdfbox.version>
+    <tika.version>3.3.3</tika.version>
+    <mime4j.version>0.8.15</mime4j.version>
+    <poi.version>5.5.1</poi.version>
+    <log4j.version>2.24.3</log4j.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-lang.version>3.21.0</commons-lang.version>
+    <metadata-extractor.version>2.22.0</metadata-extractor.version>
+    <thumbnailator.version>0.4.21</thumbnailator.version>
+    <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
     <zstd.version>1.5.7-6</zstd.version>
     <onnxruntime.version>1.28.0</onnxruntime.version>
     <djl.version>0.38.0</djl.version>
@@ -188,6 +197,37 @@
       <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox</artifactId><version>${pdfbox.version}</version></dependency>
       <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox-io</artifactId><version>${pdfbox.version}</version></dependency>
       <dependency><groupId>org.apache.pdfbox</groupId><artifactId>fontbox</artifactId><version>${pdfbox.version}</version></dependency>
+      <dependency><groupId>org.apache.tika</groupId><artifactId>tika-core</artifactId><version>${tika.version}</version></dependency>
+      <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-html-module</artifactId><version>${tika.version}</version></dependency>
+      <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-core</artifactId><version>${mime4j.version}</version></dependency>
+      <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-dom</artifactId><version>${mime4j.version}</version></dependency>
+      <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-text-module</artifactId><version>${tika.version}</version></dependency>
+      <!-- The exclusions are for formats that agents do not read, such as Access and PST, and for the schemas that only Visio needs. -->
+      <dependency>
+        <groupId>org.apache.tika</groupId><artifactId>tika-parser-microsoft-module</artifactId><version>${tika.version}</version>
+        <exclusions>
+          <exclusion><groupId>com.healthmarketscience.jackcess</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>com.pff</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.bouncycastle</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.apache.poi</groupId><artifactId>poi-ooxml-full</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.tika</groupId><artifactId>tika-parser-miscoffice-module</artifactId><version>${tika.version}</version>
+        <exclusions>
+          <exclusion><groupId>org.glassfish.jaxb</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.apache.tika</groupId><artifactId>tika-parser-xmp-commons</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency><groupId>org.apache.poi</groupId><artifactId>poi</artifactId><version>${poi.version}</version></dependency>
+      <dependency><groupId>org.apache.poi</groupId><artifactId>poi-ooxml</artifactId><version>${poi.version}</version></dependency>
+      <dependency><groupId>org.apache.poi</groupId><artifactId>poi-ooxml-lite</artifactId><version>${poi.version}</version></dependency>
+      <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-to-slf4j</artifactId><version>${log4j.version}</version></dependency>
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${commons-io.version}</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>${commons-lang.version}</version></dependency>
+      <dependency><groupId>com.drewnoakes</groupId><artifactId>metadata-extractor</artifactId><version>${metadata-extractor.version}</version></dependency>
+      <dependency><groupId>net.coobird</groupId><artifactId>thumbnailator</artifactId><version>${thumbnailator.version}</version></dependency>
+      <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-webp</artifactId><version>${twelvemonkeys.version}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-model</artifactId><version>${prometheus.version}</version></dependency>

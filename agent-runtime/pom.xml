@@ -20,6 +20,20 @@
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox</artifactId></dependency>
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox-io</artifactId></dependency>
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>fontbox</artifactId></dependency>
+    <dependency><groupId>org.apache.tika</groupId><artifactId>tika-core</artifactId></dependency>
+    <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-html-module</artifactId></dependency>
+    <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-core</artifactId></dependency>
+    <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-dom</artifactId></dependency>
+    <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-microsoft-module</artifactId></dependency>
+    <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-miscoffice-module</artifactId></dependency>
+    <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-text-module</artifactId></dependency>
+    <dependency><groupId>org.apache.poi</groupId><artifactId>poi</artifactId></dependency>
+    <dependency><groupId>org.apache.poi</groupId><artifactId>poi-ooxml</artifactId></dependency>
+    <dependency><groupId>org.apache.poi</groupId><artifactId>poi-ooxml-lite</artifactId></dependency>
+    <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-to-slf4j</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>com.drewnoakes</groupId><artifactId>metadata-extractor</artifactId></dependency>
+    <dependency><groupId>net.coobird</groupId><artifactId>thumbnailator</artifactId></dependency>
+    <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-webp</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc-server</artifactId><scope>test</scope></dependency>

@@ -306,7 +306,7 @@ spec:
                     type: object
                   maxConcurrentTasks:
                     description: 'Steps that each agent runs at once, 1 to 1000. Default:
-                      one, and beside it up to 16 conversations without a shell.'
+                      one, and beside it up to 512 conversations without a shell.'
                     maximum: 1000.0
                     minimum: 1.0
                     type: integer

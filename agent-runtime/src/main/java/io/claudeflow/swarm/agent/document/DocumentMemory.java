@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.agent.document;
 
-import io.claudeflow.swarm.agent.files.FileVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Base64;
@@ -10,39 +9,52 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** Bounds the bytes of the documents that are being parsed or sent. The agents of a local swarm share one heap, so they share this limit too. */
+/** Bounds the bytes of the documents and prompts that are in progress. The agents of a local swarm share one heap, so they share these limits too. */
 public final class DocumentMemory {
     /** A request holds a document about six times: as bytes, as Base64, and in the copies of the body. A model gateway takes 64 MiB at a time. */
-    private static final int ALL_BYTES = (int) Math.min(24 << 20, Runtime.getRuntime().maxMemory() / 12);
+    private static final int POOL_BYTES = (int) Math.min(24 << 20, Runtime.getRuntime().maxMemory() / 12);
     /** In Base64 it stays below the longest request of 32 MiB. */
-    static final int MAX_FILE_BYTES = Math.min(20 << 20, ALL_BYTES);
-    private static final Semaphore FREE = new Semaphore(ALL_BYTES);
-    /** Only its holder waits for room, so that small files do not keep overtaking a large one. */
-    private static final Semaphore NEXT = new Semaphore(1, true);
+    static final int MAX_ATTACHMENT_BYTES = Math.min(20 << 20, POOL_BYTES);
+    /** Shorter texts are bounded by the number of conversations alone. */
+    private static final int UNCOUNTED_BYTES = 8 << 10;
+    /** A longer text is read in parts, which can take an hour. It has a pool of its own, so that other prompts do not wait for it. */
+    private static final int LONG_TEXT_BYTES = 1 << 20;
+    private static final DocumentMemory REQUESTS = new DocumentMemory();
+    private static final DocumentMemory LONG_TEXTS = new DocumentMemory();
 
-    interface Work<T> {
-        T run(byte[] content) throws IOException;
+    private final Semaphore free = new Semaphore(POOL_BYTES);
+    /** Only its holder waits for room, so that small files do not keep overtaking a large one. */
+    private final Semaphore next = new Semaphore(1, true);
+
+    /** Release it once. */
+    interface Reservation {
+        Reservation NONE = () -> {};
+
+        void release();
     }
 
     private DocumentMemory() {}
 
-    /** Waits until there is room for the file. Throws CancellationException once it is no longer wanted. */
-    static <T> T with(FileVersion file, BooleanSupplier wanted, Work<T> work) throws IOException {
-        int bytes = Math.toIntExact(file.size());
-        acquire(NEXT, 1, wanted);
-        try {
-            acquire(FREE, bytes, wanted);
-        } finally {
-            NEXT.release();
+    /** Waits until there is room. Throws CancellationException once it is no longer wanted. */
+    static Reservation reserveText(long bytes, BooleanSupplier wanted) {
+        return (bytes > LONG_TEXT_BYTES ? LONG_TEXTS : REQUESTS).reserve(bytes, wanted);
+    }
+
+    private Reservation reserve(long bytes, BooleanSupplier wanted) {
+        if (bytes <= UNCOUNTED_BYTES) {
+            return Reservation.NONE;
         }
+        int reserved = (int) Math.min(bytes, POOL_BYTES);
+        acquire(next, 1, wanted);
         try {
-            return work.run(file.bytes());
+            acquire(free, reserved, wanted);
+            return () -> free.release(reserved);
         } finally {
-            FREE.release(bytes);
+            next.release();
         }
     }
 
-    private static void acquire(Semaphore semaphore, int permits, BooleanSupplier wanted) {
+    static void acquire(Semaphore semaphore, int permits, BooleanSupplier wanted) {
         try {
             while (wanted.getAsBoolean()) {
                 if (semaphore.tryAcquire(permits, 1, TimeUnit.SECONDS)) {
@@ -58,11 +70,14 @@ public final class DocumentMemory {
     /** Sends a request with the attachment in the place of its placeholder. */
     public static <T> T send(Document.Attachment attachment, String request, BooleanSupplier wanted,
             Function<String, T> sender) {
+        var reservation = REQUESTS.reserve(attachment.file().size(), wanted);
         try {
-            return with(attachment.file(), wanted, content -> sender
-                    .apply(request.replace(attachment.placeholder(), Base64.getEncoder().encodeToString(content))));
+            return sender.apply(request.replace(attachment.placeholder(),
+                    Base64.getEncoder().encodeToString(attachment.file().bytes())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } finally {
+            reservation.release();
         }
     }
 }

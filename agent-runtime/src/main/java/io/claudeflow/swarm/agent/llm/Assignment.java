@@ -17,16 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param retried whether a person has just retried the task, possibly with a larger budget
  * @param attachment goes with the first message; null: none
  * @param checkReport how the check of the model's last patch has failed; empty: this is no repair
+ * @param splits whether the caller reads the data in parts if the prompt is too long
  */
 public record Assignment(Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNode answer, int turns,
         @Nullable Integer context, PauseEnd pauseEnd, boolean retried, Document.@Nullable Attachment attachment,
-        String checkReport) {
+        String checkReport, boolean splits) {
     private static final int LONGEST_OUTPUT = 16_000;
 
     /** Without an attachment and a failed check. */
     public Assignment(Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNode answer, int turns,
             @Nullable Integer context, PauseEnd pauseEnd, boolean retried) {
-        this(prompt, tools, answer, turns, context, pauseEnd, retried, null, "");
+        this(prompt, tools, answer, turns, context, pauseEnd, retried, null, "", false);
     }
 
     /** The most characters of a tool's output: as many as the context has tokens, which is about a quarter of it. */

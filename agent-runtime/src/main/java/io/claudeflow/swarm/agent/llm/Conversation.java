@@ -21,6 +21,7 @@ public final class Conversation {
 
     private final ConversationStore store;
     private final List<Entry> entries = new ArrayList<>();
+    private final List<Entry.Part> parts = new ArrayList<>();
     private final List<Entry> inline = new ArrayList<>();
     private @Nullable String earlier;
     private @Nullable SavedFolder folder;
@@ -30,13 +31,54 @@ public final class Conversation {
         this.store = store;
         if (checkpoint != null) {
             var last = ConversationPart.parse(checkpoint);
-            entries.addAll(last.all(store::read));
+            last.all(store::read).forEach(this::remember);
             inline.addAll(last.entries());
             earlier = last.earlier();
             folder = last.folder();
         }
     }
 
+    private void remember(Entry entry) {
+        if (entry instanceof Entry.Part part) {
+            parts.add(part);
+            entries.clear();
+        } else {
+            entries.add(entry);
+        }
+    }
+
+    /** The finished parts of that {@link Entry.Part#source}, in their order. */
+    List<Entry.Part> parts(String source) {
+        return parts.stream().filter(part -> part.source().equals(source)).toList();
+    }
+
+    /** A new conversation that has only the parts of this one, because they are paid for. */
+    public Conversation restarted() {
+        var fresh = new Conversation(store, null);
+        parts.forEach(fresh::append);
+        return fresh;
+    }
+
+    /** A conversation for one request, whose answer the caller stores. */
+    static Conversation unstored(Entry.Prompt prompt) {
+        var conversation = new Conversation(ConversationStore.NONE, null);
+        conversation.add(prompt);
+        return conversation;
+    }
+
+    public boolean isEmpty() {
+        return parts.isEmpty() && entries.isEmpty();
+    }
+
+    boolean hasParts() {
+        return !parts.isEmpty();
+    }
+
+    public boolean hasReply() {
+        return all(Entry.Reply.class).findAny().isPresent();
+    }
+
+    /** Those from the prompt on. */
     public List<Entry> entries() {
         return Collections.unmodifiableList(entries);
     }
@@ -80,7 +122,11 @@ public final class Conversation {
 
     /** Returns the next checkpoint. */
     private String append(Entry entry) {
-        entries.add(entry);
+        remember(entry);
+        if (entry instanceof Entry.Part) {
+            // The prompt that was refused would only take room in the checkpoint.
+            inline.removeIf(other -> !(other instanceof Entry.Part));
+        }
         inline.add(entry);
         var json = json();
         if (HeadAndTail.length(json) > INLINE_BYTES && store.keep(Sha256.hex(json), json)) {

@@ -39,7 +39,7 @@ public final class ConversationLoop {
         this.conversation = conversation;
         this.work = work;
         this.schemas = schemas;
-        turns = new Turns(conversation, model, work.context(), work.attachment());
+        turns = new Turns(conversation, model, work.context(), work.attachment(), work.splits());
         runner = new ToolRunner(conversation, work, schemas);
     }
 

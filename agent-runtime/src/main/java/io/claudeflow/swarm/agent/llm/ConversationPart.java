@@ -2,6 +2,9 @@ package io.claudeflow.swarm.agent.llm;
 
 import io.claudeflow.swarm.agent.files.SavedFolder;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.agent.AttemptLog;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,11 +20,18 @@ import org.jspecify.annotations.Nullable;
 public record ConversationPart(int format, @Nullable String earlier, List<Entry> entries,
         @Nullable SavedFolder folder) {
     public static final int FORMAT = 1;
+    private static final int HASH_DIGITS = 16;
     /** The namespace of the shared memory with the {@link Archived} conversations. */
     public static final String ARCHIVE = "conversations";
 
     /** The last checkpoint of a run, which outlives its task in the ledger. */
     public record Archived(String taskUid, String task, String step, int attempt, Instant at, String checkpoint) {}
+
+    /** The key of an attempt's {@link Archived} conversation. An agent cannot overwrite the entry of another one, so each attempt has its own. */
+    public static String archiveKey(StepKey attempt) {
+        return ARCHIVE + "/" + AttemptLog.owner(attempt.taskUid()) + "/"
+                + Sha256.hex(attempt.toString()).substring(0, HASH_DIGITS);
+    }
 
     /** Throws IllegalArgumentException. */
     public static ConversationPart parse(String json) {

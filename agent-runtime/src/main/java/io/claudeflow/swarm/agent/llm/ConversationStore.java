@@ -2,6 +2,24 @@ package io.claudeflow.swarm.agent.llm;
 
 /** Port: where a conversation is kept. Its methods block until they have succeeded. */
 public interface ConversationStore {
+    /** It keeps nothing. */
+    ConversationStore NONE = new ConversationStore() {
+        @Override
+        public void checkpoint(String json) {
+            // No later attempt continues such a conversation.
+        }
+
+        @Override
+        public boolean keep(String name, String json) {
+            return true;
+        }
+
+        @Override
+        public String read(String name) {
+            throw new IllegalStateException("nothing was kept");
+        }
+    };
+
     /** Returns when the ledger has the checkpoint. Throws if another attempt has replaced this one. */
     void checkpoint(String json);
 

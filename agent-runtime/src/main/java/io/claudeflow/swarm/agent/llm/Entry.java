@@ -82,4 +82,13 @@ public sealed interface Entry {
 
     /** The output and the long arguments of tools in the entries before that index are no longer sent, because the context is full. */
     record Dropped(int before) implements Entry {}
+
+    /**
+     * The model's notes on one part of data that is too long for one request. The entries before it, except other parts, no longer count.
+     *
+     * @param source a hash of the task's prompt and of all that data
+     * @param from the first character or page of the part, from 0
+     * @param to the first one after it
+     */
+    record Part(String source, int from, int to, String label, String notes) implements Entry {}
 }

@@ -24,6 +24,12 @@ public final class PromptData {
                 + "\n</data>";
     }
 
+    /** One of the named texts inside a block, with a line break after it. */
+    public static String element(String tag, String name, String value) {
+        return "<" + tag + " name=" + JsonText.quoted(name) + ">\n" + value.replace("</" + tag, "<\\/" + tag) + "\n</"
+                + tag + ">\n";
+    }
+
     /** Shortens the longest blocks until the text has about that many characters. The task's own words stay whole. */
     static String fitted(String text, long chars) {
         if (text.length() <= chars) {

@@ -32,6 +32,7 @@ public final class Transcript {
             case Entry.Dropped _ ->
                 List.of(new Line("swarm", "The context is full, so older output of tools is no longer sent."));
             case Entry.Calling _ -> List.of();
+            case Entry.Part part -> List.of(new Line("model on " + part.label(), part.notes()));
         };
     }
 }

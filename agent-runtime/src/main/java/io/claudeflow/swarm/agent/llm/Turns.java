@@ -29,6 +29,7 @@ final class Turns {
     private final Model model;
     private final Document.@Nullable Attachment attachment;
     private final @Nullable Integer context;
+    private final boolean splits;
     /** The most characters of the first message. It shrinks when the provider says that they do not fit. */
     private long promptChars;
     /** The {@link Entry.Reply#prefix} of the request that was built last. */
@@ -36,12 +37,19 @@ final class Turns {
     private boolean limitRefused;
     private boolean breakpointsRefused;
 
-    Turns(Conversation conversation, Model model, @Nullable Integer context, Document.@Nullable Attachment attachment) {
+    /** @param splits whether a first request that is too long throws PromptTooLongException, instead of being cut */
+    Turns(Conversation conversation, Model model, @Nullable Integer context, Document.@Nullable Attachment attachment,
+            boolean splits) {
+        this.splits = splits;
         this.attachment = attachment;
         this.conversation = conversation;
         this.model = model;
         this.context = context;
-        promptChars = context == null ? Long.MAX_VALUE : (long) (FULL * context * CHARS_PER_TOKEN);
+        promptChars = context == null ? Long.MAX_VALUE : maxPromptChars(context);
+    }
+
+    static long maxPromptChars(int context) {
+        return (long) (FULL * context * CHARS_PER_TOKEN);
     }
 
     /**
@@ -69,6 +77,9 @@ final class Turns {
         }
         while (answer.status() / 100 == 4
                 && ProviderQuirks.Refusal.of(answer.status(), answer.body()) == ProviderQuirks.Refusal.CONTEXT) {
+            if (splits && !conversation.hasReply()) {
+                throw new PromptTooLongException(JsonValues.errorMessage(answer.body()));
+            }
             if (!dropOutput() && !shortenPrompt(prompt)) {
                 throw new NoAnswerException(
                         "the conversation does not fit into the model's context, even without the output of tools: "
@@ -251,7 +262,7 @@ final class Turns {
                 .filter(prompt -> !sent(prompt).equals(prompt.text()))
                 .forEach(prompt -> warnings.add("the model got "
                         + Math.min(99, 100L * sent(prompt).length() / prompt.text().length())
-                        + " % of its prompt, because the item, the parameters and earlier results do not fit its context; use a larger context, or combine them in several steps"));
+                        + " % of its prompt, because the item, the parameters and earlier results do not fit its context, so the middle of the longest is missing; use a larger context, or leave out --cut if you have set it"));
         if (dropped() > 0 || conversation.all(Entry.Called.class)
                 .anyMatch(called -> called.output().equals(Conversation.DROPPED))) {
             warnings.add(

@@ -15,6 +15,7 @@ public final class GatewayRun {
     private final Runnable answered;
     private @Nullable String budgetSpent;
     private AgentModel.@Nullable Choice began;
+    private long attachmentTokens;
 
     /** @param asked stops the heartbeat timeout until {@code answered} runs */
     public GatewayRun(StepKey step, String traceparent, Runnable asked, Runnable answered) {
@@ -45,6 +46,15 @@ public final class GatewayRun {
 
     public @Nullable String budgetSpent() {
         return budgetSpent;
+    }
+
+    /** @param tokens see {@link GatewayProtocol#ATTACHMENT_TOKENS}; it applies to the following calls */
+    public void attachmentTokens(long tokens) {
+        attachmentTokens = tokens;
+    }
+
+    public long attachmentTokens() {
+        return attachmentTokens;
     }
 
     /** Names the model with which its conversation began. */

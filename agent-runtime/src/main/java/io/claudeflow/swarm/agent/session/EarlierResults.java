@@ -13,6 +13,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Fetches the full results of the steps that this step depends on. Results too long for the ledger are read from the shared memory. Used on
@@ -52,7 +53,7 @@ record EarlierResults(ResultPages pages, KeptResults kept, LongResults results, 
         }
         if (input.getLeftOut() > MOST) {
             return Future.failedFuture(flawed(input, "has " + input.getLeftOut()
-                    + " bytes, and a step can be given 8 MiB; pass it as files in spec.artifacts"));
+                    + " bytes, and a step can be given 8 MiB; ask for shorter answers, or pass it as files in spec.artifacts"));
         }
         return input.getLeftOut() == 0
                 ? one(input, input.getSaidList())
@@ -74,7 +75,12 @@ record EarlierResults(ResultPages pages, KeptResults kept, LongResults results, 
             }
             var texts = said.stream().map(InlineResult::value).toList();
             return new EarlierResult(input.getVariable(), input.getFile(),
-                    input.getListed() ? JsonText.array(texts) : String.join("", texts));
+                    input.getListed() ? JsonText.array(texts) : String.join("", texts),
+                    IntStream.range(0, parts.size())
+                            .filter(at -> parts.get(at).hasItem())
+                            .mapToObj(at -> new EarlierResult.Item(parts.get(at).getItem(), texts.get(at),
+                                    parts.get(at).getFailure()))
+                            .toList());
         });
     }
 

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.workspace;
 
 import io.claudeflow.swarm.agent.artifact.ArchiveClient;
+import io.claudeflow.swarm.agent.document.DocumentKind;
 import io.claudeflow.swarm.agent.files.Changes;
 import io.claudeflow.swarm.agent.files.FileVersion;
 import io.claudeflow.swarm.agent.files.Folder;
@@ -17,6 +18,7 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
@@ -27,12 +29,18 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a run's files that depends on its item: the item's data, its share of the inputs, and a result that can be reused. */
 public final class ItemRun {
     /** Fewer files are unpacked about as fast as their changes are undone. */
     private static final int MIN_SPARE_FILES = 8;
+    private static final int MAX_NAME_BYTES = 300;
+    /** The warnings with which a result is kept if its prompt was cut. Release 0.3.0 has stored them too, so they cannot be codes. */
+    private static final Pattern CUT_PROMPT = Pattern
+            .compile("the model got \\d+ % of its prompt|the parameters and earlier results in the prompt are cut");
 
     private final Assign assign;
     private final ItemSettings settings;
@@ -71,6 +79,23 @@ public final class ItemRun {
                     data == null ? Collections.emptyNavigableMap() : sources.upload(data));
         }
         return item;
+    }
+
+    public ItemSettings.Each settings() {
+        return settings.each();
+    }
+
+    /** What a model is told of another item: its path or its text, of which a long one has only its number and its beginning. */
+    public String shownName(String name) throws IOException {
+        var upload = settings.each().data();
+        if (upload == null) {
+            return name;
+        }
+        var other = StepItem.read(name, settings.each(), sources.upload(upload));
+        try (var in = other.data().content().open()) {
+            var head = new String(in.readNBytes(MAX_NAME_BYTES), StandardCharsets.UTF_8);
+            return other.file() != null ? head : name + ": " + head + (other.data().size() > MAX_NAME_BYTES ? "…" : "");
+        }
     }
 
     /** Whether the item has a file that the inputs lack. Call it after {@link RunFiles#base}. */
@@ -116,10 +141,16 @@ public final class ItemRun {
         var key = Sha256.hex(Json.write(Arrays.asList(Objects.requireNonNull(item()).data().digest(),
                 ownFile == null ? null : ownFile.digest(), sharedDigest, ItemCache.digest(earlier.archive()),
                 assign.hasLlm(), assign.getScript(), assign.getLlm().getAnswer(), tools(),
-                new TreeMap<>(assign.getParametersMap()), variables, setup, sources.items().model)));
+                new TreeMap<>(assign.getParametersMap()), variables, setup, sources.items().model))
+                + (isConvertedMarkup() ? " as Markdown" : ""));
         try {
             var kept = memory.get("/v1/memory/" + ItemSettings.REUSE_NAMESPACE + "/" + settings.reuse() + "/" + key,
                     ItemSettings.Kept.class);
+            if (isReadInParts(values)
+                    && kept.warnings().stream().anyMatch(warning -> CUT_PROMPT.matcher(warning).lookingAt())) {
+                output.keepForReuse(key);
+                return Optional.empty();
+            }
             kept.warnings().forEach(output::warn);
             output.reused();
             return Optional.of(kept.result());
@@ -127,6 +158,22 @@ public final class ItemRun {
             output.keepForReuse(key);
             return Optional.empty();
         }
+    }
+
+    /** If the data that all items share is the longer part of a prompt, that is still cut, and another run would give nothing better. */
+    private boolean isReadInParts(Map<String, String> values) throws IOException {
+        long shared = Stream.concat(values.values().stream(), assign.getParametersMap().values().stream())
+                .mapToLong(String::length)
+                .sum();
+        return !Boolean.TRUE.equals(settings.each().cut())
+                && (ownFile == null ? Objects.requireNonNull(item()).data() : ownFile).size() > shared;
+    }
+
+    /** With each.raw, and in release 0.3.0, a model gets such a file unchanged, so that those results have another key. */
+    private boolean isConvertedMarkup() throws IOException {
+        return assign.hasLlm() && ownFile != null && !Boolean.TRUE.equals(settings.each().raw())
+                && !assign.getLlm().getToolsList().contains(LlmSettings.SHELL)
+                && DocumentKind.isMarkup(Objects.toString(Objects.requireNonNull(item()).text(), ""), ownFile);
     }
 
     /** A coordinator gets the tool tasks if the task names none, and a result must not depend on which agent has looked for it. */

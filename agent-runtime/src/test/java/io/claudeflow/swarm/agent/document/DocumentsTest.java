@@ -5,11 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.agent.files.FileVersion;
+import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import javax.imageio.ImageIO;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -21,13 +26,19 @@ import org.apache.pdfbox.pdmodel.font.PDType1Font;
 import org.apache.pdfbox.pdmodel.font.Standard14Fonts;
 import org.apache.pdfbox.pdmodel.interactive.form.PDAcroForm;
 import org.apache.pdfbox.pdmodel.interactive.form.PDTextField;
+import org.apache.pdfbox.text.PDFTextStripper;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DocumentsTest {
     private final List<String> warnings = new ArrayList<>();
+
+    @AutoClose
+    private final DocumentReader reader = new DocumentReader(() -> true, warnings::add);
 
     /** An empty text stands for a scanned page. */
     private static byte[] pdf(@Nullable String password, String... pages) throws IOException {
@@ -53,7 +64,7 @@ class DocumentsTest {
     }
 
     private Document read(String name, byte[] content, boolean takesPdf) throws IOException {
-        return Documents.read(name, FileVersion.of(content), takesPdf, () -> true, warnings::add);
+        return reader.read(name, FileVersion.of(content), new DocumentReader.Options(takesPdf, false, 0));
     }
 
     private void fails(String cause, String name, byte[] content, boolean takesPdf) {
@@ -72,8 +83,57 @@ class DocumentsTest {
     @Test
     void theContentDecidesAboutTheType() throws IOException {
         assertEquals("application/pdf", ((Document.Attachment) read("scan", pdf(null, ""), true)).mediaType());
-        assertEquals("image/jpeg",
-                ((Document.Attachment) read("a.png", new byte[]{-1, -40, -1, 0}, false)).mediaType());
+        var jpeg = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(4, 4, BufferedImage.TYPE_INT_RGB), "jpeg", jpeg);
+        assertEquals("image/jpeg", ((Document.Attachment) read("a.png", jpeg.toByteArray(), false)).mediaType());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a.html       | <p>a           | MARKUP
+            export.xls   | <html><table>  | MARKUP
+            export.xls   | a,b            | PLAIN
+            letter.doc   | {\\rtf1 a}     | MARKUP
+            inbox/17     | Received: by a | MARKUP
+            page.php     | <html><?php    | PLAIN
+            notes.txt    | Received: 5 kg | PLAIN
+            BMW.txt      | BMW 320d       | PLAIN
+            """)
+    void textIsConvertedOnlyIfItsNameOrItsBeginningLeavesNoDoubt(String name, String content, DocumentKind kind)
+            throws IOException {
+        assertEquals(kind, DocumentKind.of(name, FileVersion.of(content.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    @Test
+    void rawLeavesMarkupUnchanged() throws IOException {
+        var page = "<h1>Title</h1>".getBytes(StandardCharsets.UTF_8);
+        assertEquals(new Document.Text("# Title"), read("a.html", page, false));
+        assertEquals(new Document.Text("<h1>Title</h1>"),
+                reader.read("a.html", FileVersion.of(page), new DocumentReader.Options(false, true, 0)));
+    }
+
+    @Test
+    void aPartOfAPdfHasOnlyItsPages() throws IOException {
+        var whole = (Document.Attachment) read("a.pdf", pdf(null, "one", "two", "three", "four"), true);
+        assertEquals(4, whole.pages());
+        try (var part = Loader.loadPDF(reader.pages(whole, 1, 3).file().bytes())) {
+            assertEquals(List.of("two", "three"), new PDFTextStripper().getText(part).lines().toList());
+        }
+    }
+
+    @Test
+    void aFileThatExhaustsItsConverterHarmsNoOther() throws IOException {
+        var sheet = "<table:table-row table:number-rows-repeated='16000'><table:table-cell table:number-columns-repeated='16000'>a</table:table-cell></table:table-row>";
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes)) {
+            zip.putNextEntry(new ZipEntry("mimetype"));
+            zip.write("application/vnd.oasis.opendocument.spreadsheet".getBytes(StandardCharsets.UTF_8));
+            zip.putNextEntry(new ZipEntry("content.xml"));
+            zip.write(("<table:table xmlns:table='urn:oasis:names:tc:opendocument:xmlns:table:1.0'>" + sheet
+                    + "</table:table>").getBytes(StandardCharsets.UTF_8));
+        }
+        fails("more than 512 MiB of memory", "a.ods", bytes.toByteArray(), false);
+        assertEquals(new Document.Text("a"), read("a.pdf", pdf(null, "a"), false));
     }
 
     @ParameterizedTest
@@ -82,7 +142,7 @@ class DocumentsTest {
         fails("encrypted", "a.pdf", pdf("secret", "text"), takesPdf);
         fails("damaged", "a.pdf", Arrays.copyOf(pdf(null, "text"), 40), takesPdf);
         fails("empty", "a.pdf", new byte[0], takesPdf);
-        fails("more than 20 MiB", "a.pdf", Arrays.copyOf(pdf(null, "text"), 21 << 20), takesPdf);
+        fails("more than 16 MiB of text", "a.txt", "a".repeat(17 << 20).getBytes(StandardCharsets.UTF_8), takesPdf);
         fails("--tool shell", "a.docx", new byte[]{'P', 'K', 3, 4}, takesPdf);
     }
 

@@ -22,7 +22,8 @@ class DocumentAnswersTest {
     void eachRequestHasTheAttachmentInTheFormOfItsApi(ModelApi api, String mediaType, String type, String pointer) {
         var world = new World(">read a", "done");
         world.api = api;
-        world.attachment = new Document.Attachment("a", mediaType, FileVersion.of(new byte[]{1, 2, 3}), "placeholder");
+        world.attachment = new Document.Attachment("a", mediaType, FileVersion.of(new byte[]{1, 2, 3}), "placeholder",
+                1);
         world.run();
         var sent = DocumentMemory.send(world.attachment, world.lastRequest(), () -> true, JsonValues::parse)
                 .orElseThrow();

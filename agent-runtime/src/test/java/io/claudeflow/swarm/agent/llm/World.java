@@ -85,7 +85,7 @@ final class World implements ConversationStore, Model {
                         List.of(tool("read", true), tool("write", false), tool("docs.delete", false).approved(),
                                 tool("delegate", false)),
                         answer == null ? null : json(answer), turns, context, pauseEnd, retried, attachment,
-                        checkReport);
+                        checkReport, false);
                 var loop = new ConversationLoop(new Conversation(this, checkpoint), work, this, new JsonSchemas());
                 switch (loop.run(_ -> {})) {
                     case ConversationLoop.Answered(var text) -> {

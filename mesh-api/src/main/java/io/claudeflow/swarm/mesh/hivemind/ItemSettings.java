@@ -20,6 +20,8 @@ public record ItemSettings(Each each, @Nullable String reuse) {
     public static final String FILES = "files/";
     /** If the items are the rows of a table, this entry is a JSON object with the heading of each field, in the order of the columns. */
     public static final String COLUMNS = "columns.json";
+    /** If that table was a CSV file whose cells are separated by semicolons, this entry has that separator. */
+    public static final String SEPARATOR = "separator";
     /** The namespace of the shared memory with the results, which have the keys {@code NAME/DIGEST}. */
     public static final String REUSE_NAMESPACE = "swarm.reuse";
 
@@ -32,7 +34,13 @@ public record ItemSettings(Each each, @Nullable String reuse) {
 
     /** As {@code spec.each} of a SwarmTask. */
     public record Each(@Nullable String pattern, @Nullable Boolean isolate, @Nullable String data,
-            @Nullable Boolean stdin) {}
+            @Nullable Boolean stdin, @Nullable Boolean raw, @Nullable Boolean cut) {
+        /** With the fields of release 0.3.0. */
+        public Each(@Nullable String pattern, @Nullable Boolean isolate, @Nullable String data,
+                @Nullable Boolean stdin) {
+            this(pattern, isolate, data, stdin, null, null);
+        }
+    }
 
     /** A result that is kept for later tasks. Its JSON is a stored format. */
     public record Kept(String result, List<String> warnings) {}

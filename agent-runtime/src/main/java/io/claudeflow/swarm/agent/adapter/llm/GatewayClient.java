@@ -61,6 +61,9 @@ public final class GatewayClient implements Gateway {
         var request = new Request(run, body == null ? HttpMethod.GET : HttpMethod.POST, path,
                 MultiMap.caseInsensitiveMultiMap(),
                 Buffer.buffer(Objects.toString(body, "")), repeatable, abandoned);
+        if (run.attachmentTokens() > 0) {
+            request.headers().set(GatewayProtocol.ATTACHMENT_TOKENS, String.valueOf(run.attachmentTokens()));
+        }
         return send(request, response -> response.body()
                 .map(whole -> new Model.Answer(response.statusCode(), whole.toString(),
                         Double.parseDouble(

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the memory gateway with the agent's token. Used on one Vert.x context. */
@@ -26,10 +27,12 @@ public final class MemoryClient {
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int FULL = 507;
     private static final int CONNECTIONS = 5;
+    private static final int MAX_BUSY_ATTEMPTS = 12;
 
     private final ReplicaClient client;
     private final String url;
     private final TokenFile token;
+    private long successes;
 
     /** @param warning a sentence for the status of the task; null: there is none */
     record Reply(int status, Buffer body, @Nullable String warning) {
@@ -76,9 +79,23 @@ public final class MemoryClient {
                         response -> response.body()
                                 .map(whole -> new Reply(response.statusCode(), whole,
                                         response.getHeader(TaskData.WARNING_HEADER)))))
+                .onSuccess(reply -> successes += reply.succeeded() ? 1 : 0)
                 .recover(cause -> Future.failedFuture(
                         new SwarmException(ErrorCode.UNAVAILABLE,
                                 "it is not reached at " + url + ": " + cause.getMessage(), cause)));
+    }
+
+    /** Repeats a request that fails as unavailable, as long as others succeed meanwhile. The memory is then only busy, and the caller slows down with it. */
+    <T> Future<T> whileBusy(Supplier<Future<T>> request) {
+        return whileBusy(request, MAX_BUSY_ATTEMPTS);
+    }
+
+    private <T> Future<T> whileBusy(Supplier<Future<T>> request, int attempts) {
+        long before = successes;
+        return request.get()
+                .recover(cause -> unavailable(cause) && successes > before && attempts > 1
+                        ? whileBusy(request, attempts - 1)
+                        : Future.failedFuture(cause));
     }
 
     /** Writes an entry that belongs to a task, and that expires after a week. */

@@ -42,8 +42,9 @@ public final class MemoryEntries implements SharedEntries {
 
     @Override
     public Future<Void> archive(String taskUid, String key, String text) {
-        return memory.putTaskData(taskUid, path(key), "conversation", Buffer.buffer(text), DEADLINE)
-                .compose(MemoryClient.Reply::content)
+        return memory
+                .whileBusy(() -> memory.putTaskData(taskUid, path(key), "conversation", Buffer.buffer(text), DEADLINE)
+                        .compose(MemoryClient.Reply::content))
                 .mapEmpty();
     }
 

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
 import io.claudeflow.swarm.agent.document.Document;
-import io.claudeflow.swarm.agent.document.DocumentMemory;
+import io.claudeflow.swarm.agent.document.DocumentReader;
 import io.claudeflow.swarm.agent.executor.LlmStep;
 import io.claudeflow.swarm.agent.executor.Reuse;
 import io.claudeflow.swarm.agent.executor.StepListener;
@@ -16,8 +16,8 @@ import io.claudeflow.swarm.agent.llm.ConversationLoop;
 import io.claudeflow.swarm.agent.llm.ConversationPart;
 import io.claudeflow.swarm.agent.llm.Entry;
 import io.claudeflow.swarm.agent.llm.JsonValues;
-import io.claudeflow.swarm.agent.llm.Model;
 import io.claudeflow.swarm.agent.llm.NoAnswerException;
+import io.claudeflow.swarm.agent.llm.PartReader;
 import io.claudeflow.swarm.agent.llm.PromptData;
 import io.claudeflow.swarm.agent.llm.Tool;
 import io.claudeflow.swarm.agent.llm.Transcript;
@@ -28,12 +28,9 @@ import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.SecretMask;
-import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.kit.time.AwakeTimer;
-import io.claudeflow.swarm.mesh.agent.AttemptLog;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
-import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.vertx.core.Future;
@@ -59,10 +56,9 @@ import org.slf4j.LoggerFactory;
 final class LlmRun implements StepRun {
     private static final Logger LOG = LoggerFactory.getLogger(LlmRun.class);
     private static final int LOGGED_CHARS = 300;
-    private static final int HASH_DIGITS = 16;
 
     private final LlmExecutor.Parts parts;
-    private final ProviderGuard guard;
+    private final StepModel model;
     private final StepRequest request;
     private final LlmStep step;
     private final StepListener listener;
@@ -75,7 +71,7 @@ final class LlmRun implements StepRun {
 
     private volatile @Nullable String checkpoint;
     private int turn;
-    private Document.@Nullable Attachment attachment;
+
     /** Whether this attempt has added an entry. */
     private boolean advanced;
     /** Whether the model was shown text that may be masked, which it may then repeat in its answer. */
@@ -84,12 +80,13 @@ final class LlmRun implements StepRun {
     /** Call it on the agent's context. */
     LlmRun(LlmExecutor.Parts parts, ProviderGuard guard, StepRequest request, LlmStep step, StepListener listener) {
         this.parts = parts;
-        this.guard = guard;
+
         this.request = request;
         this.step = step;
         this.listener = listener;
         files = Objects.requireNonNull(request.inputs().files());
         agent = new ContextCalls(parts.vertx().getOrCreateContext());
+        model = new StepModel(parts.gateway(), agent, step.calls().gateway(), guard);
     }
 
     LlmRun start() {
@@ -168,33 +165,31 @@ final class LlmRun implements StepRun {
                 .prepare()
                 .map(data -> new String(data.bytes(), StandardCharsets.UTF_8))
                 .filter(json -> !json.isEmpty());
-        var results = request.inputs().results();
-
         var work = PromptFiles.withTools(step.work(), files);
-        var document = PromptFiles.document(work, files, parts.model(), listener.output()).orElse(null);
-        attachment = document instanceof Document.Attachment attached ? attached : null;
-        var prompt = new StepPrompt(parts, request, files, listener.output()).of(work, results, document);
         var store = new DurableStore(parts.vertx(), agent, step, parts.results(), listener.output()::say);
-        if (!work.getRetried() || resumed.isEmpty()) {
-            return converse(new Conversation(store, resumed.orElse(null)), work, prompt);
+        try (var documents = new DocumentReader(files::wanted, listener.output()::warn)) {
+            var prompt = new StepPrompt(parts, request, work, documents, listener.output());
+            if (!work.getRetried() || resumed.isEmpty()) {
+                return converse(new Conversation(store, resumed.orElse(null)), work, prompt);
+            }
+            var end = retry(store, resumed.get(), work, prompt);
+            return end.isPresent() ? end.get() : converse(new Conversation(store, null), work, prompt);
         }
-        var end = retry(store, resumed.get(), work, prompt);
-        return end.isPresent() ? end.get() : converse(new Conversation(store, null), work, prompt);
     }
 
-    /** Continues a conversation after a person has retried its task. Empty: it has to begin again. */
-    private Optional<ConversationLoop.End> retry(DurableStore store, String stored, LlmWork work, Entry.Prompt prompt)
+    /** Continues a conversation after a person has retried its task. Empty: it cannot continue. */
+    private Optional<ConversationLoop.End> retry(DurableStore store, String stored, LlmWork work, StepPrompt prompt)
             throws IOException {
         try {
             var conversation = new Conversation(store, stored);
-            boolean continues = conversation.all(Entry.Reply.class).findAny().isPresent()
-                    && Stream
-                            .concat(conversation.all(Entry.Prompt.class).map(Entry.Prompt::text),
-                                    conversation.all(Entry.Notice.class).map(Entry.Notice::text))
-                            .anyMatch(text -> text.equals(prompt.text())
-                                    || StepKey.isOfVote(files.step()) && PromptData.withoutBaseline(text)
-                                            .equals(PromptData.withoutBaseline(prompt.text())));
-            return continues ? Optional.of(converse(conversation, work, prompt)) : Optional.empty();
+            var input = prompt.longInput();
+            boolean continues = conversation.hasReply()
+                    && (input != null && partReader(conversation, prompt).hasBegun(input)
+                            || beganWith(conversation,
+                                    input == null ? prompt.storable(prompt.whole(), false) : prompt.whole()));
+            // The failure of a new conversation is no reason to begin once more.
+            advanced |= !continues;
+            return Optional.of(converse(continues ? conversation : conversation.restarted(), work, prompt));
         } catch (NoAnswerException e) {
             if (advanced || e.resumable()) {
                 throw e;
@@ -204,13 +199,41 @@ final class LlmRun implements StepRun {
         }
     }
 
+    private boolean beganWith(Conversation conversation, Entry.Prompt prompt) {
+        return Stream
+                .concat(conversation.all(Entry.Prompt.class).map(Entry.Prompt::text),
+                        conversation.all(Entry.Notice.class).map(Entry.Notice::text))
+                .anyMatch(text -> text.equals(prompt.text())
+                        || StepKey.isOfVote(files.step())
+                                && PromptData.withoutBaseline(text).equals(PromptData.withoutBaseline(prompt.text())));
+    }
+
+    private PartReader partReader(Conversation conversation, StepPrompt prompt) {
+        return new PartReader(conversation,
+                new StepParts(prompt, model, files.items().isItem(), listener, this::report), parts.model().context());
+    }
+
+    private ConversationLoop.End converse(Conversation conversation, LlmWork work, StepPrompt prompt)
+            throws IOException {
+        var input = prompt.longInput();
+        try {
+            return input == null
+                    ? converse(conversation, work, prompt.storable(prompt.whole(), false), prompt.attachment(), false)
+                    : partReader(conversation, prompt).run(input,
+                            (first, attachment, splits) -> converse(conversation, work, prompt.storable(first, splits),
+                                    attachment, splits));
+        } finally {
+            checkpoint = conversation.isEmpty() ? null : conversation.json();
+        }
+    }
+
     private List<Tool> tools(LlmWork work, ConversationFolder folder) throws IOException {
 
         int maxOutput = Assignment.maxOutput(parts.model().context());
         var builtIn = new BuiltInTools(agent, step, parts.entries(),
                 (command, timeout) -> folder.run(command, timeout, maxOutput),
                 new FileTools(folder, request.mask(), maxOutput));
-        var tools = new Toolbox(work, builtIn, this::exchange).tools(files.workspace().hasFiles(),
+        var tools = new Toolbox(work, builtIn, model::exchange).tools(files.workspace().hasFiles(),
                 listener.output()::warn);
         for (var tool : tools) {
             if (tool.name().equals(BuiltInTools.SHELL)) {
@@ -239,8 +262,8 @@ final class LlmRun implements StepRun {
         return shell;
     }
 
-    private ConversationLoop.End converse(Conversation conversation, LlmWork work, Entry.Prompt prompt)
-            throws IOException {
+    private ConversationLoop.End converse(Conversation conversation, LlmWork work, Entry.Prompt prompt,
+            Document.@Nullable Attachment attachment, boolean splits) throws IOException {
         var finished = conversation.entries().isEmpty() ? files.continued().get(Changes.CONVERSATION) : null;
         if (finished != null) {
             conversation.follow(
@@ -256,12 +279,9 @@ final class LlmRun implements StepRun {
         folders.add(folder);
         var assignment = new Assignment(prompt, tools(work, folder), JsonValues.parse(work.getAnswer()).orElse(null),
                 work.getTurns(), parts.model().context(), work.getPauseEnd(), work.getRetried(), attachment,
-                work.getCheckReport());
+                work.getCheckReport(), splits);
         var loop = new ConversationLoop(conversation, assignment,
-                (api, body) -> files.items().isItem()
-                        ? guard.call(step.calls().gateway().step(), () -> call(api, body.toString()))
-                        : call(api, body.toString()),
-                parts.schemas());
+                model.with(attachment, files.items().isItem()), parts.schemas());
         try {
             while (true) {
                 var end = loop.run(this::report);
@@ -279,25 +299,11 @@ final class LlmRun implements StepRun {
                 }
             }
         } finally {
-            checkpoint = conversation.json();
             loop.warnings().forEach(listener.output()::warn);
             if (loop.hurried()) {
                 listener.output().keepForReuse("");
             }
         }
-    }
-
-    private Model.Answer call(ModelApi api, String body) {
-        var path = GatewayProtocol.MODELS + api.path();
-        return attachment == null
-                ? exchange(path, body, true)
-                : DocumentMemory.send(attachment, body, () -> agent.stopped().isEmpty(),
-                        whole -> exchange(path, whole, true));
-    }
-
-    private Model.Answer exchange(String path, @Nullable String body, boolean repeatable) {
-        return agent.awaitOrAbandon(
-                abandoned -> parts.gateway().exchange(step.calls().gateway(), path, body, repeatable, abandoned));
     }
 
     private List<Transcript.Line> follow(Entry entry) {
@@ -341,12 +347,10 @@ final class LlmRun implements StepRun {
         if (last == null || parts.entries() == null) {
             return Future.succeededFuture();
         }
-        // An agent cannot overwrite the entry of another one, so each attempt has its own.
-        var name = AttemptLog.owner(key.taskUid()) + "/" + Sha256.hex(key.toString()).substring(0, HASH_DIGITS);
         var json = Json.write(new ConversationPart.Archived(key.taskUid(), request.task(), key.path(), key.attempt(),
                 Instant.now(), last));
         return parts.entries()
-                .archive(key.taskUid(), ConversationPart.ARCHIVE + "/" + name, json)
+                .archive(key.taskUid(), ConversationPart.archiveKey(key), json)
                 .onSuccess(_ -> listener.output().stored(DataPiece.Kind.CONVERSATION, json));
     }
 

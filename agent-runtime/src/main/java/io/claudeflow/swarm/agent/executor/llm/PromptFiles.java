@@ -2,7 +2,7 @@ package io.claudeflow.swarm.agent.executor.llm;
 
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.document.Document;
-import io.claudeflow.swarm.agent.document.Documents;
+import io.claudeflow.swarm.agent.document.DocumentReader;
 import io.claudeflow.swarm.agent.executor.AgentFields;
 import io.claudeflow.swarm.agent.files.FileVersion;
 import io.claudeflow.swarm.agent.llm.NoAnswerException;
@@ -11,7 +11,6 @@ import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.agent.workspace.StepItem;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
-import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -47,18 +46,19 @@ final class PromptFiles {
     }
 
     /** The file that the item names. A model with a shell gets only text files in its prompt, and opens other files itself. Throws NoAnswerException if the model has no way to read it. */
-    static Optional<Document> document(LlmWork work, RunFiles files, AgentModel model, RunOutput output)
-            throws IOException {
+    static Optional<Document> document(LlmWork work, RunFiles files, DocumentReader reader,
+            DocumentReader.Options options) throws IOException {
         var path = path(files);
         var file = files.base().get(path);
+        if (file == null) {
+            reader.reserve(options.otherBytes());
+            return Optional.empty();
+        }
         boolean shell = work.getToolsList().contains(BuiltInTools.SHELL);
         try {
-            return file == null
-                    ? Optional.empty()
-                    : Optional.of(shell
-                            ? new Document.Text(file.text(path, MemoryVariables.MAX_VALUE_BYTES))
-                            : Documents.read(path, file, Boolean.TRUE.equals(model.takesPdf()), files::wanted,
-                                    output::warn));
+            return Optional.of(shell
+                    ? new Document.Text(file.text(path, MemoryVariables.MAX_VALUE_BYTES))
+                    : reader.read(path, file, options));
         } catch (IOException e) {
             if (shell) {
                 return Optional.empty();

@@ -2,12 +2,17 @@ package io.claudeflow.swarm.agent.executor.llm;
 
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.document.Document;
+import io.claudeflow.swarm.agent.document.DocumentReader;
 import io.claudeflow.swarm.agent.executor.EarlierResult;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.llm.Entry;
 import io.claudeflow.swarm.agent.llm.JsonValues;
+import io.claudeflow.swarm.agent.llm.LongInput;
+import io.claudeflow.swarm.agent.llm.LongPdf;
+import io.claudeflow.swarm.agent.llm.LongText;
 import io.claudeflow.swarm.agent.llm.NoAnswerException;
 import io.claudeflow.swarm.agent.llm.PromptData;
+import io.claudeflow.swarm.agent.llm.PromptTooLongException;
 import io.claudeflow.swarm.agent.llm.Prompts;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
@@ -17,42 +22,199 @@ import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what the first entry of a step's conversation says. Blocks. */
-record StepPrompt(LlmExecutor.Parts parts, StepRequest request, RunFiles files, RunOutput output) {
+/** Collects what the first entry of a step's conversation says, and knows which of its data can be read in parts. */
+final class StepPrompt {
     /** The room that a prompt leaves for the entries after it. */
     private static final int REPLY_BYTES = 12 << 10;
+    private static final String CONTENT = "content of the item";
+    private static final String NOTES = "notes on the parts";
+    private static final String ON_A_PART = "The data is too long for one request, so this is only one part of it: %s. Do not give the final answer yet."
+            + " Write down all that this part contributes to the task, with exact names, values and counts. A later step merges the notes on all"
+            + " parts without seeing them. If this part contributes nothing, say only that.";
+    private static final String ON_NOTES = "The data was too long for one request, so it was read in parts. The notes above cover all of them, in their"
+            + " order. Merge the notes into one answer to the task.";
 
-    Entry.Prompt of(LlmWork work, List<EarlierResult> results, @Nullable Document document) throws IOException {
-        var plain = Prompts.of(parts.model(), type(), request.script(), data(results, document),
+    private final LlmExecutor.Parts parts;
+    private final StepRequest request;
+    private final LlmWork work;
+    private final RunOutput output;
+    private final Map<String, String> data;
+    private final List<String> instructions;
+    private final @Nullable Document document;
+    /** The name of the block that is read in parts if the prompt is too long; null: the prompt is cut instead. */
+    private final @Nullable String longBlock;
+    private final DocumentReader reader;
+
+    /** Blocks until the item's document is read, and the agent has room for it. */
+    StepPrompt(LlmExecutor.Parts parts, StepRequest request, LlmWork work, DocumentReader reader, RunOutput output)
+            throws IOException {
+        this.parts = parts;
+        this.request = request;
+        this.work = work;
+        this.reader = reader;
+        this.output = output;
+        var files = Objects.requireNonNull(request.inputs().files());
+        var results = request.inputs().results();
+        var item = files.items().item();
+        if (item != null && item.data().size() > MemoryVariables.MAX_VALUE_BYTES) {
+            throw new NoAnswerException(
+                    "the item has more than 1 MiB, which is too long for a prompt; save it as a file, and use that as the item");
+        }
+        long otherBytes = request.script().length() + (item == null ? 0 : item.data().size())
+                + results.stream().mapToLong(result -> result.value().length()).sum();
+        var each = files.items().settings();
+        document = PromptFiles.document(work, files, reader,
+                new DocumentReader.Options(Boolean.TRUE.equals(parts.model().takesPdf()),
+                        Boolean.TRUE.equals(each.raw()), otherBytes))
+                .orElse(null);
+        data = new LinkedHashMap<>(new TreeMap<>(request.parameters()));
+        var splittable = addResults(results, files);
+        // The item comes last, so that providers can cache what all items share.
+        if (item != null) {
+            data.put(PromptData.ITEM, new String(item.data().bytes(), StandardCharsets.UTF_8));
+            splittable.add(PromptData.ITEM);
+        }
+        if (document != null) {
+            data.put(CONTENT, document instanceof Document.Text(var text) ? request.mask().on(text) : shown(document));
+            splittable = Set.of(CONTENT);
+        }
+        boolean cuts = Boolean.TRUE.equals(each.cut())
+                || document instanceof Document.Attachment attached && !attached.isPdf();
+        longBlock = cuts
+                ? null
+                : splittable.stream()
+                        .max(Comparator.comparingInt((String name) -> block(name).length())
+                                .thenComparing(Comparator.naturalOrder()))
+                        .orElse(null);
+        instructions = PromptFiles.instructions(work, request.fields(), files, output);
+    }
+
+    /** Returns the names of the blocks with the answers of items. */
+    private Set<String> addResults(List<EarlierResult> results, RunFiles files) throws IOException {
+        var withItems = new HashSet<String>();
+        for (var result : results) {
+            var name = "result of " + result.file();
+            if (result.items().isEmpty()) {
+                data.put(name, result.value());
+            } else {
+                if (result.file().equals("each") && result.items().stream().noneMatch(one -> one.failure().isEmpty())) {
+                    throw new NoAnswerException("all items have failed, so there is nothing to combine; the first one: "
+                            + result.items().getFirst().failure());
+                }
+                var answers = ItemAnswers.of(result, files.items());
+                data.put("items of " + result.file(), answers.summary());
+                data.put(name, answers.text());
+                withItems.add(name);
+            }
+        }
+        return withItems;
+    }
+
+    private String block(String name) {
+        return data.getOrDefault(name, "");
+    }
+
+    private static String shown(Document content) {
+        return switch (content) {
+            case Document.Text(var text) -> text;
+            case Document.Attachment attached -> "It is attached, as " + attached.mediaType() + ".";
+        };
+    }
+
+    /** Throws NoAnswerException if no request can hold it. */
+    Document.@Nullable Attachment attachment() {
+        var attached = document instanceof Document.Attachment own ? own : null;
+        if (attached != null && !attached.fitsRequest()) {
+            throw new NoAnswerException(
+                    attached.name() + " is too large for one request; without each.cut it is read in parts");
+        }
+        return attached;
+    }
+
+    /** Null: the prompt has nothing that is read in parts. */
+    @Nullable
+    LongInput longInput() {
+        if (longBlock == null) {
+            return null;
+        }
+        return document instanceof Document.Attachment pdf
+                ? new LongPdf(pdf, reader)
+                : new LongText(block(longBlock),
+                        document != null && block(PromptData.ITEM).matches("(?is).*\\.[ct]sv"));
+    }
+
+    /** With all its data. */
+    Entry.Prompt whole() {
+        return of(data);
+    }
+
+    /** With other data in the place of the {@link #longInput}. */
+    Entry.Prompt with(Document content, boolean notes) {
+        var prompt = of(replaced(content, notes));
+        return notes ? followedBy(prompt, ON_NOTES) : prompt;
+    }
+
+    /** Asks for notes on one part, without tools. */
+    Entry.Prompt onPart(Document content, boolean notes, String label) {
+        return followedBy(
+                Prompts.of(parts.model(), type(), request.script(), replaced(content, notes), null,
+                        Prompts.Work.WITHOUT_TOOLS),
+                ON_A_PART.formatted(label) + (work.getAnswer().isEmpty()
+                        ? ""
+                        : " The final answer will have to fit this schema: " + work.getAnswer()));
+    }
+
+    private Map<String, String> replaced(Document content, boolean notes) {
+        var blocks = new LinkedHashMap<>(data);
+        var name = Objects.requireNonNull(longBlock);
+        if (notes) {
+            blocks.remove(name);
+        }
+        blocks.put(notes ? NOTES : name, shown(content));
+        return blocks;
+    }
+
+    private static Entry.Prompt followedBy(Entry.Prompt prompt, String instruction) {
+        return new Entry.Prompt(prompt.api(), prompt.system(), prompt.text() + "\n\n" + instruction, prompt.model());
+    }
+
+    private Entry.Prompt of(Map<String, String> blocks) {
+        var plain = Prompts.of(parts.model(), type(), request.script(), blocks,
                 JsonValues.parse(work.getAnswer()).orElse(null),
                 work.getChecked() && work.getToolsList().contains(BuiltInTools.SHELL)
                         ? Prompts.Work.ON_CODE
                         : work.getToolsCount() > 0 ? Prompts.Work.WITH_TOOLS : Prompts.Work.WITHOUT_TOOLS);
-        var system = Stream
-                .concat(Stream.of(plain.system()),
-                        PromptFiles.instructions(work, request.fields(), files, output).stream())
-                .collect(Collectors.joining("\n"));
-        return storable(new Entry.Prompt(plain.api(), system, plain.text(), plain.model()));
+        var system = Stream.concat(Stream.of(plain.system()), instructions.stream()).collect(Collectors.joining("\n"));
+        return new Entry.Prompt(plain.api(), system, plain.text(), plain.model());
     }
 
-    /** A prompt is stored in one entry of the shared memory or, without one, in the checkpoint. */
-    private Entry.Prompt storable(Entry.Prompt prompt) {
+    /**
+     * A prompt is stored in one entry of the shared memory or, without one, in the checkpoint.
+     *
+     * @param splits true: it throws PromptTooLongException instead of cutting the prompt
+     */
+    Entry.Prompt storable(Entry.Prompt prompt, boolean splits) {
         int room = (parts.results() == null ? CheckpointData.MAX_BYTES : MemoryVariables.MAX_VALUE_BYTES) - REPLY_BYTES;
         var stored = PromptData.storable(prompt, room);
-        if (!stored.equals(prompt)) {
-            output
-                    .warn("the parameters and earlier results in the prompt are cut to " + (room >> 10) + " KiB; "
-                            + (parts.results() == null
-                                    ? "with spec.memory, a swarm stores prompts of up to 1 MiB"
-                                    : "combine them in several steps"));
+        if (!stored.equals(prompt) && splits) {
+            throw new PromptTooLongException("the prompt is too long to be stored");
+        } else if (!stored.equals(prompt)) {
+            output.warn("the parameters and earlier results in the prompt are cut to " + (room >> 10) + " KiB; "
+                    + (parts.results() == null
+                            ? "with spec.memory, a swarm stores prompts of up to 1 MiB"
+                            : "combine them in several steps"));
         }
         return stored;
     }
@@ -61,26 +223,5 @@ record StepPrompt(LlmExecutor.Parts parts, StepRequest request, RunFiles files, 
     private String type() {
         var own = parts.shellConfig().agentType();
         return own.equals(WarmLabels.TYPE) ? request.environment().getOrDefault(AgentVariables.TYPE, own) : own;
-    }
-
-    private Map<String, String> data(List<EarlierResult> results, @Nullable Document document) throws IOException {
-        var data = new LinkedHashMap<>(new TreeMap<>(request.parameters()));
-        results.forEach(result -> data.put("result of " + result.file(), result.value()));
-        // The item comes last, so that providers can cache what all items share.
-        var item = files.items().item();
-        if (item != null) {
-            if (item.data().size() > MemoryVariables.MAX_VALUE_BYTES) {
-                throw new NoAnswerException("the item has more than 1 MiB, which is too long for a prompt; split it");
-            }
-            data.put(PromptData.ITEM, new String(item.data().bytes(), StandardCharsets.UTF_8));
-        }
-        if (document != null) {
-            data.put("content of the item", switch (document) {
-                case Document.Text(var text) -> request.mask().on(text);
-                case Document.Attachment attached -> "It is attached, as " + attached.mediaType() + ".";
-            });
-        }
-
-        return data;
     }
 }

@@ -89,7 +89,8 @@ public final class ScriptRequestHandler {
                     .setResultPage(ResultPage.newBuilder()
                             .setStep(read.getStep())
                             .setNumber(read.getNumber())
-                            .addAllSaid(SubtaskVariables.page(task, read.getFile(), read.getFrom())))
+                            .addAllSaid(SubtaskVariables.page(task, read.getStep().getPath(), read.getFile(),
+                                    read.getFrom())))
                     .build());
         }
     }

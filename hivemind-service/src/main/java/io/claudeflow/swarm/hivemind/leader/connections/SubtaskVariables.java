@@ -12,6 +12,7 @@ import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.Input;
 import io.claudeflow.swarm.mesh.agent.v1.Said;
 import io.claudeflow.swarm.mesh.grpc.GrpcCalls;
+import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.ArrayList;
@@ -19,7 +20,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The environment of a graph's steps: the step's item, and the results of the subtasks that it depends on. */
 public final class SubtaskVariables {
@@ -31,6 +34,7 @@ public final class SubtaskVariables {
     private static final int KEPT = 32;
     /** Most bytes of further results in one message; the last result may exceed it. */
     private static final long PAGE = 1 << 20;
+    private static final int MAX_FAILURE_CHARS = 200;
 
     /** The least recently used first. */
     private final LinkedHashMap<Receiver, Assign> kept = new LinkedHashMap<>();
@@ -111,27 +115,39 @@ public final class SubtaskVariables {
     }
 
     /** A subtask's results from that item on, as many as fit into one message. */
-    public static List<Said> page(Task task, String subtask, int from) {
+    public static List<Said> page(Task task, String readerPath, String subtask, int from) {
         var graph = new SubtaskGraph(task);
         var steps = task.spec().workflow().named(subtask).<List<Step>>map(graph::steps).orElse(List.of());
         var page = new ArrayList<Said>();
         long left = PAGE;
         for (int i = from; i < steps.size() && left > 0; i++) {
-            var said = said(steps.get(i));
+            var said = said(task, steps.get(i), task.spec().prompts(readerPath));
             left -= said.getSerializedSize();
             page.add(said);
         }
         return page;
     }
 
-    private static Said said(Step step) {
+    private static Said said(Task task, Step step, boolean forPrompt) {
         var end = step.end();
-        return Said.newBuilder().setText(step.said()).setTruncated(end != null && end.truncated()).build();
+        var said = Said.newBuilder().setText(step.said()).setTruncated(end != null && end.truncated());
+        var item = forPrompt ? task.spec().workflow().item(step.path()) : null;
+        if (item != null) {
+            said.setItem(item);
+            if (end != null && end.kind() != Step.End.Kind.COMPLETED) {
+                var reason = Objects.toString(end.message(), "").lines().findFirst().orElse("it did not run");
+                said.setFailure(reason.codePoints()
+                        .limit(MAX_FAILURE_CHARS)
+                        .mapToObj(Character::toString)
+                        .collect(Collectors.joining()));
+            }
+        }
+        return said.build();
     }
 
     private static Input.Builder input(Task task, TaskSpec reader, List<Step> steps) {
         var input = Input.newBuilder().setGeneration(task.about().generation());
-        steps.forEach(step -> input.addSaid(said(step)));
+        steps.forEach(step -> input.addSaid(said(task, step, reader.executor().equals(ExecutorType.LLM.word()))));
         var checked = steps.stream().filter(step -> ResultReaders.mindsFlaw(reader, step)).toList();
         new TaskOutputs(task).firstFlaw(checked).ifPresent(input::setFlaw);
         return input;

@@ -1273,6 +1273,9 @@ components:
         each:
           description: What the items of its subtasks stand for.
           properties:
+            cut:
+              description: "Whether an item that is too long for one request loses its middle, with a warning, instead of being read in parts. Default false."
+              type: boolean
             data:
               description: "An upload with the data of items. An item gets the entry items/ITEM as its text, or the entry files/ITEM/PATH as its file."
               pattern: "^sha256:[0-9a-f]{64}$"
@@ -1285,6 +1288,9 @@ components:
               maxLength: 512
               minLength: 1
               type: string
+            raw:
+              description: "Whether a model gets HTML, RTF and mail files unchanged, instead of their text. Default false."
+              type: boolean
             stdin:
               description: "Whether a script also gets its item on standard input. Default false, and with data true."
               type: boolean

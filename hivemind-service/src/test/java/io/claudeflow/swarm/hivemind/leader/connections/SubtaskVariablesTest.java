@@ -43,7 +43,8 @@ class SubtaskVariablesTest extends TestLeader {
                 + input.getSaidCount() + " results");
         assertTrue(input.getLeftOut() > ITEMS * 60_000);
         var read = new ArrayList<Said>();
-        for (var page = SubtaskVariables.page(task, "p", 0); !page.isEmpty(); page = SubtaskVariables.page(task, "p",
+        for (var page = SubtaskVariables.page(task, "", "p", 0); !page.isEmpty(); page = SubtaskVariables.page(task, "",
+                "p",
                 read.size())) {
             assertTrue(page.size() < 20);
             read.addAll(page);

@@ -18,4 +18,14 @@ public record EachSpec(
         @JsonPropertyDescription("An upload with the data of items. An item gets the entry items/ITEM as its text, or the entry files/ITEM/PATH as its file.") //
         @Pattern(InputSpec.UPLOAD) @Nullable String data,
         @JsonPropertyDescription("Whether a script also gets its item on standard input. Default false, and with data true.") //
-        @Nullable Boolean stdin) {}
+        @Nullable Boolean stdin,
+        @JsonPropertyDescription("Whether a model gets HTML, RTF and mail files unchanged, instead of their text. Default false.") //
+        @Nullable Boolean raw,
+        @JsonPropertyDescription("Whether an item that is too long for one request loses its middle, with a warning, instead of being read in parts. Default false.") //
+        @Nullable Boolean cut) {
+    /** With the fields of release 0.3.0. */
+    public EachSpec(@Nullable String pattern, @Nullable Boolean isolate, @Nullable String data,
+            @Nullable Boolean stdin) {
+        this(pattern, isolate, data, stdin, null, null);
+    }
+}

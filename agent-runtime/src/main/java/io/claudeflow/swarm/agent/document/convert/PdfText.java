@@ -1,20 +1,17 @@
-package io.claudeflow.swarm.agent.document;
+package io.claudeflow.swarm.agent.document.convert;
 
-import io.claudeflow.swarm.mesh.memory.MemoryVariables;
+import io.claudeflow.swarm.agent.document.Conversion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.apache.fontbox.FontBoxFont;
 import org.apache.fontbox.ttf.TTFParser;
 import org.apache.fontbox.ttf.TrueTypeFont;
-import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.io.RandomAccessReadBuffer;
 import org.apache.pdfbox.pdmodel.PDDocument;
-import org.apache.pdfbox.pdmodel.encryption.InvalidPasswordException;
 import org.apache.pdfbox.pdmodel.font.CIDFontMapping;
 import org.apache.pdfbox.pdmodel.font.FontMapper;
 import org.apache.pdfbox.pdmodel.font.FontMappers;
@@ -25,62 +22,39 @@ import org.apache.pdfbox.pdmodel.interactive.form.PDAcroForm;
 import org.apache.pdfbox.pdmodel.interactive.form.PDTerminalField;
 import org.apache.pdfbox.text.PDFTextStripper;
 
-/** Checks a PDF, and extracts its text, with PDFBox. */
+/** Extracts the text of a PDF, with PDFBox. */
 final class PdfText {
-    private static final int TAIL_BYTES = 8 << 10;
-    /** The heap that parsing takes does not follow from the size of a file, and more threads than processors gain nothing. */
-    private static final Semaphore PARSERS = new Semaphore(Math.min(4, Runtime.getRuntime().availableProcessors()));
-
     static {
         FontMappers.set(new BundledFont());
     }
 
     private PdfText() {}
 
-    /** @param extract false: it only checks the file, and returns no text */
-    static String read(String name, byte[] content, boolean extract, Consumer<String> warnings) throws IOException {
-        int tail = Math.min(TAIL_BYTES, content.length);
-        // PDFBox would read the pages that are left, without an error.
-        if (!new String(content, content.length - tail, tail, StandardCharsets.ISO_8859_1).contains("%%EOF")) {
-            throw new IOException(name + " is damaged: its end is missing");
-        }
-        List<String> pages;
-        int count;
-        String undrawn = "";
-        PARSERS.acquireUninterruptibly();
-        try (var pdf = Loader.loadPDF(content)) {
-            count = pdf.getNumberOfPages();
-            var form = extract ? pdf.getDocumentCatalog().getAcroForm(null) : null;
+    static String read(Path file, Consumer<String> warnings) throws IOException {
+        try (var pdf = PdfFiles.open(file)) {
+            var form = pdf.getDocumentCatalog().getAcroForm(null);
+            var undrawn = form == null ? "" : undrawnValues(form);
             if (form != null) {
                 // What was filled into a form is otherwise not part of its pages.
-                undrawn = undrawnValues(form);
                 form.flatten();
             }
-            pages = extract ? pages(pdf) : List.of();
-        } catch (InvalidPasswordException e) {
-            throw new IOException(name + " is encrypted; save a copy without its password", e);
-        } catch (IOException | RuntimeException | StackOverflowError e) {
-            throw new IOException(name + " is damaged: " + e.getMessage(), e);
-        } finally {
-            PARSERS.release();
+            return joined(pages(pdf), undrawn, warnings);
         }
-        if (count == 0) {
-            throw new IOException(name + " is empty: it has no pages");
-        }
-        return extract ? joined(name, pages, count, undrawn, warnings) : "";
     }
 
-    /** It stops once the text is too long. */
     private static List<String> pages(PDDocument pdf) throws IOException {
         var stripper = new PDFTextStripper();
         var pages = new ArrayList<String>();
-        for (long chars = 0; pages.size() < pdf.getNumberOfPages()
-                && chars <= MemoryVariables.MAX_VALUE_BYTES; chars += pages.getLast().length()) {
+        long chars = 0;
+        while (pages.size() < pdf.getNumberOfPages()) {
             stripper.setStartPage(pages.size() + 1);
             stripper.setEndPage(pages.size() + 1);
             pages.add(stripper.getText(pdf).replace("\0", "").strip());
+            chars += pages.getLast().length();
+            if (chars > Conversion.MAX_TEXT_CHARS) {
+                throw UnreadableException.tooMuchText();
+            }
         }
-
         return pages;
     }
 
@@ -96,19 +70,16 @@ final class PdfText {
         return lines.toString();
     }
 
-    private static String joined(String name, List<String> pages, int count, String undrawn, Consumer<String> warnings)
-            throws IOException {
+    private static String joined(List<String> pages, String undrawn, Consumer<String> warnings) {
         long blank = pages.stream().filter(String::isEmpty).count();
-        if (pages.size() < count) {
-            throw new IOException(name + " has more than 1 MiB of text, which is too long for a prompt; split it");
-        }
-        if (blank == count && undrawn.isEmpty()) {
-            throw new IOException(name
-                    + " has no text, as with a scan, and this model gets only the text of a PDF; set llm.takesPdf if its server takes PDFs, or run OCR first");
+        if (blank == pages.size() && undrawn.isEmpty()) {
+            throw new UnreadableException(
+                    "has no text, as with a scan, and this model gets only the text of a PDF; set llm.takesPdf if its server takes PDFs, or run OCR first");
         }
         if (blank > 0) {
             warnings.accept(
-                    "the model got only the text of the PDF, and " + blank + " of its " + count + " pages have none");
+                    "the model got only the text of the PDF, and " + blank + " of its " + pages.size()
+                            + " pages have none");
         }
         return String.join("\n\n", pages) + undrawn;
     }

@@ -1,0 +1,66 @@
+package io.claudeflow.swarm.agent.document;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** The converter processes that all agents of this JVM share. They start when they are needed, and end when they have been idle for a while. */
+final class Converters {
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+    /** With at least two, one file that takes long does not hold up the others. */
+    private static final Semaphore FREE = new Semaphore(
+            Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 2, 4), true);
+    /** The one that was used last is first, because its code is compiled already. */
+    private static final Deque<Idle> IDLE = new ConcurrentLinkedDeque<>();
+
+    private record Idle(ConverterProcess process, long sinceNanos) {}
+
+    interface Work<T> {
+        T run(ConverterProcess process) throws IOException;
+    }
+
+    private Converters() {}
+
+    /** Waits for a free process. Throws CancellationException once the result is no longer wanted. */
+    static <T> T use(BooleanSupplier wanted, Work<T> work) throws IOException {
+        DocumentMemory.acquire(FREE, 1, wanted);
+        try {
+            var process = take();
+            try {
+                var result = work.run(process);
+                release(process);
+                return result;
+            } catch (IOException | RuntimeException e) {
+                process.stop();
+                throw e;
+            }
+        } finally {
+            FREE.release();
+        }
+    }
+
+    private static ConverterProcess take() throws IOException {
+        for (var idle = IDLE.pollFirst(); idle != null; idle = IDLE.pollFirst()) {
+            if (idle.process().isAlive()) {
+                return idle.process();
+            }
+            idle.process().stop();
+        }
+        return new ConverterProcess();
+    }
+
+    private static void release(ConverterProcess process) {
+        var idle = new Idle(process, System.nanoTime());
+        IDLE.addFirst(idle);
+        CompletableFuture.delayedExecutor(IDLE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).execute(() -> {
+            if (IDLE.remove(idle)) {
+                process.stop();
+            }
+        });
+    }
+}

@@ -1,0 +1,45 @@
+package io.claudeflow.swarm.agent.document.convert;
+
+import io.claudeflow.swarm.kit.text.TextDecoder;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+import org.apache.tika.metadata.Metadata;
+import org.apache.tika.parser.html.HtmlEncodingDetector;
+import org.apache.tika.utils.CharsetUtils;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes pages and the parts of a mail as browsers do. Tika would guess from their first bytes, even if they name their encoding. */
+final class Encodings {
+    private static final Charset WINDOWS = Charset.forName("windows-1252");
+
+    private Encodings() {}
+
+    /** @param declared the encoding that a mail's header names; null: none */
+    static String decode(byte[] saved, @Nullable String declared, boolean html, Consumer<String> warnings)
+            throws IOException {
+        var charset = declared != null && CharsetUtils.isSupported(CharsetUtils.clean(declared))
+                ? CharsetUtils.forName(declared)
+                : null;
+        if (charset == null && html) {
+            charset = new HtmlEncodingDetector().detect(new ByteArrayInputStream(saved), new Metadata());
+        }
+        var unicode = TextDecoder.readAny(saved);
+        // Text in another encoding is hardly ever valid Unicode, unless that encoding uses only the bytes of ASCII.
+        if (!unicode.guessed() && (charset == null || !charset.name().matches("(?i).*(2022|UTF-16BE|UTF-16LE).*")
+                || html && charset.name().startsWith("UTF"))) {
+            return TextDecoder.plain(unicode.text());
+        }
+        if (charset == null || charset.equals(StandardCharsets.UTF_8)) {
+            warnings.accept("the file is not Unicode, and was read as Windows-1252");
+        }
+        boolean western = charset == null || charset.name().matches("UTF-8|ISO-8859-1|US-ASCII");
+        // The name of the older Chinese encoding usually stands for its successor.
+        return new String(saved,
+                charset == null || western
+                        ? WINDOWS
+                        : charset.name().equals("GB2312") ? Charset.forName("GB18030") : charset);
+    }
+}

@@ -1,0 +1,127 @@
+package io.claudeflow.swarm.agent.document.convert;
+
+import io.claudeflow.swarm.kit.text.TextDecoder;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.apache.james.mime4j.codec.DecodeMonitor;
+import org.apache.james.mime4j.codec.DecoderUtil;
+import org.apache.james.mime4j.dom.Entity;
+import org.apache.james.mime4j.dom.Message;
+import org.apache.james.mime4j.dom.Multipart;
+import org.apache.james.mime4j.dom.SingleBody;
+import org.apache.james.mime4j.dom.field.ContentTypeField;
+import org.apache.james.mime4j.message.DefaultMessageBuilder;
+import org.apache.james.mime4j.stream.MimeConfig;
+import org.apache.james.mime4j.util.MimeUtil;
+
+/** Writes a mail with its headers and the mails that it forwards, with Mime4j. Tika would ignore its encoding and its time zone. */
+final class MailText {
+    private static final List<String> HEADERS = List.of("From", "To", "Cc", "Bcc", "Date", "Subject");
+
+    private final MarkdownText out = new MarkdownText();
+    private final SkippedContent skipped;
+    private final Consumer<String> warnings;
+    private boolean hasBody;
+
+    private MailText(SkippedContent skipped, Consumer<String> warnings) {
+        this.skipped = skipped;
+        this.warnings = warnings;
+    }
+
+    static String read(byte[] saved, SkippedContent skipped, Consumer<String> warnings) throws IOException {
+        // PowerShell saves text as UTF-16, and Notepad with a byte order mark.
+        boolean marked = saved.length > 3 && (saved[2] == 0 || saved[3] == 0 || saved[0] == (byte) 0xEF);
+        var bytes = marked
+                ? TextDecoder.plain(TextDecoder.readAny(saved).text()).getBytes(StandardCharsets.UTF_8)
+                : saved;
+        var builder = new DefaultMessageBuilder();
+        builder.setMimeEntityConfig(MimeConfig.copy(MimeConfig.PERMISSIVE)
+                .setMaxContentLen(-1)
+                .setMalformedHeaderStartsBody(false)
+                .build());
+        var text = new MailText(skipped, warnings);
+        text.message(builder.parseMessage(new ByteArrayInputStream(bytes)));
+        if (!text.hasBody && text.out.length() > 0) {
+            warnings.accept(OfficeText.ONLY_HEADERS);
+        }
+        return text.out.toString();
+    }
+
+    private void message(Message message) throws IOException {
+        out.breakLine(2);
+        for (var name : HEADERS) {
+            for (var field : message.getHeader().getFields(name)) {
+                var raw = TextDecoder.readAny(field.getRaw().toByteArray()).text();
+                out.append(name + ": "
+                        + DecoderUtil
+                                .decodeEncodedWords(MimeUtil.unfold(raw.substring(raw.indexOf(':') + 1)),
+                                        DecodeMonitor.SILENT)
+                                .strip()
+                        + "\n");
+            }
+        }
+        part(message);
+    }
+
+    private void part(Entity part) throws IOException {
+        switch (part.getBody()) {
+            case Message forwarded -> {
+                out.breakLine(2);
+                out.append("## Attached mail");
+                message(forwarded);
+            }
+            case Multipart parts when parts.getSubType().equalsIgnoreCase("alternative") && parts.getCount() > 0 -> {
+                var best = parts.getBodyParts().stream().max(Comparator.comparingInt(MailText::rank)).orElseThrow();
+                parts.getBodyParts()
+                        .stream()
+                        .filter(other -> rank(other) == 0 && !other.equals(best))
+                        .forEach(this::skip);
+                part(best);
+            }
+            case Multipart parts -> {
+                for (var inner : parts.getBodyParts()) {
+                    part(inner);
+                }
+            }
+            case SingleBody body when rank(part) > 0 && part.getFilename() == null
+                    && !"attachment".equalsIgnoreCase(part.getDispositionType()) ->
+                text(part, body);
+            case null, default -> skip(part);
+        }
+    }
+
+    /** HTML has the tables that plain text lacks. 0: it cannot be read. */
+    private static int rank(Entity part) {
+        return part.isMultipart() || part.getMimeType().equals("text/html")
+                ? 2
+                : part.getMimeType().equals("text/plain") ? 1 : 0;
+    }
+
+    private void text(Entity part, SingleBody body) throws IOException {
+        boolean html = part.getMimeType().equals("text/html");
+        var declared = part.getHeader().getField("Content-Type") instanceof ContentTypeField type
+                ? type.getCharset()
+                : null;
+        try (var in = body.getInputStream()) {
+            var decoded = Encodings.decode(in.readAllBytes(), declared, html, warnings);
+            var text = html ? OfficeText.ofHtml(decoded, skipped, warnings) : decoded.replace("\r\n", "\n").strip();
+            hasBody |= !text.isEmpty();
+            out.breakLine(2);
+            out.append(text);
+        }
+    }
+
+    private void skip(Entity part) {
+        var name = Objects.requireNonNullElse(part.getFilename(), part.getMimeType().replace('/', '-'));
+        if (part.getMimeType().startsWith("image/")) {
+            skipped.picture(name);
+        } else {
+            skipped.file(name);
+        }
+    }
+}

@@ -1,0 +1,231 @@
+package io.claudeflow.swarm.agent.document.convert;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+import org.apache.tika.detect.DefaultDetector;
+import org.apache.tika.detect.EncodingDetector;
+import org.apache.tika.exception.EncryptedDocumentException;
+import org.apache.tika.exception.TikaException;
+import org.apache.tika.extractor.EmbeddedDocumentExtractor;
+import org.apache.tika.io.TikaInputStream;
+import org.apache.tika.metadata.Message;
+import org.apache.tika.metadata.Metadata;
+import org.apache.tika.metadata.Property;
+import org.apache.tika.metadata.TikaCoreProperties;
+import org.apache.tika.mime.MediaType;
+import org.apache.tika.parser.AutoDetectParser;
+import org.apache.tika.parser.ParseContext;
+import org.apache.tika.parser.Parser;
+import org.apache.tika.parser.epub.EpubParser;
+import org.apache.tika.parser.html.HtmlMapper;
+import org.apache.tika.parser.html.IdentityHtmlMapper;
+import org.apache.tika.parser.html.JSoupParser;
+import org.apache.tika.parser.microsoft.OfficeParser;
+import org.apache.tika.parser.microsoft.OfficeParserConfig;
+import org.apache.tika.parser.microsoft.ooxml.OOXMLParser;
+import org.apache.tika.parser.microsoft.rtf.RTFParser;
+import org.apache.tika.parser.microsoft.xml.SpreadsheetMLParser;
+import org.apache.tika.parser.microsoft.xml.WordMLParser;
+import org.apache.tika.parser.odf.FlatOpenDocumentParser;
+import org.apache.tika.parser.odf.OpenDocumentParser;
+import org.apache.tika.parser.txt.TXTParser;
+import org.xml.sax.ContentHandler;
+import org.xml.sax.SAXException;
+
+/** Turns the files of office programs, web pages and mail into Markdown, with Tika. */
+final class OfficeText {
+    static final String ONLY_HEADERS = "the mail is empty or encrypted, so the model got only its headers";
+    private static final String WORKBOOK = ".*(spreadsheetml\\.(sheet|template)|excel\\.sheet\\.macroenabled.*)";
+    private static final long MAX_UNPACKED_BYTES = 1L << 30;
+    private static final AutoDetectParser PARSER = new AutoDetectParser(new DefaultDetector(), new OOXMLParser(),
+            new OfficeParser(),
+            new RTFParser(), new WordMLParser(), new SpreadsheetMLParser(), new OpenDocumentParser(),
+            new FlatOpenDocumentParser(), new EpubParser(),
+            new JSoupParser(), new TXTParser());
+
+    private OfficeText() {}
+
+    static String read(String name, Path file, Consumer<String> warnings) throws IOException {
+        refuseBomb(file);
+        var skipped = new SkippedContent();
+        var type = detect(name, file);
+        var text = switch (type.getSubtype()) {
+            case "html" -> ofHtml(Encodings.decode(Files.readAllBytes(file), null, true, warnings), skipped, warnings);
+            case "rfc822" -> MailText.read(Files.readAllBytes(file), skipped, warnings);
+            case String other when other.matches(WORKBOOK) -> WorkbookText.read(file, skipped, warnings);
+            default -> ofOfficeFile(type, file, skipped, warnings);
+        };
+        if (text.isBlank()) {
+            throw new UnreadableException("has no text"
+                    + skipped.describe().map(content -> ", only " + content + "; save it as a PDF").orElse(""));
+        }
+        skipped.describe().ifPresent(content -> warnings.accept("the model did not get " + content));
+        return text;
+    }
+
+    /** An archive that understates its sizes is stopped later, by the limits of the libraries, of the text and of the process. */
+    private static void refuseBomb(Path file) throws IOException {
+        try (var zip = new ZipFile(file.toFile())) {
+            if (zip.stream().mapToDouble(entry -> Math.max(0, entry.getSize())).sum() > MAX_UNPACKED_BYTES) {
+                throw new UnreadableException("unpacks to more than 1 GiB; split it, or check whether it is damaged");
+            }
+        } catch (ZipException e) {
+            try (var in = Files.newInputStream(file)) {
+                if (in.read() == 'P' && in.read() == 'K' && in.read() == 3) {
+                    throw new UnreadableException("is damaged or incomplete (" + e.getMessage()
+                            + "); get another copy, or let the model examine it with --tool shell");
+                }
+            }
+        }
+    }
+
+    /** The name helps only with text, because a mail may begin with any header, and a page with any tag. */
+    private static MediaType detect(String name, Path file) throws IOException {
+        var lower = name.toLowerCase(Locale.ROOT);
+        MediaType type;
+        try (var in = TikaInputStream.get(file)) {
+            type = PARSER.getDetector().detect(in, new Metadata());
+        }
+        if (type.getType().equals("application") && !type.getSubtype().matches("(xhtml\\+)?xml|octet-stream|mbox")) {
+            return type;
+        }
+        if (lower.matches("(?s).*\\.(eml|mht(ml)?)") || type.getType().matches("message|multipart")) {
+            return MediaType.parse("message/rfc822");
+        }
+        return MediaType.TEXT_HTML;
+    }
+
+    static String ofHtml(String page, SkippedContent skipped, Consumer<String> warnings) throws IOException {
+
+        try (var in = TikaInputStream.get(page.getBytes(StandardCharsets.UTF_8))) {
+            return parse(MediaType.TEXT_HTML, in, skipped, warnings);
+        }
+    }
+
+    private static String ofOfficeFile(MediaType type, Path file, SkippedContent skipped, Consumer<String> warnings)
+            throws IOException {
+        if (!PARSER.getSupportedTypes(new ParseContext()).contains(type)) {
+            throw new UnreadableException("is a file of the type " + type
+                    + ", which cannot be read, or it is damaged; unpack or convert it, or let the model read it with --tool shell");
+        }
+        if (type.getSubtype().equals("rtf")) {
+            RichText.rewrite(file, warnings);
+        } else {
+            OfficeXml.rewrite(file, type.getSubtype());
+        }
+        try (var in = TikaInputStream.get(file)) {
+            return parse(type, in, skipped, warnings);
+        }
+    }
+
+    private static String parse(MediaType type, TikaInputStream in, SkippedContent skipped, Consumer<String> warnings)
+            throws IOException {
+        var metadata = new Metadata();
+        metadata.set(TikaCoreProperties.CONTENT_TYPE_USER_OVERRIDE, type.toString());
+        metadata.set(Metadata.CONTENT_TYPE, type.toString());
+        boolean html = type.getSubtype().matches("html|epub.*");
+        var handler = new MarkdownHandler(skipped, html);
+        try {
+            var context = context(skipped);
+            if (type.equals(MediaType.TEXT_HTML)) {
+                context.set(EncodingDetector.class, (_, _) -> StandardCharsets.UTF_8);
+            }
+            Objects.requireNonNull(PARSER.getParsers().get(type)).parse(in, handler, metadata, context);
+        } catch (EncryptedDocumentException e) {
+            throw new UnreadableException(UnreadableException.ENCRYPTED);
+        } catch (SAXException | TikaException e) {
+            throw new IOException(e);
+        }
+        if (Stream
+                .of(TikaCoreProperties.TIKA_META_EXCEPTION_WARNING,
+                        TikaCoreProperties.TIKA_META_EXCEPTION_EMBEDDED_STREAM,
+                        TikaCoreProperties.EMBEDDED_EXCEPTION)
+                .anyMatch(problem -> metadata.get(problem) != null)) {
+            warnings.accept("a part of the file is damaged, and the model did not get it");
+        }
+        boolean mail = type.getSubtype().endsWith("outlook");
+        if (mail && handler.text().isBlank()) {
+            warnings.accept(ONLY_HEADERS);
+        }
+        return ((mail ? headers(metadata) : html ? titles(metadata) : "") + "\n" + handler.text()).strip();
+    }
+
+    /** Those of Outlook's mails, which are not in the body that Tika produces. */
+    private static String headers(Metadata metadata) {
+        return line("From", people(metadata, Message.MESSAGE_FROM, Message.MESSAGE_FROM_EMAIL))
+                + line("To", people(metadata, Message.MESSAGE_TO, Message.MESSAGE_TO_EMAIL))
+                + line("Cc", people(metadata, Message.MESSAGE_CC, Message.MESSAGE_CC_EMAIL))
+                + line("Bcc", people(metadata, Message.MESSAGE_BCC, Message.MESSAGE_BCC_EMAIL))
+                + line("Date", metadata.getValues(TikaCoreProperties.CREATED))
+                + line("Subject", metadata.getValues(TikaCoreProperties.TITLE));
+    }
+
+    /** Outlook keeps the addresses apart from the names. */
+    private static String people(Metadata metadata, String names, Property addresses) {
+        var shown = String.join(", ", metadata.getValues(names));
+        var missing = Stream.of(metadata.getValues(addresses))
+                .filter(address -> !shown.contains(address))
+                .collect(Collectors.joining(", "));
+        return missing.isEmpty() ? shown : shown + " <" + missing + ">";
+    }
+
+    private static String titles(Metadata metadata) {
+        return line("Title", metadata.getValues(TikaCoreProperties.TITLE))
+                + line("Author", metadata.getValues(TikaCoreProperties.CREATOR))
+                + line("Description", metadata.getValues(TikaCoreProperties.DESCRIPTION));
+    }
+
+    private static String line(String name, String... values) {
+        var joined = String.join(", ", values);
+        return joined.isBlank() ? "" : name + ": " + joined + "\n";
+    }
+
+    private static ParseContext context(SkippedContent skipped) {
+        var office = new OfficeParserConfig();
+        // These need far less memory than the default parsers.
+        office.setUseSAXDocxExtractor(true);
+        office.setUseSAXPptxExtractor(true);
+        // The templates of slides have only prompts such as "Click to edit".
+        office.setIncludeSlideMasterContent(false);
+        office.setWriteSelectHeadersInBody(false);
+        // For .xls, whose dates would otherwise read 3/4/21.
+        office.setDateOverrideFormat("yyyy-mm-dd hh:mm:ss");
+        var context = new ParseContext();
+        context.set(OfficeParserConfig.class, office);
+        context.set(Parser.class, PARSER);
+        context.set(HtmlMapper.class, IdentityHtmlMapper.INSTANCE);
+        context.set(EmbeddedDocumentExtractor.class, new EmbeddedFiles(skipped));
+        return context;
+    }
+
+    /** Names the embedded files instead of parsing them. */
+    private record EmbeddedFiles(SkippedContent skipped) implements EmbeddedDocumentExtractor {
+        @Override
+        public boolean shouldParseEmbedded(Metadata metadata) {
+            return true;
+        }
+
+        @Override
+        public void parseEmbedded(InputStream stream, ContentHandler handler, Metadata metadata, boolean outputHtml) {
+            var name = Objects.requireNonNullElse(metadata.get(TikaCoreProperties.RESOURCE_NAME_KEY), "");
+            if (!name.matches("(?is)(.*/)?thumbnail[^/]*")
+                    && !"THUMBNAIL".equals(metadata.get(TikaCoreProperties.EMBEDDED_RESOURCE_TYPE))) {
+                if (String.valueOf(metadata.get(Metadata.CONTENT_TYPE)).startsWith("image/")) {
+                    skipped.picture(name);
+                } else {
+                    skipped.file(name);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.claudeflow.swarm.agent.document.convert;
+
+import com.drew.imaging.ImageMetadataReader;
+import com.drew.imaging.ImageProcessingException;
+import com.drew.metadata.Metadata;
+import com.drew.metadata.exif.ExifDirectoryBase;
+import com.drew.metadata.exif.ExifIFD0Directory;
+import com.drew.metadata.iptc.IptcDirectory;
+import com.drew.metadata.xmp.XmpDirectory;
+import java.awt.Color;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.imageio.ImageIO;
+import javax.imageio.ImageReader;
+import net.coobird.thumbnailator.Thumbnails;
+import net.coobird.thumbnailator.util.exif.ExifFilterUtils;
+import net.coobird.thumbnailator.util.exif.Orientation;
+
+/** Makes a picture fit what all providers take. One that fits already, and has no tags of a camera, stays as it is. */
+final class Pictures {
+    /** Anthropic's limits are the lowest: 8,000 pixels a side, and 5 MB in Base64. */
+    private static final int MAX_SIDE = 8_000;
+    private static final long MAX_BYTES = 3_750_000;
+    /** Providers scale larger pictures down themselves, so a picture that is written again needs no more. */
+    private static final double MAX_WRITTEN_PIXELS = 8e6;
+    /** A larger picture is decoded with only every second or third pixel, so that it fits the heap. */
+    private static final double MAX_DECODED_PIXELS = 32e6;
+    private static final double SHRINK = 0.75;
+    private static final double JPEG_QUALITY = 0.9;
+    private static final List<String> ACCEPTED = List.of("png", "jpeg", "gif", "webp");
+
+    private Pictures() {}
+
+    /** Returns the media type. It writes the output only if the picture has to change. */
+    static String prepare(Path input, Path output, Consumer<String> warnings) throws IOException {
+        try (var stream = ImageIO.createImageInputStream(input.toFile())) {
+            var readers = ImageIO.getImageReaders(stream);
+            if (!readers.hasNext()) {
+                throw new UnreadableException("is damaged: it is no picture that can be read");
+            }
+            var reader = readers.next();
+            try {
+                reader.setInput(stream, false, true);
+                return prepare(reader, input, output, warnings);
+            } finally {
+                reader.dispose();
+            }
+        }
+    }
+
+    private static String prepare(ImageReader reader, Path input, Path output, Consumer<String> warnings)
+            throws IOException {
+        var format = reader.getFormatName().toLowerCase(Locale.ROOT);
+        int width = reader.getWidth(0);
+        int height = reader.getHeight(0);
+        var tags = tags(input);
+        int frames = format.equals("jpeg") ? 1 : reader.getNumImages(true);
+        if (ACCEPTED.contains(format) && frames == 1 && Math.max(width, height) <= MAX_SIDE
+                && Files.size(input) <= MAX_BYTES
+                && Stream.of(ExifDirectoryBase.class, XmpDirectory.class, IptcDirectory.class)
+                        .allMatch(kind -> tags.getDirectoriesOfType(kind).isEmpty())) {
+            return "image/" + format;
+        }
+        if (frames > 1) {
+            warnings.accept("the model got only the first of the " + frames
+                    + " pages or frames of the picture; it reads all pages of a PDF");
+        }
+        reader.addIIOReadWarningListener((_, problem) -> {
+            if (problem.matches("(?is).*(truncated|premature end).*")) {
+                warnings.accept("the picture is damaged, and a part of it is missing");
+            }
+        });
+        var picture = upright(decode(reader, width, height), tags);
+        var written = format.equals("jpeg") || format.equals("webp") ? "jpeg" : "png";
+        double scale = Math.min(Math.min(1, (double) MAX_SIDE / Math.max(picture.getWidth(), picture.getHeight())),
+                Math.sqrt(MAX_WRITTEN_PIXELS / picture.getWidth() / picture.getHeight()));
+        while (!write(picture, scale, written, output)) {
+            // A photo is many times as large in PNG.
+            scale *= written.equals("png") ? 1 : SHRINK;
+            written = "jpeg";
+        }
+        long percent = Math
+                .round(100 * scale * Math.max(picture.getWidth(), picture.getHeight()) / Math.max(width, height));
+        if (percent < 100) {
+            warnings.accept(
+                    "the picture was scaled down to " + percent + " % of its " + width + " x " + height + " pixels");
+        }
+        return "image/" + written;
+    }
+
+    /** Tags that cannot be read cannot turn or reveal anything either. */
+    private static Metadata tags(Path input) throws IOException {
+        try {
+            return ImageMetadataReader.readMetadata(input.toFile());
+        } catch (ImageProcessingException e) {
+            return new Metadata();
+        }
+    }
+
+    /** Transparent areas become white. */
+    private static BufferedImage decode(ImageReader reader, int width, int height) throws IOException {
+        int step = (int) Math.ceil(Math.sqrt((double) width * height / MAX_DECODED_PIXELS));
+        var parameters = reader.getDefaultReadParam();
+        parameters.setSourceSubsampling(step, step, 0, 0);
+        var decoded = reader.read(0, parameters);
+        var opaque = new BufferedImage(decoded.getWidth(), decoded.getHeight(), BufferedImage.TYPE_3BYTE_BGR);
+        var canvas = opaque.createGraphics();
+        var _ = canvas.drawImage(decoded, 0, 0, Color.WHITE, null);
+        canvas.dispose();
+        return opaque;
+    }
+
+    private static BufferedImage upright(BufferedImage picture, Metadata tags) {
+        return Optional.ofNullable(tags.getFirstDirectoryOfType(ExifIFD0Directory.class))
+                .map(exif -> exif.getInteger(ExifDirectoryBase.TAG_ORIENTATION))
+                .map(Orientation::typeOf)
+                .filter(orientation -> orientation != Orientation.TOP_LEFT)
+                .map(orientation -> ExifFilterUtils.getFilterForOrientation(orientation).apply(picture))
+                .orElse(picture);
+    }
+
+    /** Returns whether the file is small enough. */
+    private static boolean write(BufferedImage picture, double scale, String format, Path output) throws IOException {
+        var thumbnail = Thumbnails.of(picture).scale(scale).imageType(BufferedImage.TYPE_INT_RGB).outputFormat(format);
+        try (var out = Files.newOutputStream(output)) {
+            (format.equals("jpeg") ? thumbnail.outputQuality(JPEG_QUALITY) : thumbnail).toOutputStream(out);
+        }
+        return Files.size(output) <= MAX_BYTES;
+    }
+}

@@ -1,0 +1,17 @@
+package io.claudeflow.swarm.agent.document.convert;
+
+import io.claudeflow.swarm.agent.document.Conversion;
+
+/** A file cannot be converted for a known reason. The message continues a sentence that begins with the file's name. */
+final class UnreadableException extends RuntimeException {
+    static final String ENCRYPTED = "is encrypted; save a copy without its password";
+    private static final long serialVersionUID = 1L;
+
+    UnreadableException(String message) {
+        super(message);
+    }
+
+    static UnreadableException tooMuchText() {
+        return new UnreadableException(Conversion.TOO_MUCH_TEXT);
+    }
+}

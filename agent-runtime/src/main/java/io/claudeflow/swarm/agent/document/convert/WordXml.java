@@ -1,0 +1,154 @@
+package io.claudeflow.swarm.agent.document.convert;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.poi.util.StringUtil;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+
+/** Writes out as text what a Word file says through its formatting. See {@link OfficeXml}. */
+final class WordXml {
+    static final Pattern NEEDS_REWRITING = Pattern.compile(
+            "gridSpan|gridBefore|oMath|superscript|vanish|:sym |\"Symbol\"|ddList|comment |note  ");
+    /** What stands before a part of an equation, which is then put in brackets. */
+    private static final Map<String, String> MATH_OPERATORS = Map.of("num", "", "den", "/", "sup", "^", "sub", "_",
+            "rad", "√", "d", "");
+    /** The characters of the font Wingdings that forms use. */
+    private static final Map<String, String> WINGDINGS = Map.of("FE", "☑", "FD", "☒", "78", "☒", "A8", "☐", "6F", "☐",
+            "71", "☐", "FC", "✓", "FB", "✗");
+    /** Word stores the characters of symbol fonts in this private range of Unicode. */
+    private static final int PRIVATE_USE = 0xF000;
+
+    private WordXml() {}
+
+    static void rewrite(Document xml) {
+        addSpannedCells(xml);
+        MATH_OPERATORS.forEach((name, operator) -> OfficeXml.all(xml, name)
+                .stream()
+                .filter(part -> String.valueOf(part.getNamespaceURI()).endsWith("/math")
+                        && !part.getTextContent().isBlank())
+                .forEach(part -> enclose(part, operator + "(", ")")));
+        OfficeXml.all(xml, "rFonts")
+                .stream()
+                .filter(font -> OfficeXml.attribute(font, "ascii").equals("Symbol"))
+                .forEach(font -> texts(font).forEach(text -> text.setTextContent(ofSymbolFont(text.getTextContent()))));
+        OfficeXml.all(xml, "sym")
+                .forEach(symbol -> replace(symbol,
+                        symbol(OfficeXml.attribute(symbol, "font"), OfficeXml.attribute(symbol, "char"))));
+        OfficeXml.all(xml, "vertAlign")
+                .stream()
+                .filter(align -> OfficeXml.attribute(align, "val").equals("superscript"))
+                .forEach(align -> mark(align, "^", ""));
+        OfficeXml.all(xml, "vanish")
+                .stream()
+                .filter(flag -> !OfficeXml.attribute(flag, "val").matches("0|false|off"))
+                .forEach(flag -> mark(flag, "[hidden: ", "]"));
+        OfficeXml.all(xml, "ddList").forEach(WordXml::showChoice);
+        markNotes(xml);
+    }
+
+    private static void addSpannedCells(Document xml) {
+        for (var name : List.of("gridSpan", "gridBefore")) {
+            for (var span : OfficeXml.all(xml, name)) {
+                // The empty cells follow the merged cell, or the properties of the row.
+                var before = name.equals("gridSpan") ? span.getParentNode().getParentNode() : span.getParentNode();
+                int columns = OfficeXml.count(OfficeXml.attribute(span, "val")) - (name.equals("gridSpan") ? 1 : 0);
+                for (int added = 0; added < Math.min(OfficeXml.MAX_REPEATS, columns)
+                        && "tr".equals(before.getParentNode().getLocalName()); added++) {
+                    before.getParentNode().insertBefore(element(span, "tc"), before.getNextSibling());
+                }
+            }
+        }
+    }
+
+    private static void markNotes(Document xml) {
+        for (var comment : OfficeXml.all(xml, "comment")) {
+            var author = OfficeXml.attribute(comment, "author");
+            encloseParagraphs(comment, "[Comment" + (author.isBlank() ? "" : " by " + author) + ":\u00A0", "]");
+        }
+        for (var kind : List.of("footnote", "endnote")) {
+            OfficeXml.all(xml, kind)
+                    .stream()
+                    .filter(note -> !note.getTextContent().isBlank())
+                    .forEach(note -> encloseParagraphs(note,
+                            "[" + kind + " " + OfficeXml.attribute(note, "id") + ":\u00A0", "]"));
+        }
+    }
+
+    private static void showChoice(Element list) {
+        int chosen = OfficeXml.all(list, "result")
+                .stream()
+                .mapToInt(result -> OfficeXml.count(OfficeXml.attribute(result, "val")))
+                .findFirst()
+                .orElse(0);
+        var field = list.getParentNode().getParentNode();
+        OfficeXml.all(list, "listEntry")
+                .stream()
+                .skip(chosen)
+                .findFirst()
+                .ifPresent(entry -> field.getParentNode()
+                        .insertBefore(text(list, OfficeXml.attribute(entry, "val")), field));
+    }
+
+    private static String symbol(String font, String code) {
+        var lowByte = code.substring(Math.max(0, code.length() - 2)).toUpperCase(Locale.ROOT);
+        if (font.equals("Symbol") && lowByte.matches("\\p{XDigit}{2}")) {
+            return ofSymbolFont(Character.toString(Integer.parseInt(lowByte, 16)));
+        }
+        return font.equals("Wingdings") && WINGDINGS.containsKey(lowByte) ? WINGDINGS.get(lowByte) : "[symbol]";
+    }
+
+    /** In this font, m is the Greek letter in µg. */
+    private static String ofSymbolFont(String text) {
+        return text.codePoints().mapToObj(code -> {
+            var mapped = StringUtil.mapMsCodepointString(Character.toString(code < 0x100 ? PRIVATE_USE + code : code));
+            return mapped.charAt(0) >= PRIVATE_USE ? Character.toString(code) : mapped;
+        }).collect(Collectors.joining());
+    }
+
+    /** The texts of the run that has this property; none if it belongs to a paragraph's mark. */
+    private static List<Element> texts(Element property) {
+        var run = property.getParentNode().getParentNode();
+        return "r".equals(run.getLocalName()) ? OfficeXml.all(run, "t") : List.of();
+    }
+
+    private static void mark(Element property, String before, String after) {
+        texts(property).stream()
+                .filter(text -> !text.getTextContent().isBlank())
+                .forEach(text -> text.setTextContent(before + text.getTextContent() + after));
+    }
+
+    private static void replace(Element element, String text) {
+        element.getParentNode().replaceChild(text(element, text), element);
+    }
+
+    private static void encloseParagraphs(Element parent, String before, String after) {
+        var paragraphs = OfficeXml.all(parent, "p");
+        if (!paragraphs.isEmpty()) {
+            enclose(paragraphs.getFirst(), before, "");
+            enclose(paragraphs.getLast(), "", after);
+        }
+    }
+
+    private static void enclose(Element parent, String before, String after) {
+        parent.insertBefore(element(parent, "r"), parent.getFirstChild()).appendChild(text(parent, before));
+        parent.appendChild(element(parent, "r")).appendChild(text(parent, after));
+    }
+
+    private static Element text(Node like, String content) {
+        var text = element(like, "t");
+        text.setTextContent(content);
+        return text;
+    }
+
+    /** A new element in the namespace of another one, which is that of Word's text or of its equations. */
+    private static Element element(Node like, String name) {
+        return like.getOwnerDocument()
+                .createElementNS(like.getNamespaceURI(),
+                        like.getPrefix() == null ? name : like.getPrefix() + ":" + name);
+    }
+}

@@ -1,0 +1,5 @@
+/** The process that parses documents for an agent, with Tika, POI, PDFBox and ImageIO. It works on one file at a time. */
+@NullMarked
+package io.claudeflow.swarm.agent.document.convert;
+
+import org.jspecify.annotations.NullMarked;

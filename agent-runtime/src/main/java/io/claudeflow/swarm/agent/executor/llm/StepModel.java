@@ -1,0 +1,40 @@
+package io.claudeflow.swarm.agent.executor.llm;
+
+import io.claudeflow.swarm.agent.document.Document;
+import io.claudeflow.swarm.agent.document.DocumentMemory;
+import io.claudeflow.swarm.agent.llm.Model;
+import io.claudeflow.swarm.agent.script.GatewayRun;
+import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the requests of one attempt to the model gateway. Blocks. */
+record StepModel(Gateway gateway, ContextCalls agent, GatewayRun run, ProviderGuard guard) {
+    /** @param item whether the step is one of many, which all stop when the provider refuses the task */
+    Model with(Document.@Nullable Attachment attachment, boolean item) {
+        return (api, body) -> item
+                ? guard.call(run.step(), () -> call(GatewayProtocol.MODELS + api.path(), body.toString(), attachment))
+                : call(GatewayProtocol.MODELS + api.path(), body.toString(), attachment);
+    }
+
+    private Model.Answer call(String path, String body, Document.@Nullable Attachment attachment) {
+        if (attachment == null) {
+            return exchange(path, body, true);
+        }
+        // The gateway counts one page by itself.
+        long tokens = (attachment.pages() - 1L) * Document.Attachment.TOKENS_PER_PAGE;
+        return DocumentMemory.send(attachment, body, () -> agent.stopped().isEmpty(),
+                whole -> exchange(path, whole, true, tokens));
+    }
+
+    /** See {@link Gateway#exchange}. */
+    Model.Answer exchange(String path, @Nullable String body, boolean repeatable) {
+        return exchange(path, body, repeatable, 0);
+    }
+
+    private Model.Answer exchange(String path, @Nullable String body, boolean repeatable, long attachmentTokens) {
+        return agent.awaitOrAbandon(abandoned -> {
+            run.attachmentTokens(attachmentTokens);
+            return gateway.exchange(run, path, body, repeatable, abandoned);
+        });
+    }
+}

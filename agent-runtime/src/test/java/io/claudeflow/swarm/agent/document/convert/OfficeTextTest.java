@@ -1,0 +1,189 @@
+package io.claudeflow.swarm.agent.document.convert;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.apache.poi.xslf.usermodel.XMLSlideShow;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class OfficeTextTest {
+    private final List<String> warnings = new ArrayList<>();
+
+    @TempDir
+    Path folder;
+
+    private String read(String name, String content) throws IOException {
+        return OfficeText.read(name, Files.writeString(folder.resolve("input"), content), warnings::add);
+    }
+
+    /** @param entries names and contents, in turn */
+    private String readZip(String... entries) throws IOException {
+        try (var zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("input")))) {
+            for (int at = 0; at < entries.length; at += 2) {
+                zip.putNextEntry(new ZipEntry(entries[at]));
+                zip.write(entries[at + 1].getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return OfficeText.read("a", folder.resolve("input"), warnings::add);
+    }
+
+    private String readWord(String body) throws IOException {
+        return readZip("[Content_Types].xml",
+                """
+                        <Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">
+                        <Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>
+                        <Override PartName="/word/document.xml" ContentType="application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml"/></Types>""",
+                "_rels/.rels",
+                """
+                        <Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"><Relationship Id="a" Target="word/document.xml"
+                         Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/officeDocument"/></Relationships>""",
+                "word/document.xml",
+                """
+                        <w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"
+                         xmlns:m="http://schemas.openxmlformats.org/officeDocument/2006/math"><w:body>%s</w:body></w:document>"""
+                        .formatted(body.replaceAll("\\[(\\w+)]", "<w:p><w:r><w:t>$1</w:t></w:r></w:p>")));
+    }
+
+    @Test
+    void aPageKeepsItsHeadingsListsLinksAndTables() throws IOException {
+        assertEquals("""
+                Title: Prices
+
+                ## In 2030
+
+                a_b@example.com
+                10^6 list </list>
+
+                1. one
+                2. two
+
+                | item | net | gross |
+                | --- | --- | --- |
+                | tea\\|mate |  | 5 |
+                | jam | 1 | 2 |
+                | jam | 3 | 4 |""", read("a.html",
+                """
+                        <title>Prices</title><style>p {}</style><script>hidden()</script><h2>In
+                        2030</h2><div>a_b@example.com</div><div>10<sup>6</sup> <a href="/list">list</a><img src="x/logo.png?v=1"></div><ol><li>one<li>two</ol>
+                        <table><tr><th>item<th>net<th>gross<tr><td colspan=2>tea|mate<td>5<tr><td rowspan=2>jam<td>1<td>2<tr><td>3<td>4</table>"""));
+        assertEquals(List.of("the model did not get 1 picture (logo.png)"), warnings);
+    }
+
+    @Test
+    void aMailIsDecodedAndItsAttachmentIsNamed() throws IOException {
+        assertEquals("From: a@example.com\nSubject: Grüße\n\nZoë owes 5 €.", read("a.eml", """
+                From: a@example.com
+                Subject: =?utf-8?q?Gr=C3=BC=C3=9Fe?=
+                Content-Type: multipart/mixed; boundary=b
+
+                --b
+                Content-Type: text/plain; charset=utf-8
+                Content-Transfer-Encoding: base64
+
+                Wm/DqyBvd2VzIDUg4oKsLg==
+                --b
+                Content-Type: application/pdf
+                Content-Disposition: attachment; filename=bill.pdf
+
+                %PDF-
+                --b--
+                """));
+        assertEquals(List.of("the model did not get 1 attached file (bill.pdf)"), warnings);
+    }
+
+    @Test
+    void richTextLosesItsCommands() throws IOException {
+        assertEquals("Grüße", read("a.rtf", "{\\rtf1\\ansi{\\fonttbl{\\f0 Arial;}}\\pard Gr\\'fc\\'dfe}"));
+    }
+
+    @Test
+    void wordKeepsValuesInTheirColumnsAndExponentsApart() throws IOException {
+        assertEquals("| a | b | c |\n| --- | --- | --- |\n| wide |  | 3 |\n\n10^(-6)",
+                readWord("<w:tbl><w:tr><w:tc>[a]</w:tc><w:tc>[b]</w:tc><w:tc>[c]</w:tc></w:tr>"
+                        + "<w:tr><w:tc><w:tcPr><w:gridSpan w:val='2'/></w:tcPr>[wide]</w:tc><w:tc>[3]</w:tc></w:tr></w:tbl>"
+                        + "<w:p><m:oMath><m:sSup><m:e><m:r><m:t>10</m:t></m:r></m:e><m:sup><m:r><m:t>-6</m:t></m:r></m:sup></m:sSup></m:oMath></w:p>"));
+    }
+
+    @Test
+    void whatWordSaysThroughItsFormattingIsWrittenOut() throws IOException {
+        assertEquals("10^6 5μg ☑[hidden: x]", readWord(
+                "<w:p><w:r><w:t>10</w:t></w:r><w:r><w:rPr><w:vertAlign w:val='superscript'/></w:rPr><w:t xml:space='preserve'>6 </w:t></w:r>"
+                        + "<w:r><w:t>5</w:t><w:sym w:font='Symbol' w:char='F06D'/><w:t xml:space='preserve'>g </w:t><w:sym w:font='Wingdings' w:char='F0FE'/></w:r>"
+                        + "<w:r><w:rPr><w:vanish/></w:rPr><w:t>x</w:t></w:r></w:p>"));
+    }
+
+    @Test
+    void richTextKeepsItsCellsAndLosesWhatWasDeleted() throws IOException {
+        assertEquals("Pay 200 or 10^6.\n\n1 | | 3 |", read("a.rtf",
+                "{\\rtf1\\ansi Pay {\\b\\deleted 100}{\\revised 200} or 10{\\super 6}.\\par\\trowd\\cellx9 1\\cell\\cell 3\\cell\\row}")
+                .replaceAll(" +", " "));
+    }
+
+    @Test
+    void aDeclaredEncodingAppliesAndUnicodeIsTriedBeforeAGuess() throws IOException {
+        assertEquals("Date: Thu, 31 Jan 2030 23:30:00 -0800\n\n500 zł", read("a.eml", """
+                Date: Thu, 31 Jan 2030 23:30:00 -0800
+                Content-Type: multipart/alternative; boundary=b
+
+                --b
+                Content-Type: text/plain; charset=iso-8859-2
+                Content-Transfer-Encoding: quoted-printable
+
+                500 z=B3
+                --b
+                Content-Type: text/calendar
+
+                BEGIN:VCALENDAR
+                --b--
+                """));
+        assertEquals("Müller 5[hidden: 0]",
+                read("a.html", "<style>" + "p {}".repeat(10_000) + "</style>Müller 5<span hidden>0</span>"));
+        assertEquals("5 €", Encodings.decode(new byte[]{'5', ' ', (byte) 0x80}, "iso-8859-1", false, warnings::add));
+    }
+
+    @Test
+    void aSheetOfOpenDocumentKeepsItsNameAndItsRepeatedCells() throws IOException {
+        assertEquals("## March\n\n| 5 | 5 |\n| --- | --- |\n| 5 | 5 |", readZip("mimetype",
+                "application/vnd.oasis.opendocument.spreadsheet", "content.xml",
+                """
+                        <office:document-content xmlns:office="urn:oasis:names:tc:opendocument:xmlns:office:1.0" xmlns:table="urn:oasis:names:tc:opendocument:xmlns:table:1.0"
+                         xmlns:text="urn:oasis:names:tc:opendocument:xmlns:text:1.0"><office:body><office:spreadsheet><table:table table:name="March"
+                        ><table:table-row table:number-rows-repeated="2"><table:table-cell table:number-columns-repeated="2"><text:p>5</text:p></table:table-cell
+                        ><table:table-cell table:number-columns-repeated="16000"/></table:table-row></table:table></office:spreadsheet></office:body></office:document-content>"""));
+    }
+
+    @Test
+    void aWorkbookAndASlideShowKeepTheirParts() throws IOException {
+        try (var workbook = new XSSFWorkbook(); var out = Files.newOutputStream(folder.resolve("input"))) {
+            workbook.createSheet("Ids").createRow(0).createCell(1).setCellValue(123_456_789_012_345.0);
+            workbook.write(out);
+        }
+        assertEquals("## Ids\n\n|  | 123456789012345 |\n| --- | --- |",
+                OfficeText.read("a.xlsx", folder.resolve("input"), warnings::add));
+        try (var show = new XMLSlideShow(); var out = Files.newOutputStream(folder.resolve("input"))) {
+            show.createSlide().createTextBox().setText("Welcome");
+            show.write(out);
+        }
+        assertEquals("## Slide 1\n\nWelcome", OfficeText.read("a.pptx", folder.resolve("input"), warnings::add));
+    }
+
+    @Test
+    void aFileWithoutTextIsRefused() {
+        assertTrue(String.valueOf(
+                assertThrows(UnreadableException.class, () -> read("a.html", "<img src=scan.png>")).getMessage())
+                .contains("only 1 picture"));
+        assertTrue(String.valueOf(assertThrows(UnreadableException.class, () -> readZip("a.txt", "a")).getMessage())
+                .contains("application/zip"));
+    }
+}

@@ -1,0 +1,28 @@
+package io.claudeflow.swarm.agent.document.sheet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CellFormatsTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            5                | 0"%"                   | 5%
+            0.05             | 0%                     | 5%
+            1234567890123456 | General                | 1234567890123456
+            0.30000000000000004 | General             | 0.3
+            5                | General" kg"           | 5 kg
+            -1               | yyyy-mm-dd             | -1
+            45000            | yyyy"年"m"月"d"日"      | 2023年3月15日
+            45000            | [$-411]ge.m.d          | 2023-03-15
+            45000.5          | dd"."mm"."yyyy hh:mm   | 15.03.2023 12:00
+            1.5              | [h]"h"mm               | 36h00
+            1234.5           | "$"#,##0.00            | $1,234.50
+            -1234.5          | #,##0.00" €"           | -1,234.50 €
+            -1234.5          | "$"#,##0_);("$"#,##0)  | ($1,235)
+            """)
+    void numbersLookAsInExcel(double value, String format, String shown) {
+        assertEquals(shown, new CellFormats(false).formatRawCellContents(value, 164, format));
+    }
+}
