@@ -30,7 +30,9 @@ final class ItemList {
             throw new IllegalArgumentException("itemsFrom: " + flaw.get());
         }
         var items = new ArrayList<String>();
-        for (var result : graph.said(subtask)) {
+        for (var said : graph.said(subtask)) {
+            // Programs on Windows begin a file with a byte order mark.
+            var result = said.startsWith("\uFEFF") ? said.substring(1) : said;
             var elements = result.stripLeading().startsWith("[") ? format.elements(result) : null;
             (elements == null ? result.lines().filter(line -> !line.isBlank()) : elements.stream())
                     .limit(TaskLimits.RUNS + 1L - items.size())

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.Step.End;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTree;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
@@ -101,7 +102,8 @@ public final class SubtaskGraph {
                 .filter(this::broken)
                 .findFirst()
                 .flatMap(subtask -> steps(subtask).having(StepTrait.FAILED).findFirst())
-                .map(step -> "subtask " + shown(step) + " failed: " + Objects.requireNonNull(step.end()).message());
+                .map(step -> "subtask " + shown(step) + " failed: "
+                        + Objects.requireNonNull(step.end()).message());
     }
 
     /** Counts and names the failed items of each subtask, as the beginning of a sentence; empty: there are none. */
@@ -114,13 +116,50 @@ public final class SubtaskGraph {
                     .flatMap(step -> Stream.ofNullable(workflow.item(step.path())))
                     .toList();
             if (!failed.isEmpty()) {
-                text.append("%d of %d items of %s failed (%s%s); ".formatted(failed.size(), subtask.items().size(),
-                        subtask.name(),
+                text.append("%d of %d %s failed (%s%s); ".formatted(failed.size(), subtask.items().size(),
+                        isTable() ? noun() + "s" : "items of " + subtask.name(),
                         String.join(", ", failed.subList(0, Math.min(NAMED_ITEMS, failed.size()))),
                         failed.size() > NAMED_ITEMS ? ", ..." : ""));
             }
         }
         return text.toString();
+    }
+
+    /** Whether its only subtask is the one that the command and the Python client create for items. Their users know of no subtask. */
+    boolean isTable() {
+        var subtasks = task.spec().workflow().subtasks();
+        return subtasks.size() == 1 && subtasks.getFirst().listed() && subtasks.getFirst().name().equals("each");
+    }
+
+    private String noun() {
+        var each = ItemSettings.of(task.spec().agentFields()).each();
+        return each.pattern() != null ? "file" : each.data() != null ? "row" : "item";
+    }
+
+    /** Names a step in a message. */
+    public String label(Step step) {
+        var item = isTable() ? task.spec().workflow().item(step.path()) : null;
+        return item == null ? shown(step) : noun() + " " + item;
+    }
+
+    /**
+     * The message of the task's end, for people. The stored one names only the first failure, and names its step as {@link #shown} does. It has to
+     * stay so, because all releases derive the same state from a log.
+     */
+    @Nullable
+    String message(@Nullable String reason, @Nullable String stored) {
+        if (stored == null) {
+            return null;
+        }
+        return ("SubtaskFailed".equals(reason) ? failedItems() : "")
+                + (isTable()
+                        ? stored.replaceFirst("^(?:subtask )?each \\((.*?)\\)(?= failed: |: )", noun() + " $1")
+                        : stored);
+    }
+
+    /** What the steps of the task are called in a message. */
+    String stepsNoun() {
+        return isTable() ? noun() + "s" : "steps";
     }
 
     /** A step's name as people see it: the subtask's name, with the item if there is one. */

@@ -285,14 +285,8 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
                 outputs.summary());
     }
 
-    /** The ledger's own message names only the first failure. */
     private @Nullable String message() {
-        if (outcome == null) {
-            return null;
-        }
-        return "SubtaskFailed".equals(outcome.reason())
-                ? new SubtaskGraph(this).failedItems() + outcome.message()
-                : outcome.message();
+        return outcome == null ? null : new SubtaskGraph(this).message(outcome.reason(), outcome.message());
     }
 
     private @Nullable String placedBy() {
@@ -330,7 +324,8 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         long parts = totals.parts() - (alone ? 1 : 0);
         boolean completed = outcome != null && outcome.phase() == TaskPhase.COMPLETED;
         long done = completed ? parts : totals.done();
-        return new Step.Progress((int) (100 * done / parts), done + " of " + parts + " steps have ended");
+        return new Step.Progress((int) (100 * done / parts),
+                done + " of " + parts + " " + (alone ? new SubtaskGraph(this).stepsNoun() : "steps") + " have ended");
     }
 
     /** When the first attempt of any step began; null: none has. */

@@ -34,7 +34,7 @@ public final class TaskOutputs {
 
     /** Names a step for people. */
     public String label(Step step) {
-        return step.path().isEmpty() ? "the task" : new SubtaskGraph(task).shown(step);
+        return step.path().isEmpty() ? "the task" : new SubtaskGraph(task).label(step);
     }
 
     public boolean completed(Step step) {

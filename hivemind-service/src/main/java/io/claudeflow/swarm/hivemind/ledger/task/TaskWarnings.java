@@ -84,7 +84,8 @@ public final class TaskWarnings {
         if (steps.size() <= 2) {
             return steps.size() == 1 ? first : first + " and " + outputs.label(steps.getLast());
         }
-        return first + " and " + (task.terminal() ? (steps.size() - 1) + " " : "") + "other steps";
+        return first + " and " + (task.terminal() ? (steps.size() - 1) + " " : "") + "other "
+                + new SubtaskGraph(task).stepsNoun();
     }
 
     private void artifacts() {
@@ -134,7 +135,9 @@ public final class TaskWarnings {
         var graph = new SubtaskGraph(task);
         var failed = graph.steps(subtask).having(StepTrait.FAILED).toList();
         if (!failed.isEmpty()) {
-            warnings.add(names(failed) + " failed; the task went on, because that subtask is optional");
+            warnings.add(graph.isTable()
+                    ? graph.failedItems() + "the task went on without them, and swarm task retry repeats them"
+                    : names(failed) + " failed; the task went on, because that subtask is optional");
         }
         long ended = graph.steps(subtask).stream().mapToLong(outputs::endedAt).max().orElse(0);
         var earlier = task.spec()

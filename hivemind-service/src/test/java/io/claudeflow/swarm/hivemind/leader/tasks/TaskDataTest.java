@@ -179,9 +179,9 @@ class TaskDataTest extends TestLeader {
         var warnings = task().state().output().warnings();
 
         assertEquals("artifacts: no step has produced *.csv in its working directory", warnings.get(0));
-        assertTrue(warnings.get(1).startsWith("artifacts: each (0) and 39 other steps have each produced out/a"),
+        assertTrue(warnings.get(1).startsWith("artifacts: item 0 and 39 other items have each produced out/a"),
                 warnings::toString);
-        assertEquals("each (0) and 29 other steps: the result is cut", warnings.get(2));
+        assertEquals("item 0 and 29 other items: the result is cut", warnings.get(2));
         assertEquals(8, warnings.size());
         assertTrue(warnings.getLast().startsWith("6 more"), warnings::toString);
     }

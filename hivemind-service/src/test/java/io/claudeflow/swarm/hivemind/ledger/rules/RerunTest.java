@@ -102,7 +102,7 @@ class RerunTest {
         run("sub/each/1", 4);
         run("sub/each/0", 3);
         var task = ledger.task("t");
-        assertEquals("2 of 3 items of each failed (a, b); subtask each (a) failed: ended with exit code 3: bad",
+        assertEquals("2 of 3 items failed (a, b); item a failed: ended with exit code 3: bad",
                 task.state().message());
         assertEquals(new StepSummary("each", "b", "Failed", Samples.assignment("a").agentName(), 1, "5ms", 4, null,
                 false, "ended with exit code 4: bad", null, "sub/each/1", null),
