@@ -42,7 +42,7 @@ export const conversations = task => task.conversations.map(({ title, lines }, a
   <details class="card" ?open=${at === 0 && !task.candidates.length}><summary>Conversation of ${title}</summary>${transcript(lines)}</details>`);
 
 /** That of an item or a candidate. @param {string} path @param {string} step @param {string} version */
-export const conversationOf = (path, step, version) => whenLoaded(live(`${path}/conversation?${new URLSearchParams({ step })}`, version),
+export const conversationOf = (path, step, version, attempt = 0) => whenLoaded(live(`${path}/conversation?${new URLSearchParams({ step, attempt: String(attempt) })}`, version),
   (/** @type {Line[]} */ lines) => lines.length ? transcript(lines) : html`<p class="empty">This step has no stored conversation.</p>`);
 
 /** The id is a field of the form, so that a person decides on exactly the call that was shown. @param {string} path @param {{id: string, tool: string, arguments: string}} call */

@@ -3,7 +3,7 @@
 /** @import { SwarmState } from './state.js' */
 import { html, nothing } from './lib/lit-html.js';
 import { linkTo } from './place.js';
-import { act, badge, card, facts, moment, paged, sentence, table, verdict } from './widgets.js';
+import { act, badge, card, facts, moment, paged, sentence, table, took, verdict } from './widgets.js';
 
 /** @param {string} path @param {Spec} spec */
 export const scheduleActions = (path, { suspend, cancel, repositories }) => html`
@@ -23,6 +23,6 @@ export function scheduleRuns(state, place, { status }, { schedule, repositories 
     ${nextRunAt || !status.message ? nothing : verdict('warn', sentence(status.message))}
     ${facts({ Times: html`<code>${cron}</code> ${timeZone}`, 'Next run': moment(nextRunAt), 'Last due': moment(lastRunAt), 'Overlapping runs': concurrencyPolicy })}
     ${card('Runs', html`${table(['Name', 'Phase', 'Created', 'Took', 'Message'], shown.map(run => [
-      html`<a href=${linkTo('tasks', run.name)}>${run.name}</a>`, badge(run.phase), moment(run.submitted), run.duration, run.message,
+      html`<a href=${linkTo('tasks', run.name)}>${run.name}</a>`, badge(run.phase), moment(run.submitted), took(run.duration), run.message,
     ]), 'It has no runs.')}${links}`)}`;
 }

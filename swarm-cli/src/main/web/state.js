@@ -48,11 +48,16 @@ export class SwarmState {
       return;
     }
     this.errors.delete(change.source);
-    if ('event' in change) void (this.#past?.push(change.event) ?? this.#happened(change.event));
-    else if (change.source === 'cluster') update(this.clusters, change);
+    if ('latest' in change) {
+      if (this.#past) this.events = change.latest;
+    } else if ('event' in change) {
+      if (this.#past) this.#past.push(change.event);
+      else this.#happened(change.event);
+    } else if (change.source === 'cluster') update(this.clusters, change);
     else if (change.source === 'agents') update(this.agents, change);
     else if (change.source === 'tasks') update(this.resources, change);
     else {
+      if (this.#past) this.events = [];
       this.#past?.forEach(event => this.#happened(event));
       this.#past = undefined;
       if (change.whole) this.#forgetRunning();

@@ -1,12 +1,12 @@
 // The subtasks of a task: their graph, their runs, and the step that the reader has chosen.
-/** @import { Items, Loaded, Place, Spec, Task } from './types.js' */
+/** @import { Items, Loaded, Place, Run, Spec, Task } from './types.js' */
 import { html, nothing } from './lib/lit-html.js';
 import { live } from './api.js';
 import { patchOf, patchView } from './changes.js';
 import { conversationOf } from './conversation.js';
 import { flow } from './flow.js';
 import { withQuery } from './place.js';
-import { badge, block, card, facts, table, whenLoaded } from './widgets.js';
+import { badge, block, card, facts, table, took, whenLoaded } from './widgets.js';
 
 const NO_CHOICE = { step: '', item: '', pages: '' };
 
@@ -25,16 +25,23 @@ export function steps(path, { query }, task, spec, version) {
     ${card(html`Subtasks ${step ? html`<a href=${withQuery({ ...NO_CHOICE, only: '' })}>Show the whole task</a>` : nothing}`, graph(task, spec, step))}
     <div class="columns even">
       ${card(html`Runs <a href=${withQuery({ phase: phase ? '' : 'Failed', pages: '' })}>${phase ? 'Show all' : 'Show only the failed ones'}</a>`, whenLoaded(runs, page => list(page, pages)))}
-      ${step ? html`<div>
-        ${card(html`${label} ${run ? badge(run.phase) : nothing}`, html`
-          ${run ? facts({ Agent: run.agent, Attempts: run.attempts, Took: run.duration, Message: run.message }) : nothing}
-          ${script ? block(script, 'Script of the step') : html`<p class="empty">Only a SwarmTask shows its scripts.</p>`}`)}
-        ${run?.step && task.status.usage ? card(`Conversation of ${label}`, conversationOf(path, run.step, version)) : nothing}
-        ${run?.step && run.phase === 'Completed' && task.status.data?.some(total => total.kind === 'changes')
-          ? card(`Changes of ${label}`, patchView(patchOf(path, run.step.replace('sub/', ''), String(run.attempts)))) : nothing}
-        ${output(path, label, version)}
-        ${run?.result ? card(`Result of ${label}`, block(run.result, 'Result of the step')) : nothing}</div>` : nothing}
+      ${step ? stepDetails(path, label, label, run, task, script ?? '', version) : nothing}
     </div>`;
+}
+
+/** What one run has done. @param {string} path @param {string} step as the logs name it @param {string} label @param {Run | undefined} run @param {Task} task
+ * @param {string | undefined} script empty if it is unknown, and undefined if it is shown elsewhere @param {string} version */
+export function stepDetails(path, step, label, run, task, script, version) {
+  const scriptView = script ? block(script, 'Script of the step') : html`<p class="empty">Only a SwarmTask shows its scripts.</p>`;
+  return html`<div>
+    ${card(html`${label} ${run ? badge(run.phase) : nothing}`, html`
+      ${run ? facts({ Agent: run.agent, Attempts: run.attempts, Took: took(run.duration), Message: run.message }) : nothing}
+      ${script === undefined ? nothing : scriptView}`)}
+    ${run?.step && task.status.usage ? card(`Conversation of ${label}`, conversationOf(path, run.step, version, run.attempts)) : nothing}
+    ${run?.step && run.phase === 'Completed' && task.status.data?.some(total => total.kind === 'changes')
+      ? card(`Changes of ${label}`, patchView(patchOf(path, run.step.replace('sub/', ''), String(run.attempts)))) : nothing}
+    ${output(path, step, version)}
+    ${run?.result ? card(`Result of ${label}`, block(run.result, 'Result of the step')) : nothing}</div>`;
 }
 
 /** @param {Task} task @param {Spec} spec @param {string} step */
@@ -56,7 +63,7 @@ function graph({ status: { subtasks = [], phase = 'Pending' } }, spec, step) {
 const list = ({ items, next }, pages) => html`
   <div class="scrolled">${table(['Step', 'Phase', 'Took', 'Result or error'], items.map(one => [
     html`<a href=${withQuery({ step: one.subtask, item: one.item ?? '' })}>${one.item ? `${one.subtask}/${one.item}` : one.subtask}</a>`,
-    badge(one.phase), one.duration, (one.phase === 'Completed' ? one.result : one.message)?.slice(0, 200),
+    badge(one.phase), took(one.duration), (one.phase === 'Completed' ? one.result : one.message)?.slice(0, 200),
   ]), 'There is no such run.')}</div>
   ${next || pages.length ? html`<p class="pages">
     ${pages.length ? html`<a href=${withQuery({ pages: pages.slice(0, -1).join(), item: '' })}>Previous</a>` : nothing}

@@ -6,13 +6,14 @@ import { download, live } from './api.js';
 import { candidates, correction } from './candidates.js';
 import { changes } from './changes.js';
 import { approval, conversations, decidedApprovals, followUp } from './conversation.js';
+import { hasItemTable, itemTable } from './items.js';
 import { linkTo } from './place.js';
 import { pullRequest, repositoryTable, withDelivery } from './repositories.js';
 import { scheduleActions, scheduleRuns } from './schedule.js';
 import { output, steps } from './steps.js';
 import { timeline } from './timeline.js';
 import { costText } from './usage.js';
-import { act, badge, block, card, counted, facts, grouped, moment, report, sentence, span, table, toneOf, verdict, whenLoaded } from './widgets.js';
+import { act, badge, block, card, counted, facts, grouped, moment, report, sentence, span, table, toneOf, took, verdict, whenLoaded } from './widgets.js';
 
 const MOST_LANES = 30;
 const LATE_LOGS = 3000;
@@ -32,6 +33,8 @@ export function taskScreen(state, place) {
     const spec = manifest?.spec ?? {};
     const { phase = 'Pending', result, subtasks, approvals = [] } = task.status;
     const attempts = state.attempts.filter(attempt => attempt.uid === task.uid);
+    const tabular = hasItemTable(task);
+    const itemWork = tabular ? spec.subtasks?.[0] : undefined;
     return html`
       <div class="toolbar"><h2 class="title">${task.status.name ?? place.name} ${badge(spec.schedule && row ? row.phase : phase)}</h2>
         ${spec.schedule ? scheduleActions(path, spec) : actions(path, task)}${artifacts(path, place.name, task)}${task.resource ? deletion(path, spec) : nothing}</div>
@@ -39,18 +42,21 @@ export function taskScreen(state, place) {
         ${approvals.length ? approvals.map(call => approval(path, call)) : summary(path, task, version)}
         ${pullRequest(task)}
         ${candidates(path, place, task, version)}
+        ${tabular && result && (spec.task || task.conversations.length) ? card('Combined answer', block(result, 'Combined answer')) : nothing}
+        ${tabular ? itemTable(path, place, task, spec, version) : nothing}
         ${warnings(task)}
         ${correction(path, task, spec)}
         ${figures(task, row?.schedule, row?.submittedBy)}`}
       ${spec.repositories ? repositoryTable(state, path, place, task, spec) : nothing}
       ${changes(path, place.name, task)}
-      ${subtasks?.length ? steps(path, place, task, spec, version) : nothing}
+      ${subtasks?.length && !tabular ? steps(path, place, task, spec, version) : nothing}
       ${conversations(task)}
       ${decidedApprovals(task)}
-      ${attempts.length ? html`<details class="card" ?open=${!task.candidates.length}><summary>Attempts</summary>${attemptLanes(attempts)}</details>` : nothing}
-      ${!task.conversations.length && !task.candidates.length && task.status.attempts && !place.query.has('step') ? output(path, '', version) : nothing}
+      ${attempts.length ? html`<details class="card" ?open=${!task.candidates.length && !tabular}><summary>Attempts</summary>${attemptLanes(attempts)}</details>` : nothing}
+      ${!task.conversations.length && !task.candidates.length && task.status.attempts && !tabular && !place.query.has('step') ? output(path, '', version) : nothing}
       <div class="columns even">
-        ${result ? card('Result', block(result, 'Result')) : nothing}
+        ${result && !tabular ? card('Result', block(result, 'Result')) : nothing}
+        ${itemWork ? card((itemWork.executor ?? spec.executor) === 'llm' ? 'Prompt' : 'Script', block(itemWork.task, 'Work for each item')) : nothing}
         ${spec.task && (!task.conversations.length || task.candidates.length) ? card(spec.executor === 'llm' ? 'Prompt' : 'Script', block(spec.task, 'Script')) : nothing}
         ${parameters(spec)}
       </div>
@@ -91,14 +97,18 @@ function actions(path, { status: { finishedAt, phase, subtasks, vote, repositori
 }
 
 /** @param {string} path @param {Task} task @param {string} version */
-function summary(path, { status: { phase = 'Pending', message, finishedAt, repositories } }, version) {
+function summary(path, task, version) {
+  const { phase = 'Pending', message, finishedAt, repositories } = task.status;
   if (phase === 'Completed') return nothing;
+  // The table has the name and the cause of each failure.
+  const count = hasItemTable(task) ? message?.match(/^\d+ of \d+ \w+ failed/)?.[0] : undefined;
+  if (count) return verdict('bad', sentence(count));
   /** @type {Loaded<Placement>} */
   const placement = finishedAt || repositories ? {} : live(`${path}/placement`, version);
   const waiting = placement.value?.waiting ?? [];
   const title = phase === 'Pending' ? placement.value?.message ?? message : message ?? placement.value?.message;
   return verdict(toneOf(phase), sentence(title || phase),
-    waiting.filter(part => part.subtask).slice(0, 10).map(part => html`<p>${part.subtask}: ${part.message}</p>`));
+    waiting.filter(part => part.subtask).slice(0, 10).map(part => html`<p>${hasItemTable(task) ? sentence(part.message) : `${part.subtask}: ${part.message}`}</p>`));
 }
 
 /** A SwarmTask also has the warnings of the operator. @param {Task} task */
@@ -113,7 +123,7 @@ function figures({ status: { exitCode, attempts, duration, usage, traceId, submi
   return facts({
     Submitted: moment(submittedAt ?? resource?.metadata.creationTimestamp), 'Submitted by': person || undefined,
     Started: moment(startedAt), Ended: moment(finishedAt),
-    'Exit code': exitCode, [subtasks?.length ? 'Attempts of all steps' : 'Attempts']: attempts, Duration: duration,
+    'Exit code': exitCode, [subtasks?.length ? 'Attempts of all steps' : 'Attempts']: attempts, Duration: took(duration),
     [resource?.metadata.labels?.[TEMPLATE_LABEL] ? 'Template' : 'Schedule']: schedule ? html`<a href=${linkTo('tasks', schedule)}>${schedule}</a>` : undefined,
     Model: usage && `${counted(usage.calls ?? 0, 'call')}, ${grouped(usage.inputTokens ?? 0)} input and ${grouped(usage.outputTokens ?? 0)} output tokens`,
     'Answered by': usage?.models?.map(one => one.model).join(', '), Cost: costText(usage?.cost),

@@ -3,7 +3,7 @@
 /** @import { SwarmState } from './state.js' */
 import { html, nothing } from './lib/lit-html.js';
 import { filterBy, linkTo, taskLink, withQuery } from './place.js';
-import { act, ago, badge, card, grouped, onSubmit, paged, span, table } from './widgets.js';
+import { act, ago, badge, card, grouped, onSubmit, paged, span, table, took } from './widgets.js';
 
 const PHASES = ['Pending', 'Running', 'Suspended', 'Completed', 'Failed', 'Refused', 'Cancelled', 'Scheduled'];
 
@@ -35,7 +35,7 @@ export function taskList(state, place) {
 /** @param {TaskRow} task */
 const row = task => [
   html`<a href=${taskLink(task.uid, task.name)}>${task.name}</a>`, badge(task.phase), task.submittedBy || task.from, ago(task.submitted),
-  task.duration || (task.ended ? span(Date.parse(task.ended) - Date.parse(task.submitted)) : ''), task.message === 'completed' ? '' : task.message,
+  took(task.duration) || (task.ended ? span(Date.parse(task.ended) - Date.parse(task.submitted)) : ''), task.message === 'completed' ? '' : task.message,
 ];
 
 /** @param {SwarmState} state @param {Place} place */

@@ -32,6 +32,7 @@ export interface Attempt {
 export type Change =
   | { source: string; error: string }
   | { source: 'events'; event: SwarmEvent }
+  | { source: 'events'; latest: SwarmEvent[] }
   | { source: 'cluster'; whole: boolean; items: Cluster[]; removed: string[] }
   | { source: 'agents'; whole: boolean; items: Agent[]; removed: string[] }
   | { source: 'tasks' | 'events'; whole: boolean; items: TaskRow[]; removed: string[] };
@@ -73,7 +74,8 @@ export interface Spec {
   task?: string; suspend?: boolean; cancel?: boolean; parameters?: Record<string, string>; rerun?: { parameters?: Record<string, string> };
   schedule?: { cron: string; timeZone?: string; concurrencyPolicy?: string };
   repositories?: { urls: string[]; issueLabel?: string }; pullRequest?: object;
-  subtasks?: { name: string; task: string; dependsOn?: string[]; itemsFrom?: string }[];
+  each?: { pattern?: string; data?: string };
+  subtasks?: { name: string; task: string; executor?: string; dependsOn?: string[]; itemsFrom?: string }[];
 }
 
 /** A repository or an issue of a template. `task` is missing if it has not begun, or if its task was deleted. */
@@ -85,9 +87,16 @@ export interface Manifest { spec: Spec; yaml: string }
 
 export interface Placement { message?: string; waiting: { subtask?: string; message: string }[] }
 
-export interface Items {
-  next?: string;
-  items: { step?: string; subtask: string; item?: string; phase: string; attempts: number; agent?: string; duration?: string; result?: string; message?: string }[];
+export interface Run {
+  step?: string; subtask: string; item?: string; phase: string; attempts: number; agent?: string; duration?: string; result?: string; message?: string;
+}
+
+export interface Items { next?: string; items: Run[] }
+
+/** One page of the table of a task's items. `matching` counts the rows that the filter leaves, and the other numbers count all rows. */
+export interface ItemPage {
+  headings: string[]; rows: { run: Run; cells: string[] }[]; page: number; pageRows: number;
+  matching: number; total: number; completed: number; failed: number; warnings: string[];
 }
 
 export interface Graph { title: string; shape: 'FLOW' | 'RING' | 'MESH'; nodes: GraphNode[] }

@@ -32,6 +32,13 @@ export function span(millis, precise) {
   return `${Number(value.toFixed(precise && value < 10 ? 1 : 0))} ${unit}`;
 }
 
+/** A duration of the API, such as 25s372ms, as people read it. @param {string | undefined} duration */
+export function took(duration) {
+  /** @type {Record<string, number>} */
+  const units = { d: 86_400_000, h: 3_600_000, m: 60_000, s: 1000, ms: 1 };
+  return duration && span([...duration.matchAll(/([\d.]+)(ms|[dhms])/g)].reduce((sum, [, amount, unit]) => sum + Number(amount) * units[unit], 0), true);
+}
+
 /** @param {string} time */
 export function ago(time) {
   const age = Date.now() - Date.parse(time);

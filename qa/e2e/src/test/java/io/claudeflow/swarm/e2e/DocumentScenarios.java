@@ -4,6 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** docs/documents.md, with the command and with Python. */
@@ -86,6 +91,84 @@ abstract class DocumentScenarios extends ClientScenarios {
     @Test
     void pythonTakesAnyItemWithinOneBudget() {
         assertTrue(calls("python $repository/qa/e2e/src/test/python/python_items.py", "the items work") < 1_100);
+    }
+
+    /** Answers with all words that begin with FACT, refuses a prompt of more than 20,000 characters, and fails for the word BROKEN. */
+    private static String repeatFacts(ScriptedProvider.Turn turn) {
+        if (turn.prompt().length() > 20_000) {
+            return "FAIL 400 prompt is too long: %d tokens > 20000 maximum".formatted(turn.prompt().length());
+        }
+        return turn.prompt().contains("BROKEN") && !turn.prompt().contains("<item ")
+                ? "FAIL 400 invalid_prompt"
+                : "SAY Facts: " + Pattern.compile("FACT\\w+")
+                        .matcher(turn.prompt())
+                        .results()
+                        .map(MatchResult::group)
+                        .distinct()
+                        .collect(Collectors.joining(" "));
+    }
+
+    private int callsWith(Function<ScriptedProvider.Turn, String> model, String script, String... parts) {
+        var usual = provider.model;
+        provider.model = model;
+        try {
+            return calls(script, parts);
+        } finally {
+            provider.model = usual;
+        }
+    }
+
+    @Test
+    void aWorkbookIsWrittenReadAsRowsAndAsADocumentAndAllAnswersAreCombined() {
+        assertEquals(3 + 2 + 4 + 1,
+                callsWith(DocumentScenarios::repeatFacts,
+                        """
+                                mkdir files; printf 'id;text\\n007;FACTa\\n008;BROKEN\\n009;FACTb\\n' >t.csv
+                                submit --rows t.csv --prompt Go. --output files/t.xlsx
+                                submit --rows files/t.xlsx - <<<'jq -r .id'
+                                printf 'Subject: Hi\\nContent-Transfer-Encoding: base64\\n\\n%s\\n' "$(echo FACTmail | base64)" >files/m.eml
+                                head -c 999 files/t.xlsx >files/cut.xlsx; sed -i /BROKEN/d t.csv; echo '<p>FACT<b>page</b>' >files/p.html
+                                swarm task submit --rows t.csv --prompt Go. --output files/t.xlsx >/dev/null 2>&1
+                                sleep 1 | submit --name folder --input files --each 'files/*' --prompt Go. --combine 'All?' --output out.csv; cat out.csv
+                                python -c '
+                                import swarm_client
+                                print(swarm_client.Swarm().map(["FACTp \\ud83d"], script="cat", combine="All?").combined)'
+                                """,
+                        "1 of 3 rows failed (2)", "009,FACTb,Facts: FACTb,,,009", "standard input is not sent",
+                        "Facts: FACTmail FACTpage FACTa FACTb", "1 of 4 files failed (files/cut.xlsx)",
+                        "files/cut.xlsx is damaged", "files/p.html,Completed,Facts: FACTpage", "lone surrogate",
+                        "Facts: FACTp"));
+    }
+
+    @Test
+    void aLongDocumentIsReadWholeAndNeitherARetryNorALostAgentRepeatsAPart() {
+        var parts = new CopyOnWriteArrayList<String>();
+        callsWith(turn -> {
+            var label = Pattern.compile("the text from \\d+ % to \\d+ %(?=\\. Do not)").matcher(turn.prompt());
+            if (label.find() && turn.prompt().length() <= 20_000 && parts.add(label.group()) && parts.size() == 5) {
+                prints("k delete pods -l component=agent --now --wait=false", "deleted");
+            }
+            return repeatFacts(turn);
+        }, """
+                { echo FACTfirst; seq 10000; echo FACTmiddle; seq 10000; echo FACTlast; } >long.txt
+                swarm task submit --wait --name long --input long.txt --each long.txt --prompt Go. --tokens 300 || true
+                swarm task retry long --tokens 99999 --wait
+                submit --input long.txt --each long.txt --prompt Go. --cut
+                """,
+                "budget of 300 tokens", "Facts: FACTfirst FACTmiddle FACTlast",
+                "file long.txt: it is too long for one request", "Facts: FACTfirst FACTlast", "% of its prompt");
+        // The call that is in flight when its agent is lost is the only one that may be repeated.
+        assertTrue(parts.size() > 6 && parts.stream().distinct().count() >= parts.size() - 1, parts::toString);
+    }
+
+    @Test
+    void theSameCommandFollowsItsRunningTask() {
+        calls("""
+                printf 'a\\n1\\n' >t.csv; once() { swarm task submit --rows t.csv --reuse twin --type absent "$@" - <<<true; }
+                first=$(once); once; second=$(once --param other=1)
+                for task in "$first" "$second"; do task=${task#*/}; swarm task cancel "${task% *}"; done
+                """,
+                "is doing the same work already", " unchanged", "still runs with the same --reuse");
     }
 
     @Test

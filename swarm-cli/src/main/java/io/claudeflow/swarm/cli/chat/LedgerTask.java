@@ -16,6 +16,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -112,6 +113,17 @@ public final class LedgerTask implements AutoCloseable {
         }
         var archived = archived();
         return archived.size() > state.conversations().size() ? new State(state.task(), archived) : state;
+    }
+
+    /** The conversation of one step. If that attempt has ended, the thousands of other items are not read. */
+    public Optional<Conversation> conversation(String step, int attempt) throws InterruptedException {
+        try {
+            var run = Json.read(text(ConversationPart.archiveKey(new StepKey(named.uid(), step, attempt))),
+                    ConversationPart.Archived.class);
+            return Optional.of(conversation(run.taskUid(), run.task(), run.step(), run.checkpoint()));
+        } catch (SwarmException notArchived) {
+            return readAll().conversation(named.uid(), step);
+        }
     }
 
     private List<Conversation> archived() throws InterruptedException {

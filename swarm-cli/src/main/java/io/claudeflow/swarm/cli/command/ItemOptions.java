@@ -8,6 +8,7 @@ import io.claudeflow.swarm.cli.csv.InputTable;
 import io.claudeflow.swarm.cli.files.InputFiles;
 import io.claudeflow.swarm.cli.files.Uploader;
 import io.claudeflow.swarm.cli.items.ItemList;
+import io.claudeflow.swarm.cli.items.TableFile;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.task.NamedTask;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Option;
 final class ItemOptions {
     private static final int MAX_TABLE_BYTES = 64 << 20;
 
-    @Option(names = "--each", paramLabel = "GLOB", description = "Run once for each input that matches; quote it. A prompt gets the text, PDF or picture, and a script its path in $ITEM.")
+    @Option(names = "--each", paramLabel = "GLOB", description = "Run once for each input that matches; quote it. A prompt gets the content of the document or picture, and a script its path in $ITEM.")
     @Nullable
     String each;
 
@@ -38,13 +39,29 @@ final class ItemOptions {
     @Option(names = "--item", paramLabel = "TEXT", description = "Run once for this item, which a script gets in $ITEM; may be repeated.")
     private List<String> texts = List.of();
 
-    @Option(names = "--rows", paramLabel = "FILE", description = "Run once for each row of a CSV, TSV or JSON Lines file, which it gets as a JSON object. The result is that table with the answers.")
+    @Option(names = "--rows", paramLabel = "FILE", description = "Run once for each row of a CSV, TSV, Excel or JSON file, which it gets as a JSON object. The result is that table with the answers.")
     private @Nullable String rows;
+
+    @Option(names = "--sheet", paramLabel = "NAME", description = "With --rows: the sheet of an .xlsx workbook, by its name or number. Default: the first that has cells.")
+    private @Nullable String sheet;
+
+    @Option(names = "--output", paramLabel = "FILE", description = "Wait, and write the table of the items to this .csv, .xlsx or .jsonl file.")
+    private @Nullable String output;
+
+    @Option(names = "--combine", paramLabel = "PROMPT", description = "Answer this question over the names and answers of all items. That answer is the task's result.")
+    @Nullable
+    String combine;
+
+    @Option(names = "--raw", description = "With --each: a model gets HTML, RTF and mail files unchanged, instead of their text.")
+    private @Nullable Boolean raw;
+
+    @Option(names = "--cut", description = "An item that is too long for one request loses its middle, with a warning, instead of being read in parts.")
+    private @Nullable Boolean cut;
 
     @Option(names = "--failed", description = "With --from: only the items that have not completed there.")
     private boolean failed;
 
-    @Option(names = "--parallelism", paramLabel = "N", description = "How many items or repositories may run at once. Default: as many items as the agents take, and 4 repositories.")
+    @Option(names = "--parallelism", paramLabel = "N", description = "How many items or repositories may run at once. Default: as many scripts as the agents take, up to 256 calls of a model, and 4 repositories.")
     private @Nullable Integer parallelism;
 
     @Option(names = "--sample", paramLabel = "N", description = "Run only N items, wait for them, print their rows, and project the tokens and the cost of all.")
@@ -73,12 +90,35 @@ final class ItemOptions {
         require(each == null || hasInputs, "--each needs --input");
         require(rows == null || each == null && texts.isEmpty(), "--rows goes with neither --each nor --item");
         require(isolate == null || each != null || copies, "--isolate needs --each");
+        require(sheet == null || rows != null, "--sheet needs --rows");
+        require(raw == null || each != null || copies, "--raw needs --each");
+        require(combine == null || !combine.isBlank(), "--combine needs a prompt");
         require(sample == null || sample > 0, "--sample needs a number of at least 1");
     }
 
     private static void require(boolean holds, String message) {
         if (!holds) {
             throw new SwarmException(ErrorCode.INVALID, message);
+        }
+    }
+
+    /** Null: the table goes to standard output. Throws Invalid. */
+    @Nullable
+    TableFile outputFile(CommandContext context) {
+        if (output == null) {
+            return null;
+        }
+        var file = context.resolve(Path.of(output)).normalize();
+        require(rows == null || !file.equals(context.resolve(Path.of(rows)).normalize()),
+                "--output would replace the file of --rows; give it another name");
+        return new TableFile(file);
+    }
+
+    /** Makes the question of --combine the task's own prompt, which runs after the items even if some have failed. */
+    void addCombine(ObjectNode spec, ObjectNode step, String executorOfItems) {
+        if (combine != null) {
+            spec.put("task", combine).put("executor", "llm");
+            step.put("executor", step.path("executor").asText(executorOfItems)).put("optional", true);
         }
     }
 
@@ -97,7 +137,7 @@ final class ItemOptions {
                             + " is also an input of every row, so each change to it runs all rows again; list it in a .swarmignore");
         }
         try {
-            var table = InputTable.read(context.read(rows, MAX_TABLE_BYTES), ItemList.MAX_ITEMS, notices);
+            var table = InputTable.read(context.read(rows, MAX_TABLE_BYTES), sheet, ItemList.MAX_ITEMS, notices);
             notices.accept(Phrases.counted(table.rows().size(), "row") + " with the columns "
                     + String.join(", ", table.columns().keySet()));
             return ItemList.of(table);
@@ -144,13 +184,20 @@ final class ItemOptions {
         if (items.names().isEmpty()) {
             require(sample == null && parallelism == null && isolate == null,
                     "--sample, --parallelism and --isolate need items: --each, --rows or --item");
+            require(output == null && combine == null && cut == null && raw == null,
+                    "--output, --combine, --cut and --raw need items: --each, --rows or --item");
             return;
         }
         (sample == null ? items.names() : items.sample(sample)).forEach(step.putArray("items")::add);
         if (parallelism != null) {
             step.put("parallelism", parallelism);
         }
-        var settings = spec.objectNode().put("pattern", each).put("isolate", isolate).removeNulls();
+        var settings = spec.objectNode()
+                .put("pattern", each)
+                .put("isolate", isolate)
+                .put("raw", raw)
+                .put("cut", cut)
+                .removeNulls();
         if (!items.data().isEmpty()) {
             try (var memory = new MemoryClient(ServiceOptions.open(api, swarm, "memory", null))) {
                 settings.put("data", new Uploader(memory, swarm, terminal).upload(items.data()));

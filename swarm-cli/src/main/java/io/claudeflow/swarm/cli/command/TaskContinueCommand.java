@@ -50,7 +50,7 @@ public final class TaskContinueCommand implements Callable<Integer> {
                 return new TaskOutput(api, context.terminal()).submitted(task.swarm(),
                         new FollowUp(new Uploader(memory, task.swarm(), context.terminal())).submit(tasks, task, ledger,
                                 text),
-                        wait, null);
+                        true, wait, null);
             } catch (IOException e) {
                 throw new SwarmException(ErrorCode.NOT_FOUND,
                         "the files of " + name + " cannot be read: " + e.getMessage(), e);

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.yaml.Documents;
 import io.claudeflow.swarm.cli.items.ItemCsv;
+import io.claudeflow.swarm.cli.items.TableFile;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.repository.RepositoryRows;
@@ -13,6 +14,9 @@ import io.claudeflow.swarm.cli.task.ItemTable;
 import io.claudeflow.swarm.cli.task.NamedTask;
 import io.claudeflow.swarm.cli.task.Templates;
 import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +49,9 @@ public final class TaskItemsCommand implements Callable<Integer> {
     private @Nullable String phase;
 
     @Option(names = {"-o",
-        "--output"}, paramLabel = "FORMAT", description = "table, wide (a table without truncation), json, or csv (with a column for each field of JSON results). Default: table.")
+        "--output"}, paramLabel = "FORMAT|FILE", description = "table, wide (a table without truncation), json, csv (with a column for each field of JSON results), or a .csv, .xlsx or .jsonl file for that table. Default: table.")
+    private String target = Format.table.name();
+
     private Format output = Format.table;
 
     /** Output formats, spelled as on the command line. */
@@ -60,15 +66,29 @@ public final class TaskItemsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var terminal = context.terminal();
+        var file = TableFile.isName(target) ? new TableFile(context.resolve(Path.of(target))) : null;
+        output = file != null
+                ? Format.csv
+                : Stream.of(Format.values())
+                        .filter(format -> format.name().equalsIgnoreCase(target))
+                        .findFirst()
+                        .orElseThrow(() -> new SwarmException(ErrorCode.INVALID, "--output is '" + target
+                                + "', but has to be table, wide, json, csv, or a .csv, .xlsx or .jsonl file"));
         try (var api = where.api(context)) {
             var task = where.named(api, name);
             var resource = task.resource();
             if (resource != null && Templates.hasRepositories(resource)) {
+                if (file != null) {
+                    throw new SwarmException(ErrorCode.INVALID,
+                            "--output FILE is for items; for repositories use: -o csv > FILE");
+                }
                 printRepositories(api, task, resource);
                 return ExitCode.OK;
             }
             var runs = TaskOutput.runs(api, task, query());
-            if (output == Format.json) {
+            if (file != null) {
+                file.write(new TaskOutput(api, terminal).whole(task, runs), name, terminal);
+            } else if (output == Format.json) {
                 terminal.line(Documents.json(JsonNodeFactory.instance.arrayNode()
                         .addAll(new TaskOutput(api, terminal).whole(task, runs).runs())));
             } else if (output == Format.csv) {

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.cli.files.TaskChanges;
 import io.claudeflow.swarm.cli.items.ItemCsv;
 import io.claudeflow.swarm.cli.items.ItemResults;
 import io.claudeflow.swarm.cli.items.Sample;
+import io.claudeflow.swarm.cli.items.TableFile;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.repository.RepositoryRows;
 import io.claudeflow.swarm.cli.repository.RepositoryTable;
@@ -47,30 +48,35 @@ final class TaskOutput {
     private final KubeApi api;
     private final Terminal terminal;
     private final @Nullable Sample sample;
+    private final @Nullable TableFile file;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     TaskOutput(KubeApi api, Terminal terminal) {
-        this(api, terminal, null);
+        this(api, terminal, null, null);
     }
 
-    TaskOutput(KubeApi api, Terminal terminal, @Nullable Sample sample) {
+    /** @param file gets the table of the items; null: standard output does */
+    TaskOutput(KubeApi api, Terminal terminal, @Nullable Sample sample, @Nullable TableFile file) {
+        this.file = file;
         this.sample = sample;
         this.api = api;
         this.terminal = terminal;
     }
 
-    /** Only names a new task, unless it is to wait. */
-    int submitted(KubeObject swarm, KubeObject task, boolean wait, @Nullable Duration timeout)
+    /** Only names the task, unless it is to wait. {@code created} is false if an equal one was running already. */
+    int submitted(KubeObject swarm, KubeObject task, boolean created, boolean wait, @Nullable Duration timeout)
             throws InterruptedException {
         if (!wait) {
-            terminal.line("swarmtask.swarm.claudeflow.io/" + task.name() + " created");
+            terminal.line("swarmtask.swarm.claudeflow.io/" + task.name() + (created ? " created" : " unchanged"));
             if (Templates.watchesIssues(task)) {
                 terminal.say(
                         "To see its issues, and any problem with its repositories: swarm task items " + task.name());
             }
             return ExitCode.OK;
         }
-        terminal.say("swarmtask/" + task.name() + ": submitted");
+        if (created) {
+            terminal.say("swarmtask/" + task.name() + ": submitted");
+        }
         return await(new NamedTask(task.name(), task, swarm), timeout);
     }
 
@@ -155,27 +161,42 @@ final class TaskOutput {
         return end.exitCode();
     }
 
-    /** The result of a sample, and of a task with rows, is a table. Returns its runs. */
+    /** The result of a sample, and of a task with rows, is a table, unless a prompt has combined them. Returns the runs of a table. */
     private List<JsonNode> printResult(NamedTask.Lookup task, KubeObject ended) throws InterruptedException {
-        if ((sample != null || !ended.text("spec.each.data").isEmpty())
+        boolean combines = !ended.text("spec.task").isEmpty();
+        List<JsonNode> rows = List.of();
+        if ((file != null || sample != null || !combines && !ended.text("spec.each.data").isEmpty())
                 && ended.json().path("status").has("subtasks")) {
             var results = whole(task.get(), runs(api, task.get(), Map.of()));
-            if (sample != null || !results.columns().isEmpty()) {
+            if (file != null) {
+                file.write(results, ended.name(), terminal);
+            } else if (sample != null || !results.columns().isEmpty()) {
                 ItemCsv.lines(results).forEach(terminal::line);
+            }
+            if (file != null || sample != null || !results.columns().isEmpty()) {
                 warned.add(ResultFlaws.RESULT_CUT);
-                return results.runs();
+                rows = results.runs();
             }
         }
-        var result = result(task, ended);
-        if (!result.isEmpty()) {
-            terminal.line(result.stripTrailing());
+        var result = rows.isEmpty() || combines ? result(task, ended).stripTrailing() : "";
+        if (!result.isEmpty() && sample != null && file == null) {
+            terminal.say("The combined answer: " + result);
+        } else if (!result.isEmpty()) {
+            terminal.line(result);
         }
-        return List.of();
+        return rows;
     }
 
     ItemResults whole(NamedTask task, List<JsonNode> runs) throws InterruptedException {
-        return ItemResults.of(task, runs,
-                () -> new MemoryClient(ServiceOptions.open(api, task.swarm(), "memory", null)), terminal);
+        var opened = new ArrayList<MemoryClient>();
+        try {
+            return ItemResults.of(task, runs, () -> {
+                opened.add(new MemoryClient(ServiceOptions.open(api, task.swarm(), "memory", null)));
+                return opened.getLast();
+            }, warning -> terminal.say("swarm: warning: " + warning));
+        } finally {
+            opened.forEach(MemoryClient::close);
+        }
     }
 
     /** The items, subtasks, candidates and checks that the query selects. */

@@ -14,6 +14,7 @@ import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.repository.Spending;
 import io.claudeflow.swarm.cli.task.Clusters;
 import io.claudeflow.swarm.cli.task.NamedTask;
+import io.claudeflow.swarm.cli.task.RunningTwins;
 import io.claudeflow.swarm.cli.task.ScriptFile;
 import io.claudeflow.swarm.cli.task.TaskDraft;
 import io.claudeflow.swarm.cli.task.Tasks;
@@ -147,12 +148,14 @@ public final class TaskSubmitCommand implements Callable<Integer> {
         var draft = draft();
         var files = inputs.given() ? inputs.read(context) : null;
         var fields = moreFields(draft, files != null || repositories.given());
+        var tableFile = items.outputFile(context);
         var listed = items.read(context, files);
         var schema = answer == null ? null : schema(answer);
         var named = repositories.read(context);
-        boolean waits = wait || items.sample != null;
+        boolean waits = wait || items.sample != null || tableFile != null;
         try (var api = where.open(context)) {
-            var tasks = new Tasks(api, where.of(api), labels);
+            var running = new RunningTwins(api, context.terminal());
+            var tasks = new Tasks(api, where.of(api), labels, running);
             var clusters = new Clusters(api, where.of(api));
             var original = from == null ? null : tasks.get(from);
             var swarm = original != null && cluster == null ? clusters.of(original) : clusters.choose(cluster);
@@ -162,7 +165,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
                     ? items.takeParallelism()
                     : null;
             RepositoryOptions.checkParallelism(parallelism);
-            if (model.given() && !ModelSetting.exists(swarm)) {
+            if ((model.given() || items.combine != null) && !ModelSetting.exists(swarm)) {
                 if (waits) {
                     throw new SwarmException(ErrorCode.INVALID, ModelSetting.missing(swarm));
                 }
@@ -179,6 +182,10 @@ public final class TaskSubmitCommand implements Callable<Integer> {
                 (original != null && original.text("spec.executor").equals("llm")
                         && !original.text("spec.task").isEmpty() ? fields : step).set("answer", schema);
             }
+            items.addCombine(fields, step,
+                    model.given()
+                            ? "llm"
+                            : draft.script().isEmpty() ? copied.path("executor").asText("shell") : "shell");
             if (original != null) {
                 dropReplaced(original.json().withObject("/spec"));
             }
@@ -193,7 +200,8 @@ public final class TaskSubmitCommand implements Callable<Integer> {
                     ? tasks.submit(draft, fields)
                     : tasks.copy(original, draft, fields.put("clusterRef", swarm.name()));
             Spending.of(task, swarm).ifPresent(context.terminal()::say);
-            return new TaskOutput(api, context.terminal(), sample).submitted(swarm, task, waits, waitTimeout);
+            return new TaskOutput(api, context.terminal(), sample, tableFile).submitted(swarm, task, !running.found(),
+                    waits, waitTimeout);
         }
     }
 

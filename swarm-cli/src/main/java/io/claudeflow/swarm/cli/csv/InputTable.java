@@ -1,6 +1,9 @@
 package io.claudeflow.swarm.cli.csv;
 
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,47 +11,98 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A CSV, TSV or JSON Lines file whose rows become items.
+ * A CSV, TSV, JSON or Excel file whose rows become items.
  *
  * @param columns the heading of each field, in the file's order; the two differ where a heading is empty or repeated
  * @param rows each is a JSON object
+ * @param semicolons whether it is a CSV file with that separator
  */
-public record InputTable(Map<String, String> columns, List<String> rows) {
-    /** Throws IllegalArgumentException with the cause. */
-    public static InputTable read(byte[] saved, int maxRows, Consumer<String> notices) {
-        var text = CsvRows.decode(saved);
-        if (Pattern.compile("\\s*\\[\\s*\\{").matcher(text).lookingAt()) {
-            throw new IllegalArgumentException(
-                    "it is a JSON array; convert it to one object on each line with: jq -c '.[]'");
-        }
-        var table = Pattern.compile("\\s*\\{").matcher(text).lookingAt()
-                ? ofJsonLines(text, maxRows)
-                : of(TextColumns.of(text, maxRows), notices);
-        if (table.rows.isEmpty()) {
-            throw new IllegalArgumentException("it has no row below its header");
-        }
-        if (table.rows.size() > maxRows) {
-            throw new IllegalArgumentException(
-                    "it has more than " + maxRows + " rows; split it, or use map in Python, which takes any number");
-        }
+public record InputTable(Map<String, String> columns, List<String> rows, boolean semicolons) {
+    private static final int HEAD_BYTES = 128;
+    private static final int MAX_NAMED_TOTALS = 3;
+    /** The advice for formats that are not read, by their first bytes. */
+    private static final Map<String, String> OTHER_FORMATS = Map.of(
+            "PAR1[\\x00-\\x1F]|ARROW1\\x00",
+            "it is a Parquet or Arrow file; read it with pandas or Polars, and pass the table to map in Python",
+            "\\xD0\\xCF\\x11\\xE0", "it is an .xls workbook, or it has a password; save it as .xlsx without a password",
+            "(?s)PK\\x03\\x04.*opendocument", "it is an OpenDocument file; save it as .xlsx or CSV",
+            "SQLite format 3",
+            "it is a database; export its table with: sqlite3 -header -csv FILE 'select * from TABLE'",
+            "\\x1F\\x8B", "it is compressed; unpack it with gunzip",
+            "%PDF-", "it is a PDF; to ask about documents, use --input with --each");
+
+    /**
+     * Throws IllegalArgumentException with the cause.
+     *
+     * @param sheet see {@link SheetRows#read}
+     */
+    public static InputTable read(byte[] saved, @Nullable String sheet, int maxRows, Consumer<String> notices) {
+        var head = new String(saved, 0, Math.min(HEAD_BYTES, saved.length), StandardCharsets.ISO_8859_1);
+        OTHER_FORMATS
+                .forEach((signature, advice) -> require(!Pattern.compile(signature).matcher(head).lookingAt(), advice));
+        boolean workbook = head.startsWith("PK\3\4");
+        require(workbook || sheet == null, "--sheet needs an .xlsx workbook");
+        var table = workbook
+                ? ofSheet(SheetRows.read(saved, sheet, maxRows, notices), notices)
+                : ofText(CsvRows.decode(saved), maxRows, notices);
+        require(!table.rows.isEmpty(), "it has no row below its header");
+        require(table.rows.size() <= maxRows,
+                "it has more than " + maxRows + " rows; split it, or use map in Python, which takes any number");
         return table;
     }
 
-    private static InputTable of(TextColumns table, Consumer<String> notices) {
-        table.titles()
-                .forEach(title -> notices.accept("line " + title.line() + " is left out as a title: " + title.cell(0)));
-        var columns = new LinkedHashMap<String, String>();
+    private static void require(boolean holds, String message) {
+        if (!holds) {
+            throw new IllegalArgumentException(message);
+        }
+    }
 
-        for (var heading : table.header().cells().subList(0, table.header().width())) {
+    private static InputTable ofText(String text, int maxRows, Consumer<String> notices) {
+        if (Pattern.compile("\\s*\\[\\s*\\{").matcher(text).lookingAt()) {
+            return ofJsonArray(text, maxRows);
+        } else if (Pattern.compile("\\s*\\{").matcher(text).lookingAt()) {
+            return ofJsonLines(text, maxRows);
+        }
+        require(!Pattern.compile("\\s*\\[\\s*[\"\\[]").matcher(text).lookingAt(),
+                "it is a JSON array of other values than objects; convert it with: jq -c '.[] | {value: .}'");
+        var table = TextColumns.of(text, maxRows);
+        return of(table, table.header().width(), notices);
+    }
+
+    /** A cell of a sheet is in its column for certain, so a column needs no heading. */
+    private static InputTable ofSheet(TextColumns table, Consumer<String> notices) {
+        return of(table, table.data().stream().mapToInt(CsvRows.Row::width).reduce(table.header().width(), Math::max),
+                notices);
+    }
+
+    private static InputTable of(TextColumns table, int width, Consumer<String> notices) {
+        table.titles()
+                .forEach(title -> notices
+                        .accept("line " + title.line() + " is left out as a title: " + firstText(title)));
+        table.data()
+                .stream()
+                .filter(row -> TableBounds.TOTAL.matcher(firstText(row)).matches())
+                .limit(MAX_NAMED_TOTALS)
+                .forEach(row -> notices.accept("line " + row.line() + " begins with '" + firstText(row)
+                        + "', and is an item too; remove it if it is a row of totals"));
+        var columns = new LinkedHashMap<String, String>();
+        for (int column = 0; column < width; column++) {
+            var heading = table.header().cell(column).replaceAll("^[\\h\\v]+|[\\h\\v]+$", "");
             var field = heading;
             while (field.isBlank() || columns.containsKey(field)) {
-                field = (field + " (column " + (columns.size() + 1) + ")").strip();
+                field = (field + " (column " + (column + 1) + ")").strip();
             }
             columns.put(field, heading);
         }
-        return new InputTable(columns, table.data().stream().map(row -> json(columns.keySet(), row)).toList());
+        return new InputTable(columns, table.data().stream().map(row -> json(columns.keySet(), row)).toList(),
+                table.separator() == ';');
+    }
+
+    private static String firstText(CsvRows.Row row) {
+        return row.cells().stream().filter(cell -> !cell.isBlank()).findFirst().orElse("").strip();
     }
 
     private static String json(Set<String> fields, CsvRows.Row row) {
@@ -63,20 +117,35 @@ public record InputTable(Map<String, String> columns, List<String> rows) {
     }
 
     private static InputTable ofJsonLines(String text, int maxRows) {
-        var table = new InputTable(new LinkedHashMap<>(), new ArrayList<>());
+        var table = new InputTable(new LinkedHashMap<>(), new ArrayList<>(), false);
         var lines = text.lines().iterator();
         for (int number = 1; lines.hasNext() && table.rows.size() <= maxRows; number++) {
             var line = lines.next().strip();
             if (!line.isEmpty()) {
-                var cells = JsonCells.of(line);
-                if (cells.isEmpty()) {
-                    throw new IllegalArgumentException(
-                            "line " + number + " is not a JSON object with at least one field");
-                }
-                cells.keySet().forEach(field -> table.columns.put(field, field));
-                table.rows.add(line);
+                table.add(line, "line " + number);
             }
         }
         return table;
+    }
+
+    private static InputTable ofJsonArray(String text, int maxRows) {
+        var table = new InputTable(new LinkedHashMap<>(), new ArrayList<>(), false);
+        try (var parser = JsonCells.JSON.createParser(text)) {
+            parser.nextToken();
+            while (table.rows.size() <= maxRows && parser.nextToken() != JsonToken.END_ARRAY) {
+                table.add(JsonCells.nested(parser), "element " + (table.rows.size() + 1));
+            }
+            require(table.rows.size() > maxRows || parser.nextToken() == null, "more text follows its JSON array");
+            return table;
+        } catch (IOException e) {
+            throw new IllegalArgumentException("it is not valid JSON after element " + table.rows.size(), e);
+        }
+    }
+
+    private void add(String json, String place) {
+        var cells = JsonCells.of(json);
+        require(!cells.isEmpty(), place + " is not a JSON object with at least one field");
+        cells.keySet().forEach(field -> columns.put(field, field));
+        rows.add(json);
     }
 }

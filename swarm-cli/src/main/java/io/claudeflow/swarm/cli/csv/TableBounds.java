@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * @param footer the rows below the table that were left out
  */
 record TableBounds(List<String> header, List<CsvRows.Row> data, List<CsvRows.Row> footer) {
-    private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|summe|gesamt|average|mean):?");
+    static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|summe|gesamt|average|mean):?");
 
     /** Throws IllegalArgumentException if no row has a number. */
     static TableBounds of(List<CsvRows.Row> rows) {

@@ -8,23 +8,25 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Finds the separator and the header of a table whose cells may be any text. It changes no cell. */
-record TextColumns(List<CsvRows.Row> titles, CsvRows.Row header, List<CsvRows.Row> data) {
+record TextColumns(List<CsvRows.Row> titles, CsvRows.Row header, List<CsvRows.Row> data, char separator) {
     private static final CsvFactory CSV = new CsvFactory();
     /** No text has this character, so each line is one cell. */
     private static final char NO_SEPARATOR = '\u0001';
-    private static final int SAMPLE_ROWS = 200;
+    static final int SAMPLE_ROWS = 200;
 
     /** Reads a little more than {@code maxRows} at most, and leaves out empty rows. Throws IllegalArgumentException. */
     static TextColumns of(String text, int maxRows) {
         var stated = CsvRows.STATED.matcher(text);
         var rows = new ArrayList<CsvRows.Row>();
-        read(stated.lookingAt() ? text.substring(stated.end()) : text,
-                stated.lookingAt() ? stated.group(1).charAt(0) : separator(text), maxRows + SAMPLE_ROWS + 1, rows);
+        char separator = stated.lookingAt() ? stated.group(1).charAt(0) : separator(text);
+        read(stated.lookingAt() ? text.substring(stated.end()) : text, separator, maxRows + SAMPLE_ROWS + 1, rows);
+
         if (rows.isEmpty()) {
             throw new IllegalArgumentException("it is empty");
         }
         int header = header(rows.subList(0, Math.min(rows.size(), SAMPLE_ROWS)));
-        return new TextColumns(rows.subList(0, header), rows.get(header), rows.subList(header + 1, rows.size()));
+        return new TextColumns(rows.subList(0, header), rows.get(header), rows.subList(header + 1, rows.size()),
+                separator);
     }
 
     private static void read(String text, char separator, int maxRows, List<CsvRows.Row> rows) {

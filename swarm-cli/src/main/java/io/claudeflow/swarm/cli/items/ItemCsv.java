@@ -1,99 +1,48 @@
 package io.claudeflow.swarm.cli.items;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.csv.JsonCells;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the runs of a task as CSV: the item or the columns of its row, a column for each field of the results, and what went wrong. */
+/** Writes a {@link ResultTable} as CSV. Pure. */
 public final class ItemCsv {
     /** What a spreadsheet would take for a formula. A number with a sign is none. */
     private static final Pattern FORMULA = Pattern
             .compile("(?![-+]([0-9][0-9., ]*([eE][-+]?[0-9]+)?)?$)\\s*[-=+@]|[\\t\\r]");
-    private static final Set<String> OWN_COLUMNS = Set.of("subtask", "item", "phase", "result", "error");
+    private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\\t\\r\\n]");
+    private static final Pattern DECIMAL_COMMA = Pattern.compile("-?[0-9][0-9. ]*,[0-9]+( ?[^0-9,]{1,3})?");
 
     private ItemCsv() {}
 
-    private record Row(JsonNode run, Map<String, String> input, Map<String, String> answer) {
-        static Row of(JsonNode run) {
-            return new Row(run, JsonCells.of(run.path("data").asText()), JsonCells.of(run.path("result").asText()));
-        }
-
-        String text(String field) {
-            return run.path(field).asText("");
-        }
-
-        String plainResult() {
-            return answer.isEmpty() ? text("result").stripTrailing() : "";
-        }
-
-        String error() {
-            return run.path("message").asText(run.path("resultTruncated").asBoolean() ? "the result is cut" : "");
-        }
-
-        String warning() {
-            return run.path("warnings").valueStream().map(JsonNode::asText).collect(Collectors.joining("; "));
-        }
-    }
-
-    private record Column(String heading, Function<Row, String> cell) {}
-
+    /** The form of standard output, with commas. */
     public static Stream<String> lines(ItemResults results) {
-        var rows = results.runs().stream().map(Row::of).toList();
-        boolean table = !results.columns().isEmpty();
-        var columns = table ? new ArrayList<Column>() : itemColumns(rows);
-        results.columns()
-                .forEach((field, heading) -> columns
-                        .add(new Column(heading, row -> row.input().getOrDefault(field, ""))));
-        rows.stream()
-                .flatMap(row -> row.answer().keySet().stream())
-                .distinct()
-                .forEach(field -> add(columns,
-                        (table ? field.equals("error") || field.equals("warning") : OWN_COLUMNS.contains(field))
-                                ? "result." + field
-                                : field,
-                        row -> row.answer().getOrDefault(field, "")));
-        if (rows.stream().anyMatch(row -> !row.plainResult().isEmpty())) {
-            add(columns, "result", Row::plainResult);
-        }
-        add(columns, "error",
-                row -> table && row.error().isEmpty() && !row.text("phase").equals("Completed")
-                        ? row.text("phase")
-                        : row.error());
-        if (table || rows.stream().anyMatch(row -> !row.warning().isEmpty())) {
-            add(columns, "warning", Row::warning);
-        }
-        return Stream.concat(Stream.of(line(columns.stream().map(Column::heading))),
-                rows.stream().map(row -> line(columns.stream().map(column -> column.cell().apply(row)))));
+        return lines(ResultTable.of(results), ",", JsonCells.Cell::text);
     }
 
-    private static List<Column> itemColumns(List<Row> rows) {
-        var columns = new ArrayList<Column>();
-        if (rows.stream().map(row -> row.text("subtask")).distinct().count() > 1) {
-            add(columns, "subtask", row -> row.text("subtask"));
+    /** With the semicolons and the decimal commas of the input, if it had them, because Excel then expects them. */
+    static Stream<String> linesLikeInput(ItemResults results) {
+        if (!results.semicolons()) {
+            return lines(results);
         }
-        add(columns, "item", row -> row.text(row.run().has("data") ? "data" : "item"));
-        add(columns, "phase", row -> row.text("phase"));
-        return columns;
+        var table = ResultTable.of(results);
+        boolean commas = table.rows()
+                .stream()
+                .flatMap(row -> row.stream().limit(results.columns().size()))
+                .anyMatch(cell -> DECIMAL_COMMA.matcher(cell.text()).matches());
+        return lines(table, ";",
+                cell -> commas && cell.type() == JsonCells.Type.NUMBER ? cell.text().replace('.', ',') : cell.text());
     }
 
-    private static void add(List<Column> columns, String heading, Function<Row, String> cell) {
-        if (columns.stream().anyMatch(column -> column.heading().equals(heading))) {
-            add(columns, "result." + heading, cell);
-        } else {
-            columns.add(new Column(heading, cell));
-        }
+    private static Stream<String> lines(ResultTable table, String separator, Function<JsonCells.Cell, String> text) {
+        return Stream.concat(Stream.of(line(table.headings().stream(), separator)),
+                table.rows().stream().map(row -> line(row.stream().map(text), separator)));
     }
 
-    private static String line(Stream<String> cells) {
+    private static String line(Stream<String> cells, String separator) {
         return cells.map(cell -> FORMULA.matcher(cell).lookingAt() ? "'" + cell : cell)
-                .map(cell -> cell.matches("[^\",;\\t\\r\\n]*") ? cell : '"' + cell.replace("\"", "\"\"") + '"')
-                .collect(Collectors.joining(","));
+                .map(cell -> NEEDS_QUOTES.matcher(cell).find() ? '"' + cell.replace("\"", "\"\"") + '"' : cell)
+                .collect(Collectors.joining(separator));
     }
 }

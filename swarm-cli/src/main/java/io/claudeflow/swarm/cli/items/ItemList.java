@@ -45,6 +45,9 @@ public record ItemList(List<String> names, NavigableMap<String, FileVersion> dat
         var columns = JsonNodeFactory.instance.objectNode();
         table.columns().forEach(columns::put);
         list.data.put(ItemSettings.COLUMNS, FileVersion.of(Json.bytes(columns)));
+        if (table.semicolons()) {
+            list.data.put(ItemSettings.SEPARATOR, FileVersion.of(";".getBytes(StandardCharsets.UTF_8)));
+        }
         return list;
     }
 

@@ -2,11 +2,11 @@ package io.claudeflow.swarm.cli.items;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.agent.files.FileVersion;
 import io.claudeflow.swarm.agent.files.ZipFiles;
 import io.claudeflow.swarm.cli.csv.JsonCells;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.task.NamedTask;
-import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
@@ -15,37 +15,50 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
  * The runs of a task, as the hive-mind lists them, with whole results. One whose item is in an upload also has the field {@code data}.
  *
  * @param columns the heading of each field of that data; empty: the items are not the rows of a table
+ * @param semicolons whether that table was a CSV file with this separator
+ * @param jsonAnswers whether the results fit a schema, so that one in quotation marks is a JSON string
  */
-public record ItemResults(List<JsonNode> runs, Map<String, String> columns) {
+public record ItemResults(List<JsonNode> runs, Map<String, String> columns, boolean semicolons, boolean jsonAnswers) {
     /** Longer results do not fit the heap together. */
     private static final long MAX_RESULT_BYTES = 64L << 20;
 
-    /** @param memories opens a client, which only some tasks need */
+    /** @param memories is asked at most once, because only some tasks need a client. The caller closes that */
     public static ItemResults of(NamedTask task, List<JsonNode> runs, Supplier<MemoryClient> memories,
-            Terminal terminal) throws InterruptedException {
-        var upload = task.resource() == null ? "" : task.resource().text("spec.each.data");
+            Consumer<String> warnings)
+            throws InterruptedException {
+        var resource = task.resource();
+        var upload = resource == null ? "" : resource.text("spec.each.data");
+        // Only a SwarmTask shows its schemas.
+        var plain = new ItemResults(runs, Map.of(), false,
+                resource == null || resource.json()
+                        .at("/spec/subtasks")
+                        .valueStream()
+                        .anyMatch(subtask -> subtask.has("answer")));
         if (upload.isEmpty() && runs.stream().noneMatch(run -> run.has("resultKey"))) {
-            return new ItemResults(runs, Map.of());
+            return plain;
         }
-        try (var memory = memories.get()) {
-            completeResults(runs, memory, terminal);
-            return new ItemResults(runs, upload.isEmpty() ? Map.of() : addData(runs, memory, upload));
+        var memory = memories.get();
+        try {
+            completeResults(runs, memory, warnings);
+            return upload.isEmpty() ? plain : plain.withData(memory, upload);
         } catch (IOException e) {
-            terminal.say("swarm: warning: the items are shown by their numbers, because their data cannot be read: "
-                    + e.getMessage());
-            return new ItemResults(runs, Map.of());
+            warnings.accept(
+                    "the items are shown by their numbers, because their data cannot be read: " + e.getMessage());
+            return plain;
         }
     }
 
-    private static void completeResults(List<JsonNode> runs, MemoryClient memory, Terminal terminal)
+    private static void completeResults(List<JsonNode> runs, MemoryClient memory, Consumer<String> warnings)
             throws InterruptedException {
         long bytes = 0;
         for (var run : runs) {
@@ -56,16 +69,13 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns) {
                     ((ObjectNode) run).put("result", new String(whole, StandardCharsets.UTF_8))
                             .put("resultTruncated", false);
                 } catch (SwarmException e) {
-                    terminal.say("swarm: warning: the result of " + run.path("step").asText() + " is cut: "
-                            + e.getMessage());
+                    warnings.accept("the result of " + run.path("step").asText() + " is cut: " + e.getMessage());
                 }
             }
         }
     }
 
-    /** Returns the columns. */
-    private static Map<String, String> addData(List<JsonNode> runs, MemoryClient memory, String upload)
-            throws IOException {
+    private ItemResults withData(MemoryClient memory, String upload) throws IOException {
         var file = Files.createTempFile("swarm-", ".zip");
         try {
             Files.copy(Json.read(new String(memory.part(StoredArchive.UPLOADS + "/" + upload), StandardCharsets.UTF_8),
@@ -74,13 +84,21 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns) {
             for (var run : runs) {
                 var data = entries.get(ItemSettings.TEXTS + run.path("item").asText());
                 if (data != null) {
-                    ((ObjectNode) run).put("data", new String(data.bytes(), StandardCharsets.UTF_8));
+                    ((ObjectNode) run).put("data", text(data));
                 }
             }
-            var columns = entries.get(ItemSettings.COLUMNS);
-            return columns == null ? Map.of() : JsonCells.of(new String(columns.bytes(), StandardCharsets.UTF_8));
+            var headings = new LinkedHashMap<String, String>();
+            var stored = entries.get(ItemSettings.COLUMNS);
+            if (stored != null) {
+                JsonCells.of(text(stored)).forEach((field, heading) -> headings.put(field, heading.text()));
+            }
+            return new ItemResults(runs, headings, entries.containsKey(ItemSettings.SEPARATOR), jsonAnswers);
         } finally {
             Files.delete(file);
         }
+    }
+
+    private static String text(FileVersion entry) throws IOException {
+        return new String(entry.bytes(), StandardCharsets.UTF_8);
     }
 }

@@ -93,7 +93,11 @@ public record SwarmTools(CapturedCommand swarm, Waiter waiter, Path folder, List
         }
         var name = "mcp-" + UUID.randomUUID().toString().substring(0, 8);
         var words = new ArrayList<>(List.of("--sandbox", "--no-stdin", "--confined", "--name=" + name));
-        options(arguments, "prompt", "each", "candidates", "check", "setup", "timeout", "reuse").forEach(words::add);
+        options(arguments, "prompt", "each", "candidates", "check", "setup", "timeout", "reuse", "sheet", "combine")
+                .forEach(words::add);
+        Stream.of("raw", "cut")
+                .filter(flag -> arguments.path(flag).asBoolean())
+                .forEach(flag -> words.add("--" + flag));
         arguments.path("items").forEach(item -> words.add("--item=" + item.asText()));
         for (var input : arguments.path("inputs")) {
             words.add("--input=" + inside(input.asText()));

@@ -112,6 +112,6 @@ public final class RepositoryTable {
             ObjectNode run = row.deepCopy();
             return run.put("data",
                     new String(Json.bytes(run.deepCopy().retain(columns.keySet())), StandardCharsets.UTF_8));
-        }).toList(), columns));
+        }).toList(), columns, false, false));
     }
 }

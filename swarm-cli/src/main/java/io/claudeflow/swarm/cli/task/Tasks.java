@@ -25,6 +25,7 @@ public final class Tasks {
     private final KubeApi api;
     private final String namespace;
     private final Map<String, String> labels;
+    private final @Nullable RunningTwins twins;
 
     public Tasks(KubeApi api, String namespace) {
         this(api, namespace, Map.of());
@@ -32,6 +33,12 @@ public final class Tasks {
 
     /** @param labels for the tasks that it creates */
     public Tasks(KubeApi api, String namespace, Map<String, String> labels) {
+        this(api, namespace, labels, null);
+    }
+
+    /** @param twins null: it creates a task even if an equal one runs */
+    public Tasks(KubeApi api, String namespace, Map<String, String> labels, @Nullable RunningTwins twins) {
+        this.twins = twins;
         this.labels = labels;
         this.api = api;
         this.namespace = namespace;
@@ -99,7 +106,9 @@ public final class Tasks {
 
     private static void replaceWork(ObjectNode spec, TaskDraft draft) {
         var subtasks = spec.path("subtasks");
-        if (!draft.script().isEmpty() && subtasks.size() > (spec.has("task") ? 0 : 1)) {
+        // The own prompt of such a task is its --combine, and the new script is for its items.
+        boolean combines = subtasks.at("/0/name").asText().equals("each") && subtasks.at("/0/optional").asBoolean();
+        if (!draft.script().isEmpty() && subtasks.size() > (spec.has("task") && !combines ? 0 : 1)) {
             throw new SwarmException(ErrorCode.INVALID,
                     "--from replaces the script of a task that has only one; otherwise edit its manifest");
         }
@@ -123,6 +132,10 @@ public final class Tasks {
     }
 
     KubeObject create(ObjectNode task) {
+        var running = twins == null ? Optional.<KubeObject>empty() : twins.of(task, namespace);
+        if (running.isPresent()) {
+            return running.get();
+        }
         task.withObject("/metadata/annotations").put(PersonName.ANNOTATION, api.person());
         labels.forEach((name, value) -> task.withObject("/metadata/labels").put(name, value));
         var query = KubeApi.query(Map.of("fieldManager", Applier.FIELD_MANAGER, "fieldValidation", "Strict"));

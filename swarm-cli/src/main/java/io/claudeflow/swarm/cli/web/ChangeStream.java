@@ -12,6 +12,7 @@ import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.vertx.core.http.HttpServerResponse;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,8 @@ import java.util.function.Predicate;
  */
 final class ChangeStream {
     private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final String FEED_TYPES = "task.submitted,task.completed,task.failed,task.cancelled,agent,decision";
+    private static final int FEED_EVENTS = 12;
 
     private final SwarmConnection swarm;
     private final HttpServerResponse response;
@@ -37,6 +40,9 @@ final class ChangeStream {
     private record Changed(String source, boolean whole, List<?> items, List<String> removed) {}
 
     private record Happened(String source, JsonNode event) {}
+
+    /** @param latest the newest first */
+    private record Latest(String source, List<JsonNode> latest) {}
 
     /** Holds until the next message of that source. */
     private record Failed(String source, String error) {}
@@ -140,8 +146,25 @@ final class ChangeStream {
      * show the past as the present.
      */
     private void readEvents() throws InterruptedException {
-        var _ = swarm.on(() -> hivemind().events(Map.of("since", "1h", "follow", "false"), events) && listTasks(false)
+        var _ = swarm.on(() -> sendLatest() && hivemind().events(Map.of("since", "1h", "follow", "false"), events)
+                && listTasks(false)
                 && hivemind().events(Map.of("since", "1h"), events), "hivemind");
+    }
+
+    /** The overview shows these at once, because the steps of a busy hour take many seconds to read. */
+    private boolean sendLatest() {
+        var latest = new ArrayDeque<JsonNode>();
+        var _ = hivemind().events(Map.of("since", "1h", "follow", "false", "type", FEED_TYPES),
+                new EventReader((kind, event) -> {
+                    if (kind.isEmpty()) {
+                        latest.addFirst(event);
+                    }
+                    if (latest.size() > FEED_EVENTS) {
+                        latest.removeLast();
+                    }
+                    return !closed;
+                }));
+        return send(new Latest("events", List.copyOf(latest)));
     }
 
     private HivemindClient hivemind() {

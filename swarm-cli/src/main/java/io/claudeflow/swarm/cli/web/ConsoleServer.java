@@ -75,7 +75,7 @@ public final class ConsoleServer {
         Routes.add(router, "GET /api/changes")
                 .handler(signedIn)
                 .handler(routing -> new ChangeStream(swarm, routing.response()).start());
-        Stream.of(new TaskEndpoints(swarm).all(), new SwarmEndpoints(swarm).all())
+        Stream.of(new TaskEndpoints(swarm).all(), new TableEndpoints(swarm).all(), new SwarmEndpoints(swarm).all())
                 .forEach(endpoints -> endpoints.forEach(
                         (name, endpoint) -> Routes.add(router, name)
                                 .handler(signedIn)

@@ -82,7 +82,8 @@ final class TaskEndpoints {
                         call -> swarm.on(() -> diff(named(call), call.get("step")), "memory")),
                 Map.entry("GET /api/tasks/{name}/artifacts", call -> swarm.on(() -> artifacts(named(call)), "memory")),
                 Map.entry("GET /api/tasks/{name}/conversation",
-                        call -> swarm.on(() -> conversationOf(named(call), call.get("step")), "hivemind", "memory")),
+                        call -> swarm.on(() -> conversationOf(named(call), call.get("step"), call.get("attempt")),
+                                "hivemind", "memory")),
                 Map.entry("GET /api/approvals", _ -> awaitingApproval()),
                 Map.entry("POST /api/tasks/{name}/continue",
                         call -> swarm.on(() -> followUp(named(call), call.field("message")), "hivemind", "memory")),
@@ -145,9 +146,12 @@ final class TaskEndpoints {
                 .toList();
     }
 
-    private List<Transcript.Line> conversationOf(NamedTask named, String step) throws InterruptedException {
-        return new LedgerTask(swarm.api(), named, swarm::client).readAll()
-                .conversation(named.uid(), step)
+    private List<Transcript.Line> conversationOf(NamedTask named, String step, String attempt)
+            throws InterruptedException {
+        var ledger = new LedgerTask(swarm.api(), named, swarm::client);
+        return (attempt.matches("[1-9][0-9]{0,8}")
+                ? ledger.conversation(step, Integer.parseInt(attempt))
+                : ledger.readAll().conversation(named.uid(), step))
                 .map(one -> conversation(one).lines())
                 .orElse(List.of());
     }

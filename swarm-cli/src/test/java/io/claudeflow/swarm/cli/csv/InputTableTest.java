@@ -23,7 +23,7 @@ class InputTableTest {
     private final List<String> notices = new ArrayList<>();
 
     private InputTable read(String text) {
-        return InputTable.read(text.getBytes(StandardCharsets.UTF_8), 10, notices::add);
+        return InputTable.read(text.getBytes(StandardCharsets.UTF_8), null, 10, notices::add);
     }
 
     @ParameterizedTest
@@ -35,7 +35,7 @@ class InputTableTest {
                 assertEquals(
                         List.of("{\"zip\":\"01067\",\"name\":\"Zoë\",\"note\":\"a, b; c\\nd\"}",
                                 "{\"zip\":\"#7\",\"name\":\" x \",\"note\":\"=1+1\"}"),
-                        InputTable.read(text.getBytes(Charset.forName(charset)), 10, notices::add).rows(), text);
+                        InputTable.read(text.getBytes(Charset.forName(charset)), null, 10, notices::add).rows(), text);
             }
         }
         assertEquals(Collections.nCopies(6, "line 1 is left out as a title: Orders"), notices);
@@ -50,11 +50,25 @@ class InputTableTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"a,b/1,2/1,2,3|line 3 has 3 cells",
-        "a,b/1,2/\"3,4|quotation mark after line 2", "a,b|no row", "/|empty", "[{}]|JSON array", "{\"a\": 1}/{|line 2",
+        "a,b/1,2/\"3,4|quotation mark after line 2", "a,b|no row", "/|empty", "[{}]|element 1",
+        "[{\"a\": 1}, {|after element 1", "[\"a\"]|jq", "PAR1\25x|Parquet", "{\"a\": 1}/{|line 2",
         "a/1/2/3/4/5/6/7/8/9/10/11|more than 10 rows"})
     void aFaultIsNamed(String text, String cause) {
         var message = assertThrows(IllegalArgumentException.class, () -> read(text.replace('/', '\n'))).getMessage();
         assertTrue(String.valueOf(message).contains(cause), message);
+    }
+
+    @Test
+    void aJsonArrayKeepsItsDigits() {
+        assertEquals(List.of("{\"a\":1.10}", "{\"b\":[2e3]}"), read("[\n {\"a\": 1.10},\n {\"b\": [2e3]}\n]").rows());
+    }
+
+    @Test
+    void headingsLoseTheirSpacesAndARowOfTotalsIsNamed() {
+        assertEquals(List.of("{\"name\":\"tea\",\"price\":\"5\"}", "{\"name\":\"Total\",\"price\":\"5\"}"),
+                read(" name ,price\u00A0\ntea,5\nTotal,5").rows());
+        assertEquals(List.of("line 3 begins with 'Total', and is an item too; remove it if it is a row of totals"),
+                notices);
     }
 
     private List<String> answered(String text) {
@@ -65,7 +79,7 @@ class InputTableTest {
                         .put("data", row)
                         .put("phase", "Completed")
                         .put("result", "{\"a\": 2.50}"))
-                .toList(), table.columns())).toList();
+                .toList(), table.columns(), false, false)).toList();
     }
 
     @Test

@@ -1,0 +1,97 @@
+package io.claudeflow.swarm.cli.items;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.cli.csv.JsonCells;
+import io.claudeflow.swarm.cli.csv.JsonCells.Cell;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The runs of a task as a table: the item or the columns of its row, a column for each field of the results, and what went wrong. Pure.
+ *
+ * @param fields names the columns as {@code headings} does, but none of them is empty or repeated
+ * @param rows one for each run, in the same order
+ */
+public record ResultTable(List<String> headings, List<String> fields, List<List<Cell>> rows) {
+    /** A field of the results never takes one of these columns, whether or not the table has it. */
+    private static final Set<String> STATUS_COLUMNS = Set.of("error", "warning");
+    private static final Set<String> ITEM_COLUMNS = Set.of("subtask", "item", "phase", "result");
+
+    private record Row(JsonNode run, Map<String, Cell> input, Map<String, Cell> answer) {
+        static Row of(JsonNode run) {
+            return new Row(run, JsonCells.of(run.path("data").asText()), JsonCells.of(run.path("result").asText()));
+        }
+
+        String text(String field) {
+            return run.path(field).asText("");
+        }
+
+        /** A result that is no object. */
+        Cell plainResult(boolean json) {
+            var plain = Cell.of(answer.isEmpty() ? text("result").stripTrailing() : "");
+            return json ? JsonCells.value(plain.text()).orElse(plain) : plain;
+        }
+
+        String error() {
+            return run.path("message").asText(run.path("resultTruncated").asBoolean() ? "the result is cut" : "");
+        }
+
+        String warning() {
+            return run.path("warnings").valueStream().map(JsonNode::asText).collect(Collectors.joining("; "));
+        }
+    }
+
+    private record Column(String heading, String field, Function<Row, Cell> cell) {}
+
+    public static ResultTable of(ItemResults results) {
+        var rows = results.runs().stream().map(Row::of).toList();
+        boolean table = !results.columns().isEmpty();
+        var columns = table ? new ArrayList<Column>() : itemColumns(rows);
+        results.columns()
+                .forEach((field, heading) -> columns
+                        .add(new Column(heading, field, row -> row.input().getOrDefault(field, Cell.EMPTY))));
+        rows.stream()
+                .flatMap(row -> row.answer().keySet().stream())
+                .distinct()
+                .forEach(field -> add(columns,
+                        STATUS_COLUMNS.contains(field) || !table && ITEM_COLUMNS.contains(field)
+                                ? "result." + field
+                                : field,
+                        row -> row.answer().getOrDefault(field, Cell.EMPTY)));
+        if (rows.stream().anyMatch(row -> !row.plainResult(false).text().isEmpty())) {
+            add(columns, "result", row -> row.plainResult(results.jsonAnswers()));
+        }
+        add(columns, "error",
+                row -> Cell.of(table && row.error().isEmpty() && !row.text("phase").equals("Completed")
+                        ? row.text("phase")
+                        : row.error()));
+        if (table || rows.stream().anyMatch(row -> !row.warning().isEmpty())) {
+            add(columns, "warning", row -> Cell.of(row.warning()));
+        }
+        return new ResultTable(columns.stream().map(Column::heading).toList(),
+                columns.stream().map(Column::field).toList(),
+                rows.stream().map(row -> columns.stream().map(column -> column.cell().apply(row)).toList()).toList());
+    }
+
+    private static List<Column> itemColumns(List<Row> rows) {
+        var columns = new ArrayList<Column>();
+        if (rows.stream().map(row -> row.text("subtask")).distinct().count() > 1) {
+            add(columns, "subtask", row -> Cell.of(row.text("subtask")));
+        }
+        add(columns, "item", row -> Cell.of(row.text(row.run().has("data") ? "data" : "item")));
+        add(columns, "phase", row -> Cell.of(row.text("phase")));
+        return columns;
+    }
+
+    private static void add(List<Column> columns, String heading, Function<Row, Cell> cell) {
+        if (columns.stream().anyMatch(column -> column.heading().equals(heading) || column.field().equals(heading))) {
+            add(columns, "result." + heading, cell);
+        } else {
+            columns.add(new Column(heading, heading, cell));
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.claudeflow.swarm.cli.items;
+
+import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Objects;
+
+/** A file for the table of a task's items. Its extension chooses the format. */
+public record TableFile(Path path) {
+    /** Throws Invalid if the file could not be written, so that this is known before any model is paid. */
+    public TableFile {
+        var folder = Objects.requireNonNullElse(path.toAbsolutePath().getParent(), path);
+        if (!isName(path.toString())) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "--output: the name " + path.getFileName() + " has to end with .csv, .xlsx or .jsonl");
+        } else if (!Files.isDirectory(folder) || !Files.isWritable(folder) || Files.isDirectory(path)) {
+            throw new SwarmException(ErrorCode.INVALID, "--output: " + path
+                    + " cannot be written; check that its folder exists, and that you may write there");
+        }
+    }
+
+    public static boolean isName(String name) {
+        return TableFormat.of(name).isPresent();
+    }
+
+    /** An earlier file stays as it is unless the whole table was written. Throws Invalid, which says how to get the table again. */
+    public void write(ItemResults results, String task, Terminal terminal) {
+        var partial = path.resolveSibling("." + path.getFileName() + ".partial");
+        try {
+            try {
+                try (var out = new BufferedOutputStream(Files.newOutputStream(partial))) {
+                    TableFormat.of(path.toString())
+                            .orElseThrow()
+                            .write(results, out, warning -> terminal.say("swarm: warning: " + warning));
+                }
+                Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(partial);
+            }
+        } catch (IOException e) {
+            throw new SwarmException(ErrorCode.INVALID, "--output: " + path + " was not written: " + e.getMessage()
+                    + "; the swarm still has the table, so correct that and run: swarm task items " + task
+                    + " --output FILE", e);
+        }
+        terminal.say("The table with " + Phrases.counted(results.runs().size(), "row") + " is in " + path);
+    }
+}

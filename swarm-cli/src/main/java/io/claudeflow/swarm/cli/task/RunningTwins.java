@@ -1,0 +1,68 @@
+package io.claudeflow.swarm.cli.task;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.text.Sha256;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the running tasks that keep their results under the same name as a new one. Ctrl-C ends only the waiting, so the same command again
+ * would otherwise pay a second time for the items that have not completed yet.
+ */
+public final class RunningTwins {
+    /** A hash of {@code spec.reuse}, which may be too long for a label. */
+    private static final String REUSE_LABEL = "swarm.claudeflow.io/reuse";
+    private static final String SPEC_ANNOTATION = "swarm.claudeflow.io/spec-digest";
+    private static final int LABEL_CHARS = 32;
+
+    private final KubeApi api;
+    private final Terminal terminal;
+    private boolean found;
+
+    public RunningTwins(KubeApi api, Terminal terminal) {
+        this.api = api;
+        this.terminal = terminal;
+    }
+
+    /** Whether a running task has taken the place of the new one. */
+    public boolean found() {
+        return found;
+    }
+
+    /** Marks a task that is about to be created, and returns a running one that does the same. It warns of one that does only some of it. */
+    Optional<KubeObject> of(ObjectNode task, String namespace) {
+        var spec = task.path("spec");
+        if (!spec.has("reuse") || spec.has("schedule")) {
+            return Optional.empty();
+        }
+        var label = Sha256.hex(spec.path("reuse").asText()).substring(0, LABEL_CHARS);
+        var digest = Sha256.hex(spec.toString());
+        task.withObject("/metadata/labels").put(REUSE_LABEL, label);
+        task.withObject("/metadata/annotations").put(SPEC_ANNOTATION, digest);
+        var running = api
+                .get(TaskPaths.all(namespace) + KubeApi.query(Map.of("labelSelector", REUSE_LABEL + "=" + label)))
+                .path("items")
+                .valueStream()
+                .map(KubeObject::new)
+                .filter(other -> TaskEnd.of(other).isEmpty() && other.refusal().isEmpty()
+                        && !other.json().at("/spec/cancel").asBoolean()
+                        && other.text("metadata.deletionTimestamp").isEmpty())
+                .toList();
+        var name = task.at("/metadata/name").asText();
+        var twin = running.stream()
+                .filter(other -> digest.equals(other.map("metadata.annotations").get(SPEC_ANNOTATION))
+                        && (name.isEmpty() || name.equals(other.name())))
+                .findFirst();
+        found = twin.isPresent();
+        twin.ifPresentOrElse(
+                same -> terminal.say(
+                        "swarmtask/" + same.name() + " is doing the same work already, so no second task is created"),
+                () -> running.forEach(other -> terminal.say("swarm: warning: swarmtask/" + other.name()
+                        + " still runs with the same --reuse, so both may pay for the same items; to stop it: swarm task cancel "
+                        + other.name())));
+        return twin;
+    }
+}

@@ -1,0 +1,157 @@
+package io.claudeflow.swarm.cli.csv;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.cli.items.ItemResults;
+import io.claudeflow.swarm.cli.items.TableFormat;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Workbooks as the input, and all three formats of the output. */
+class WorkbookRowsTest {
+    private static final String RELATION = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+    private static final String MAIN = "xmlns='http://schemas.openxmlformats.org/spreadsheetml/2006/main'";
+
+    private final List<String> notices = new ArrayList<>();
+
+    /** Its first sheet is hidden, and its dates count from 1904. In the rows, {@code [text]} is the content of a cell with text. */
+    private static byte[] workbook(String rows, String after) throws IOException {
+        var type = "application/vnd.openxmlformats-officedocument.spreadsheetml.";
+        var relations = "<Relationships xmlns='http://schemas.openxmlformats.org/package/2006/relationships'>%s</Relationships>";
+        var relation = "<Relationship Id='%s' Type='" + RELATION + "/%s' Target='%s.xml'/>";
+        var entries = List.of("[Content_Types].xml",
+                "<Types xmlns='http://schemas.openxmlformats.org/package/2006/content-types'><Default Extension='xml' ContentType='"
+                        + type + "worksheet+xml'/>"
+                        + "<Default Extension='rels' ContentType='application/vnd.openxmlformats-package.relationships+xml'/>"
+                        + "<Override PartName='/book.xml' ContentType='" + type
+                        + "sheet.main+xml'/><Override PartName='/styles.xml' ContentType='" + type
+                        + "styles+xml'/></Types>",
+                "_rels/.rels", relations.formatted(relation.formatted("b", "officeDocument", "book")),
+                "_rels/book.xml.rels",
+                relations.formatted(
+                        relation.formatted("h", "worksheet", "hidden") + relation.formatted("s", "worksheet", "sheet")),
+                "book.xml", "<workbook " + MAIN + " xmlns:r='" + RELATION + "'><workbookPr date1904='1'/><sheets>"
+                        + "<sheet name='Old' sheetId='1' state='hidden' r:id='h'/><sheet name='Orders' sheetId='2' r:id='s'/></sheets></workbook>",
+                "styles.xml", "<styleSheet " + MAIN + "><numFmts><numFmt numFmtId='164' formatCode='00000'/></numFmts>"
+                        + "<cellXfs><xf numFmtId='0'/><xf numFmtId='14'/><xf numFmtId='9'/><xf numFmtId='164'/></cellXfs></styleSheet>",
+                "hidden.xml", sheet("<row r='1'><c r='A1' [old]</row><row r='2'><c r='A2' [x]</row>", ""), "sheet.xml",
+                sheet(rows, after));
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes)) {
+            for (int at = 0; at < entries.size(); at += 2) {
+                zip.putNextEntry(new ZipEntry(entries.get(at)));
+                zip.write(entries.get(at + 1).getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    private static String sheet(String rows, String after) {
+        return "<worksheet " + MAIN + "><sheetData>"
+                + rows.replaceAll("\\[(\\w+)]", "t='inlineStr'><is><t>$1</t></is></c>") + "</sheetData>" + after
+                + "</worksheet>";
+    }
+
+    private InputTable read(byte[] saved, @Nullable String sheet) {
+        return InputTable.read(saved, sheet, 10, notices::add);
+    }
+
+    @Test
+    void cellsAreReadAsExcelShowsThem() throws IOException {
+        var saved = workbook(
+                """
+                        <row r='1'><c r='B1' [Orders]</row><row r='3'><c r='B3' [day]<c r='C3' [tax]<c r='D3' [zip]<c r='E3' [id]</row>
+                        <row r='4'><c r='B4' s='1'><v>31</v></c><c r='C4' s='2'><v>0.19</v></c><c r='D4' s='3'><v>1067</v></c><c r='E4'><v>123456789012345</v></c></row>
+                        <row r='5' hidden='1'><c r='C5' t='e'><f>1/0</f><v>#DIV/0!</v></c><c r='E5'><f>E4+1</f></c></row>""",
+                "<mergeCells><mergeCell ref='B4:B5'/></mergeCells>");
+        assertEquals(
+                List.of("{'day':'1904-02-01','tax':'19%','zip':'01067','id':'123456789012345'}",
+                        "{'day':'1904-02-01','tax':'#DIV/0!','zip':'','id':''}"),
+                read(saved, null).rows().stream().map(row -> row.replace('"', '\'')).toList());
+        assertTrue(String.join("\n", notices)
+                .matches(
+                        "(?s)only the sheet Orders.*formula in E5.*hides or filters out 1.*line 1 is left out as a title: Orders"),
+                notices::toString);
+        assertEquals(List.of("{\"old\":\"x\"}"), read(saved, "old").rows());
+        assertEquals("--sheet is 'New', but its sheets are Old, Orders",
+                assertThrows(IllegalArgumentException.class, () -> read(saved, "New")).getMessage());
+    }
+
+    @Test
+    void theHeaderMayFollowABlockOfFactsAndHaveTwoRows() throws IOException {
+        var facts = "<row r='1'><c r='A1' [Customer]<c r='B1' [ACME]</row>";
+        var data = "<row r='5'><c r='A5' [x]<c r='B5' [y]<c r='C5' [z]</row>";
+        assertEquals(List.of("a", "b", "c"), List.copyOf(
+                read(workbook(facts + "<row r='4'><c r='A4' [a]<c r='B4' [b]<c r='C4' [c]</row>" + data, ""), null)
+                        .columns()
+                        .keySet()));
+        assertEquals(List.of("id", "sales Q1", "sales Q2"),
+                List.copyOf(read(workbook(
+                        "<row r='3'><c r='A3' [id]<c r='B3' [sales]</row><row r='4'><c r='B4' [Q1]<c r='C4' [Q2]</row>"
+                                + data,
+                        "<mergeCells><mergeCell ref='A3:A4'/><mergeCell ref='B3:C3'/></mergeCells>"), null).columns()
+                        .keySet()));
+    }
+
+    private byte[] written(TableFormat format, String input, String result) throws IOException {
+        var table = read(input.getBytes(StandardCharsets.UTF_8), null);
+        var runs = table.rows()
+                .stream()
+                .<JsonNode>map(row -> JsonNodeFactory.instance.objectNode()
+                        .put("data", row)
+                        .put("phase", "Completed")
+                        .put("result", result))
+                .toList();
+        var bytes = new ByteArrayOutputStream();
+        format.write(new ItemResults(runs, table.columns(), table.semicolons(), true), bytes, notices::add);
+        return bytes.toByteArray();
+    }
+
+    @Test
+    void aWrittenWorkbookKeepsTextAsText() throws IOException {
+        var saved = written(TableFormat.XLSX, "a,b\n007,=1+1\n",
+                "{\"n\": 2.5, \"id\": 12345678901234567, \"odd\": \"_x0041_\\u0007\", \"warning\": true}");
+        assertEquals(List.of(
+                "{'a':'007','b':'=1+1','n':'2.5','id':'12345678901234567','odd':'_x0041_\\u0007','result.warning':'TRUE','error':'','warning':''}"),
+                read(saved, null).rows().stream().map(row -> row.replace('"', '\'')).toList());
+        try (var zip = new ZipInputStream(new ByteArrayInputStream(saved))) {
+            var entry = zip.getNextEntry();
+            while (!entry.getName().endsWith("sheet1.xml")) {
+                entry = zip.getNextEntry();
+            }
+            var xml = new String(zip.readAllBytes(), StandardCharsets.UTF_8);
+            assertTrue(xml.contains("t=\"n\"><v>2.5</v>") && !xml.contains("<f>"), xml);
+        }
+        written(TableFormat.XLSX, "a\nb\n", "\"" + "x".repeat(40_000) + "\"");
+        assertTrue(notices.getLast().startsWith("the cell B2 is cut"));
+    }
+
+    @Test
+    void aWrittenCsvFileOpensInTheExcelThatHasSavedTheInput() throws IOException {
+        assertEquals("\uFEFFname;net;gross;error;warning\r\nZoë;\"1,5\";\"1,79\";;\r\n",
+                new String(written(TableFormat.CSV, "name;net\nZoë;1,5\n", "{\"gross\": 1.79}"),
+                        StandardCharsets.UTF_8));
+        assertEquals("\uFEFFname,result,error,warning\r\n'=A1,yes,,\r\n",
+                new String(written(TableFormat.CSV, "name\n=A1\n", "\"yes\""), StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void jsonLinesKeepTheTypes() throws IOException {
+        assertEquals("{'a':'1','a (column 2)':'=2','n':1.10,'list':[1],'none':null,'error':'','warning':''}\n",
+                new String(written(TableFormat.JSONL, "a,a\n1,=2\n", "{\"n\": 1.10, \"list\": [1], \"none\": null}"),
+                        StandardCharsets.UTF_8).replace('"', '\''));
+    }
+}
