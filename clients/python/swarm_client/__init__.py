@@ -1,9 +1,9 @@
 """Runs scripts and prompts on a swarm. See docs/python.md."""
 
-from ._errors import ItemsFailed, SwarmError, SwarmWarning, TaskFailed
+from ._errors import CombineFailed, ItemsFailed, SwarmError, SwarmWarning, TaskFailed
 from ._items import Results
 from ._memory import Findings, Memory
 from ._swarm import Swarm
 from ._task import Approval, Task
 
-__all__ = ["Approval", "Findings", "ItemsFailed", "Memory", "Results", "Swarm", "SwarmError", "SwarmWarning", "Task", "TaskFailed"]
+__all__ = ["Approval", "CombineFailed", "Findings", "ItemsFailed", "Memory", "Results", "Swarm", "SwarmError", "SwarmWarning", "Task", "TaskFailed"]

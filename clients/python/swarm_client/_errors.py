@@ -29,5 +29,14 @@ class ItemsFailed(SwarmError):
         self.errors = errors
 
 
+class CombineFailed(SwarmError):
+    """The question `combine` of `map` has no answer. `results` and `errors` are those of the items, as in ItemsFailed."""
+
+    def __init__(self, results: list[Any], errors: dict[int, str], cause: SwarmError) -> None:
+        super().__init__(f"the answers were not combined: {cause}")
+        self.results = results
+        self.errors = errors
+
+
 class SwarmWarning(UserWarning):
     """Something of a task was cut, dropped, masked or ignored, or the task waits for a person."""

@@ -9,7 +9,7 @@ from pathlib import Path, PurePath
 from typing import Any, TypeVar
 
 from . import _values
-from ._errors import ItemsFailed, SwarmError, SwarmWarning, TaskFailed
+from ._errors import CombineFailed, ItemsFailed, SwarmError, SwarmWarning, TaskFailed
 from ._task import Approver, Task, say_that_it_goes_on
 
 LONGEST_NAME = 253
@@ -20,26 +20,33 @@ MOST_ITEMS = 1_000
 MOST_BYTES = 60 << 20
 #: The ledger keeps an ended task only for a while, so only a few are submitted before their results are read.
 TASKS_AHEAD = 4
+#: So many of the first items are checked for being the names of files.
+CHECKED_NAMES = 100
 KEPT = "; the answer fits the JSON Schema, so reuse keeps it. For a new one, run this item without reuse"
 
 T = TypeVar("T")
 
 
 class Results(list[T]):
-    """The results of `map`. `warnings` has what was cut or guessed, by the item's index, and `reused` counts the stored results."""
+    """The results of `map`. `warnings` has what was cut or guessed, by the item's index, and `reused` counts the stored results.
+
+    `combined` is the answer to the question `combine`, if there was one.
+    """
 
     def __init__(self, results: Iterable[T] = ()) -> None:
         super().__init__(results)
         self.warnings: dict[int, list[str]] = {}
         self.reused = 0
+        self.combined: str | None = None
 
 
 @dataclass(frozen=True)
 class Item:
-    """`text` is the path of the `file` in the step's folder, if it brings one."""
+    """`text` is the path of the `file` in the step's folder, if it brings one. `warning` says how the text was changed."""
 
     text: str
     file: Path | None = None
+    warning: str = ""
 
     def size(self) -> int:
         return self.file.stat().st_size if self.file else len(self.text.encode())
@@ -55,8 +62,13 @@ class Batch:
 
 def read(values: Iterable[object], is_prompt: bool, reuses: bool, inputs: dict[str, Path]) -> list[Item]:
     """Refuses what cannot work, before anything is paid for. With reuse, the file of an item leaves the `inputs` that all share."""
-    items = [of_path(value, {} if reuses else inputs) if (is_prompt or reuses) and isinstance(value, PurePath) else Item(_values.text(value))
-             for value in _values.rows(values)]
+    rows = list(_values.rows(values))
+    items = [of_path(value, {} if reuses else inputs) if (is_prompt or reuses) and isinstance(value, PurePath | os.DirEntry) else of_text(_values.text(value))
+             for value in rows]
+    names = [value for value in rows[:CHECKED_NAMES] if is_prompt and isinstance(value, str) and value not in inputs and os.path.isfile(value)]
+    if names:
+        warnings.warn(f"the item {names[0]!r} is a str, so the model gets only that name; to send the file, pass pathlib.Path objects, "
+                      "as in map(Path().glob(...))", SwarmWarning, stacklevel=3)
     for index, item in enumerate(items):
         if reuses and inputs.get(item.text, "") == item.file:
             del inputs[item.text]
@@ -66,7 +78,15 @@ def read(values: Iterable[object], is_prompt: bool, reuses: bool, inputs: dict[s
     return items
 
 
-def of_path(given: PurePath, inputs: dict[str, Path]) -> Item:
+def of_text(text: str) -> Item:
+    """UTF-8 cannot hold half of a surrogate pair, as in a text that was cut inside an emoji."""
+    valid = text.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
+    changed = valid.count("\ufffd") > text.count("\ufffd")
+    return Item(valid, warning="a lone surrogate in the item was replaced by U+FFFD" if changed else "")
+
+
+def of_path(entry: "os.PathLike[str]", inputs: dict[str, Path]) -> Item:
+    given = PurePath(entry)
     path = Path(os.path.abspath(given))
     if given.as_posix() in inputs or path.is_dir():
         return Item(given.as_posix())
@@ -105,9 +125,12 @@ class Job:
     tokens: int | None
     results: Results[Any] = field(default_factory=Results)
     errors: dict[int, str] = field(default_factory=dict)
+    answers: dict[int, str] = field(default_factory=dict)
 
-    def run(self, items: list[Item], one_at_a_time: bool) -> Results[Any]:
+    def run(self, items: list[Item], one_at_a_time: bool, combine: Callable[["Job"], str] | None) -> Results[Any]:
+        """Raises ItemsFailed after the combined answer is there."""
         running: list[Task] = []
+        self.results.warnings = {index: [item.warning] for index, item in enumerate(items) if item.warning}
         try:
             for number, part in enumerate(batches(items)):
                 running.append(self.submit(part, number, self.tokens))
@@ -119,6 +142,11 @@ class Job:
             for task in running:
                 say_that_it_goes_on(task)
             raise
+        if combine and items:
+            try:
+                self.results.combined = combine(self)
+            except SwarmError as error:
+                raise CombineFailed(self.results, self.errors, error) from error
         if self.results.warnings:
             index, texts = next(iter(self.results.warnings.items()))
             warnings.warn(f"{len(self.results.warnings)} of {len(items)} items have a warning in the results' attribute warnings; "
@@ -132,11 +160,13 @@ class Job:
             self.progress(len(self.results) + int(status["subtasks"][0]["done"].split("/")[0]))
         for item in task.items():
             if item.get("warnings"):
-                self.results.warnings[len(self.results)] = item["warnings"]
+                self.results.warnings.setdefault(len(self.results), []).extend(item["warnings"])
             try:
                 if item["phase"] != "Completed":
                     raise SwarmError(item.get("message") or status.get("message", item["phase"]))
-                self.results.append(self.parse(task.whole_result(item)))
+                text = task.whole_result(item)
+                self.results.append(self.parse(text))
+                self.answers[len(self.results) - 1] = text
             except (SwarmError, ValueError) as error:
                 self.errors[len(self.results)] = f"{error} (task {task.uid})" + KEPT * (isinstance(error, ValueError) and "reuse" in status)
                 self.results.append(None)

@@ -3,7 +3,7 @@ import uuid
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any, Protocol, TypeVar, overload
 
-from . import _files, _inputs, _items
+from . import _combine, _files, _inputs, _items
 from ._connection import Connection
 from ._discovery import at_proxy, discover
 from ._errors import SwarmError
@@ -21,6 +21,9 @@ class Model(Protocol):
     @classmethod
     def model_validate_json(cls, json_data: str, /) -> Any: ...
 
+
+#: The options of `map` that also apply to its question `combine`.
+COMBINE_FIELDS = ("agentType", "agentSelector", "requiredCapabilities", "priority", "parameters", "retries")
 
 M = TypeVar("M", bound=Model)
 Answer = type[Model] | type[list[Any]] | dict[str, Any] | None
@@ -93,8 +96,12 @@ class Swarm:
     def map(self, items: Iterable[object], *, answer: dict[str, Any], **options: Any) -> Results[Any]: ...
     def map(self, items: Iterable[object], *, prompt: str = "", script: str = "", answer: Answer = None, inputs: Inputs = (),
             key: str | None = None, progress: Callable[[int, int], object] = _items.show_progress, on_approval: Approver | None = None,
-            borrow: bool = False, borrow_paths: Inputs = (), env: str | Iterable[str] = (), parallelism: int | None = None, **fields: Any) -> Results[Any]:
-        """Runs a prompt or a script for each item, and returns the results in their order. Raises ItemsFailed when all have ended."""
+            borrow: bool = False, borrow_paths: Inputs = (), env: str | Iterable[str] = (), parallelism: int | None = None,
+            combine: str = "", **fields: Any) -> Results[Any]:
+        """Runs a prompt or a script for each item, and returns the results in their order. Raises ItemsFailed when all have ended.
+
+        `combine` is a question over all answers. Its answer is in the attribute `combined` of the results.
+        """
         if bool(prompt) == bool(script) or isinstance(items, str):
             raise TypeError("map needs a list of items, and either prompt= or script=")
         paths = _files.listed(inputs)
@@ -114,8 +121,14 @@ class Swarm:
                 body["each"] = {**fields.get("each", {}), **each}
             return self._submit(body, key and f"{key}/{number}", borrow=borrowed, budget=None if tokens is None else {**budget, "tokens": tokens})
 
+        def submit_question(question: str, batch: _items.Batch, tokens: int | None) -> Task:
+            kept = {name: fields[name] for name in COMBINE_FIELDS if name in fields}
+            body = {"name": "combine", **kept, "subtasks": [{"name": "each", "task": question, "executor": "llm", "items": batch.names}],
+                    "each": {"data": _files.upload(self._connection, batch.data)["upload"]}}
+            return self._submit(body, key and f"{key}/combine", budget=None if tokens is None else {**budget, "tokens": tokens})
+
         job = _items.Job(submit, lambda text: parse(answer, text), lambda done: progress(done, len(listed)), on_approval, budget.get("tokens"))
-        return job.run(listed, one_at_a_time=parallelism is not None)
+        return job.run(listed, parallelism is not None, (lambda done: _combine.ask(combine, listed, done, submit_question)) if combine else None)
 
     def task(self, uid: str) -> Task:
         return Task(self._connection, uid)

@@ -44,6 +44,11 @@ for inputs in (), ".":
     assert [one and one.amount for one in error.results] == [1, 2, None] and "--tool shell" in error.errors[2], error.errors
     assert list(error.results.warnings) == [1], error.results.warnings
 
+with warnings.catch_warnings(record=True) as caught:
+    each(["2.txt"], prompt="SAY yes")
+assert "pathlib.Path" in str(caught[0].message)
+assert each(["a"], prompt='SAY "Müller"', answer={"type": "string", "pattern": r"^\w+$"}) == ["Müller"]
+
 for size, reused in (1, 0), (2, 2):
     Path("3.txt").write_text("x" * size)
     sizes = each(sorted(Path().glob("*.txt")), script='wc -c <"$ITEM"', inputs=".", reuse="sizes")
