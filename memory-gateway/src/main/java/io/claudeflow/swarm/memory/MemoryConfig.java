@@ -47,7 +47,7 @@ public record MemoryConfig(String namespace, String cluster, String clusterUid, 
         boolean persistent) {
     /** The timeout of a call to the backend. Answers take milliseconds normally. */
     private static final Duration DEADLINE = Duration.ofSeconds(5);
-    private static final int MOST_REPLICAS = 100;
+    private static final int MAX_REPLICAS = 100;
     /** No script sends so many requests in normal use, and a gateway can serve ten times as many. */
     private static final int AGENT_RATE = 2_000;
 
@@ -91,7 +91,7 @@ public record MemoryConfig(String namespace, String cluster, String clusterUid, 
                 mount -> environment.text(mount, MemoryVariables.PASSWORD));
         var backend = addresses.keySet().stream().findFirst().orElse(MemoryBackend.REDIS);
         return new StoreConfig(backend, addresses.getOrDefault(backend, ""),
-                settings.number(MemoryVariables.REPLICAS, 0, 0, MOST_REPLICAS), password, DEADLINE,
+                settings.number(MemoryVariables.REPLICAS, 0, 0, MAX_REPLICAS), password, DEADLINE,
                 TimeoutScale.from(settings));
     }
 

@@ -59,7 +59,7 @@ import java.time.InstantSource;
 
 /** The composition root of a memory gateway. The gateway itself stores nothing, so any number of them can serve the same entries. */
 public final class MemoryGatewayVerticle extends ServiceVerticle {
-    private static final long MOST_CACHED = 64L << 20;
+    private static final long MAX_CACHE_BYTES = 64L << 20;
 
     /** The gateway's image also runs the supervisor of a Redis copy, in a container that has the copy's volume. */
     public static ServiceVerticle orSupervisor(Environment environment) {
@@ -141,7 +141,7 @@ public final class MemoryGatewayVerticle extends ServiceVerticle {
 
     /** The cache's size, in bytes. In a local swarm, several gateways may share a JVM. */
     private static long cacheRoom() {
-        return Math.min(MOST_CACHED, Runtime.getRuntime().maxMemory() / 8);
+        return Math.min(MAX_CACHE_BYTES, Runtime.getRuntime().maxMemory() / 8);
     }
 
     private EntryStore backend(StoreConfig config, LeadershipLedger leadership, InstantSource clock) {

@@ -74,7 +74,7 @@ class CertManagerIT {
     /** Waits until the operator has not asked for the Certificate for three times its first pause. */
     private static void awaitPause(String namespace) {
         var asked = new AtomicLong();
-        await().during(RetryDelay.SHORTEST.multipliedBy(3)).until(() -> {
+        await().during(RetryDelay.MIN_DELAY.multipliedBy(3)).until(() -> {
             long now = Files.readAllLines(KubeFixture.AUDIT)
                     .stream()
                     .filter(request -> request.contains("/namespaces/" + namespace + "/certificates/"))

@@ -29,7 +29,7 @@ class GracePeriodTest {
                 for (var file : files.filter(Files::isRegularFile).toList()) {
                     for (var grace : GRACE.matcher(Files.readString(file)).results().toList()) {
                         seen++;
-                        if (Integer.parseInt(grace.group(1)) <= ServiceRunner.LONGEST_END.toSeconds()) {
+                        if (Integer.parseInt(grace.group(1)) <= ServiceRunner.MAX_SHUTDOWN_TIME.toSeconds()) {
                             tooShort.add(file + ": " + grace.group());
                         }
                     }

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** What one run of a script learns and recalls. Its lessons are held back until it has succeeded. */
 public final class RunKnowledge {
     private static final int TEXT_BYTES = 4 << 10;
-    private static final int MOST_LESSONS = 16;
-    private static final int MOST_RECALLED = 1_000;
+    private static final int MAX_LESSONS = 16;
+    private static final int MAX_RECALLED_FINDINGS = 1_000;
     private static final int HASH_DIGITS = 16;
     /** A query is part of a URL, and the embedding model reads no more. */
     private static final int QUERY_BYTES = 1_200;
@@ -56,8 +56,8 @@ public final class RunKnowledge {
             throw new SwarmException(ErrorCode.INVALID,
                     "text: has " + bytes + " bytes, allowed are 1 to " + TEXT_BYTES);
         }
-        if (lessons.size() == MOST_LESSONS && !lessons.containsKey(text)) {
-            throw new SwarmException(ErrorCode.INVALID, "a run may have " + MOST_LESSONS + " lessons");
+        if (lessons.size() == MAX_LESSONS && !lessons.containsKey(text)) {
+            throw new SwarmException(ErrorCode.INVALID, "a run may have " + MAX_LESSONS + " lessons");
         }
         lessons.put(text,
                 new FindingStore.Draft(text, basedOn, task, attempt, scriptHash(), failure,
@@ -81,7 +81,7 @@ public final class RunKnowledge {
         return store.find(query)
                 .onSuccess(found -> found.findings()
                         .stream()
-                        .limit(Math.max(0, MOST_RECALLED - recalled.size()))
+                        .limit(Math.max(0, MAX_RECALLED_FINDINGS - recalled.size()))
                         .forEach(finding -> recalled.add(finding.text())));
     }
 

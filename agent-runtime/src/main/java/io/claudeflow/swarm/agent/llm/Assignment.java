@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record Assignment(Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNode answer, int turns,
         @Nullable Integer context, PauseEnd pauseEnd, boolean retried, Document.@Nullable Attachment attachment,
         String checkReport, boolean splits) {
-    private static final int LONGEST_OUTPUT = 16_000;
+    private static final int MAX_OUTPUT_LENGTH = 16_000;
 
     /** Without an attachment and a failed check. */
     public Assignment(Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNode answer, int turns,
@@ -32,6 +32,6 @@ public record Assignment(Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNo
 
     /** The most characters of a tool's output: as many as the context has tokens, which is about a quarter of it. */
     public static int maxOutput(@Nullable Integer context) {
-        return Math.min(LONGEST_OUTPUT, Objects.requireNonNullElse(context, LONGEST_OUTPUT));
+        return Math.min(MAX_OUTPUT_LENGTH, Objects.requireNonNullElse(context, MAX_OUTPUT_LENGTH));
     }
 }

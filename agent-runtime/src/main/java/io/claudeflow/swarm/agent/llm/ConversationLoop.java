@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConversationLoop {
     /** At this share of a budget, the model is told to finish. */
     private static final double NEARLY_SPENT = 0.9;
-    private static final int MOST_INCOMPLETE = 3;
+    private static final int MAX_INCOMPLETE_REPLIES = 3;
     private static final String CHECK_FAILED = "Your patch has failed the check, which ran in a fresh copy with your changes. Your files are as you left them."
             + " Find the cause and fix it. If the environment and not the code is at fault, change nothing, and say what is missing.\n\n";
 
@@ -199,8 +199,8 @@ public final class ConversationLoop {
                     .stream()
                     .takeWhile(Entry.Reply::incomplete)
                     .count();
-            if (inARow >= MOST_INCOMPLETE && !justRetried()) {
-                throw new NoAnswerException(Replies.failure(reply, MOST_INCOMPLETE));
+            if (inARow >= MAX_INCOMPLETE_REPLIES && !justRetried()) {
+                throw new NoAnswerException(Replies.failure(reply, MAX_INCOMPLETE_REPLIES));
             }
             conversation.add(new Entry.Notice(Entry.Notice.Kind.INCOMPLETE, Replies.correction(reply)));
             return Optional.empty();

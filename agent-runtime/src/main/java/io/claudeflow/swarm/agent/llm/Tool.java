@@ -15,7 +15,7 @@ import java.util.function.Function;
  */
 public record Tool(String name, String description, JsonNode schema, boolean repeatable, boolean approve,
         Function<JsonNode, Result> action) {
-    private static final int LONGEST_NAME = 64;
+    private static final int MAX_NAME_LENGTH = 64;
     private static final int HASH_DIGITS = 8;
 
     /** What a call has led to. */
@@ -35,9 +35,9 @@ public record Tool(String name, String description, JsonNode schema, boolean rep
     public String modelName() {
         var joined = name.replaceFirst("\\.", "_");
         var plain = joined.replaceAll("[^\\w-]", "_");
-        return plain.equals(joined) && plain.length() <= LONGEST_NAME
+        return plain.equals(joined) && plain.length() <= MAX_NAME_LENGTH
                 ? plain
-                : plain.substring(0, Math.min(plain.length(), LONGEST_NAME - HASH_DIGITS - 1)) + "_"
+                : plain.substring(0, Math.min(plain.length(), MAX_NAME_LENGTH - HASH_DIGITS - 1)) + "_"
                         + Sha256.hex(name).substring(0, HASH_DIGITS);
     }
 }

@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
  */
 public final class Inbox {
     /** Limits for the number of messages, and for the characters of all of them together. */
-    static final int MOST = 1_000;
-    static final int MOST_CHARS = 4 << 20;
+    static final int MAX_MESSAGES = 1_000;
+    static final int MAX_CHARS = 4 << 20;
     static final long KEPT_MILLIS = 600_000;
     /** The number of message ids that are kept to recognise duplicates. */
     private static final int REMEMBERED = 4_096;
@@ -75,7 +75,7 @@ public final class Inbox {
             }
         }
         expire();
-        if (inbox.size() >= MOST || chars + incoming.text().length() > MOST_CHARS) {
+        if (inbox.size() >= MAX_MESSAGES || chars + incoming.text().length() > MAX_CHARS) {
             return false;
         }
         known.put(incoming.id(), true);

@@ -28,7 +28,7 @@ public final class AgentSession implements SessionLink.Owner {
     private static final String UNKNOWN_POD = "UnknownPod";
     /** A pod can run before the operator has declared it to the hive-mind; after this time the agent logs a warning. */
     private static final Duration UNKNOWN_FOR_LONG = Duration.ofSeconds(30);
-    private static final Duration LONGEST_RESERVE = Duration.ofSeconds(2);
+    private static final Duration MAX_RESERVE = Duration.ofSeconds(2);
     private static final Duration LAST_WORDS = Duration.ofMillis(500);
 
     private final Vertx vertx;
@@ -192,7 +192,7 @@ public final class AgentSession implements SessionLink.Owner {
     /** Accepts no new steps. Running steps get the deadline, less a reserve for ending them and handing them back. */
     private Future<Void> drain(Duration deadline) {
         var quarter = deadline.dividedBy(4);
-        var reserve = quarter.compareTo(LONGEST_RESERVE) < 0 ? quarter : LONGEST_RESERVE;
+        var reserve = quarter.compareTo(MAX_RESERVE) < 0 ? quarter : MAX_RESERVE;
         steps().drain();
         return within(steps().idle(), deadline.minus(reserve)).recover(_ -> {
             LOG.atInfo().addKeyValue("steps", steps().running().size()).log("handing running steps back");

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 record EarlierResults(ResultPages pages, KeptResults kept, LongResults results, BooleanSupplier patient,
         RunOutput output) {
     /** Limit for all results of one subtask, in bytes, because the agent holds them in memory. */
-    private static final long MOST = 8 << 20;
+    private static final long MAX_BYTES = 8 << 20;
 
     /** Fails if a result that the step reads is not whole and unchanged. */
     Future<List<EarlierResult>> of(List<Input> inputs) {
@@ -51,7 +51,7 @@ record EarlierResults(ResultPages pages, KeptResults kept, LongResults results, 
         if (!input.getFlaw().isEmpty()) {
             return Future.failedFuture(input.getFlaw());
         }
-        if (input.getLeftOut() > MOST) {
+        if (input.getLeftOut() > MAX_BYTES) {
             return Future.failedFuture(flawed(input, "has " + input.getLeftOut()
                     + " bytes, and a step can be given 8 MiB; ask for shorter answers, or pass it as files in spec.artifacts"));
         }

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
  */
 final class KeptResults {
     /** Most characters of all results together, and most results. */
-    private static final long MOST_CHARS = 8 << 20;
-    private static final int MOST = 64;
+    private static final long MAX_CHARS = 8 << 20;
+    private static final int MAX_RESULTS = 64;
 
     /** The least recently used first. */
     private final LinkedHashMap<Key, EarlierResult> kept = new LinkedHashMap<>();
@@ -37,7 +37,7 @@ final class KeptResults {
     private void keep(Key key, EarlierResult result) {
         if (kept.putIfAbsent(key, result) == null) {
             chars += result.value().length();
-            while (chars > MOST_CHARS || kept.size() > MOST) {
+            while (chars > MAX_CHARS || kept.size() > MAX_RESULTS) {
                 chars -= kept.pollFirstEntry().getValue().value().length();
             }
         }

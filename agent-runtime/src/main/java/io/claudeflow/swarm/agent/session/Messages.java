@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * leader, until it is answered or times out; the receiver removes duplicates. Used on one Vert.x context.
  */
 final class Messages {
-    static final int MOST = 1_000;
+    static final int MAX_OPEN_MESSAGES = 1_000;
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final long AGAIN_MILLIS = 250;
 
@@ -87,9 +87,9 @@ final class Messages {
     }
 
     private Future<Integer> say(Message message) {
-        if (open.size() >= MOST) {
+        if (open.size() >= MAX_OPEN_MESSAGES) {
             return Future.failedFuture(new SwarmException(ErrorCode.EXHAUSTED,
-                    MOST + " messages of this agent wait to be taken; wait for some of them"));
+                    MAX_OPEN_MESSAGES + " messages of this agent wait to be taken; wait for some of them"));
         }
         Promise<Integer> agents = Promise.promise();
         var timer = AwakeTimer.start(context.owner(), DEADLINE, () -> {

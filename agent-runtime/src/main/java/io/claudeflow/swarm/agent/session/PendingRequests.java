@@ -16,9 +16,9 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Requests of one step to the hive-mind that are not answered yet, numbered from 1; at most {@value #MOST}. Used on one Vert.x context. */
+/** Requests of one step to the hive-mind that are not answered yet, numbered from 1; at most {@value #MAX_OPEN_REQUESTS}. Used on one Vert.x context. */
 final class PendingRequests<T> {
-    static final int MOST = 64;
+    static final int MAX_OPEN_REQUESTS = 64;
 
     private final Context context;
     private final Consumer<AgentFrame> out;
@@ -44,9 +44,9 @@ final class PendingRequests<T> {
 
     /** Sends a request. Fails with Exhausted when too many are unanswered, and with Indeterminate when no answer comes in time. */
     Future<T> say(LongFunction<AgentFrame> question) {
-        if (open.size() >= MOST) {
+        if (open.size() >= MAX_OPEN_REQUESTS) {
             return Future.failedFuture(new SwarmException(ErrorCode.EXHAUSTED,
-                    MOST + " " + what + " of this step wait for their answer; wait for some of them"));
+                    MAX_OPEN_REQUESTS + " " + what + " of this step wait for their answer; wait for some of them"));
         }
         long mine = ++number;
         var frame = question.apply(mine);

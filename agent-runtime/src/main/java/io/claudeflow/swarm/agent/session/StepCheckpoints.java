@@ -26,7 +26,7 @@ import java.util.function.Function;
  */
 final class StepCheckpoints {
     /** The number of checkpoints that the script can have waiting. */
-    static final int MOST = 16;
+    static final int MAX_WAITING_CHECKPOINTS = 16;
 
     private final Context context;
     private final Step step;
@@ -80,8 +80,8 @@ final class StepCheckpoints {
     Future<Long> take(CheckpointData data) {
         if (ended) {
             return Future.failedFuture(over());
-        } else if (asked >= MOST) {
-            return Future.failedFuture(new SwarmException(ErrorCode.EXHAUSTED, MOST
+        } else if (asked >= MAX_WAITING_CHECKPOINTS) {
+            return Future.failedFuture(new SwarmException(ErrorCode.EXHAUSTED, MAX_WAITING_CHECKPOINTS
                     + " checkpoints of this step wait already; wait for one before the next"));
         }
         asked++;

@@ -38,7 +38,7 @@ class InboxTest {
 
     @Test
     void whatNobodyReadsMakesRoomInTime() {
-        for (int n = 0; n < Inbox.MOST; n++) {
+        for (int n = 0; n < Inbox.MAX_MESSAGES; n++) {
             assertTrue(inbox.put(incoming("l" + n, "")));
         }
         assertFalse(inbox.put(incoming("more", "")));

@@ -73,12 +73,12 @@ class PendingSubmissionsTest {
 
     @Test
     void tooManyAtATimeAreRefused() throws Exception {
-        for (int i = 0; i < PendingRequests.MOST; i++) {
+        for (int i = 0; i < PendingRequests.MAX_OPEN_REQUESTS; i++) {
             assertFalse(submit().isComplete());
         }
 
         assertTrue(submit().cause().toString().startsWith("Exhausted: 64 submitted tasks"));
-        assertEquals(PendingRequests.MOST, said.size());
+        assertEquals(PendingRequests.MAX_OPEN_REQUESTS, said.size());
     }
 
     private PendingSubmissions submissions(Duration deadline) {

@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
 /** Takes custom metrics, and shows decisions and the trace, to the swarm's agents and people. */
 public final class HttpApiServer {
     private static final ProblemMapper PROBLEMS = new ProblemMapper("the autoscaler", Map.of());
-    private static final int LONGEST_BODY = 64;
+    private static final int MAX_BODY_BYTES = 64;
     private static final Pattern NUMBER = Pattern.compile("([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][-+]?[0-9]{1,2})?");
 
     private final Vertx vertx;
@@ -59,7 +59,7 @@ public final class HttpApiServer {
                 "GET /v1/trace", _ -> HttpReply.of(200, "text/csv", Buffer.buffer(trace.csv())))
                 .forEach((name, endpoint) -> Routes.add(router, name)
                         .handler(token)
-                        .handler(bodies.handler(LONGEST_BODY, (routing, body) -> answer(routing, body, endpoint))));
+                        .handler(bodies.handler(MAX_BODY_BYTES, (routing, body) -> answer(routing, body, endpoint))));
         Routes.refuseOthers(router, "there are /v1/metrics/{name}, /v1/decision, /v1/decisions and /v1/trace");
         ProblemHandler.install(router, (_, cause) -> HttpReply.problem(PROBLEMS.of(cause)));
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads metrics with instant queries. */
 public final class PrometheusQueries {
     private static final int TIMEOUT_MILLIS = 5_000;
-    private static final int LONGEST_ANSWER = 64 << 10;
+    private static final int MAX_ANSWER_BYTES = 64 << 10;
 
     private final Vertx vertx;
     private final Outbound outbound;
@@ -82,7 +82,7 @@ public final class PrometheusQueries {
                 .compose(request -> request.send().compose(response -> {
                     var body = Buffer.buffer();
                     response.handler(chunk -> body.appendBuffer(chunk, 0,
-                            Math.min(chunk.length(), LONGEST_ANSWER - body.length())));
+                            Math.min(chunk.length(), MAX_ANSWER_BYTES - body.length())));
                     return response.end().map(_ -> reading(response.statusCode(), body));
                 }).timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).onFailure(_ -> {
                     var _ = request.reset();

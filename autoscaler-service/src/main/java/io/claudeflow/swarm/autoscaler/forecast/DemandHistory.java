@@ -21,7 +21,7 @@ final class DemandHistory {
     /** A season repeats only roughly, so the features look this many seconds around the same time of the last one. */
     private static final int SLACK = 30;
     /** The last season is scaled to today's level, but at most by this factor. */
-    private static final double MOST_SCALED = 3;
+    private static final double MAX_SCALE_FACTOR = 3;
     /** Keeps a quotient or a root of an idle period finite. */
     private static final double TINY = 0.01;
     /** {@link #needed} examines a horizon at this many points, which bounds its time. */
@@ -92,7 +92,7 @@ final class DemandHistory {
             int then = at - season;
             double known = then - 2 * MINUTE >= oldest() ? 1 : 0;
             double ahead = mean(then + horizon + SLACK / 2, SLACK + SMOOTHING);
-            double scale = Math.min(MOST_SCALED, mean(at, 2 * MINUTE) / (mean(then, 2 * MINUTE) + TINY));
+            double scale = Math.min(MAX_SCALE_FACTOR, mean(at, 2 * MINUTE) / (mean(then, 2 * MINUTE) + TINY));
             DoubleStream
                     .of(1, ahead, ahead * scale, mean(then, MINUTE),
                             range(then + horizon + SLACK, 2 * SLACK + SMOOTHING).getMax())

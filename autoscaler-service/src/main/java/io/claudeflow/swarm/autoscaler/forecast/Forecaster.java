@@ -24,9 +24,9 @@ public final class Forecaster {
     /** In seconds. It is also the length of {@link #series}, and the longest time between two fits. */
     private static final int HOUR = 3_600;
     /** A regression is fitted to at most this many moments, which bounds the time of a decision. */
-    private static final int MOST_ROWS = 3_000;
+    private static final int MAX_ROWS = 3_000;
     /** Moments that are closer than this many seconds tell a regression nothing new. */
-    private static final int LEAST_STRIDE = 5;
+    private static final int MIN_STRIDE = 5;
     /** The first regression needs this many seconds of moments whose outcome is known. */
     private static final int FIRST_FIT = 30;
     /** The weight of a forecast's error falls to 1/e in this many seconds. */
@@ -41,7 +41,7 @@ public final class Forecaster {
     /** This part of a step is the noise of the fit, which would keep an idle swarm from shrinking to zero. */
     private static final double NOISE = 0.1;
     /** A queued step counts as at least this part of a slot, however short steps are. */
-    private static final double LEAST_SHARE = 1e-3;
+    private static final double MIN_SHARE = 1e-3;
 
     private final DemandHistory history = new DemandHistory();
     private final ServiceTimes serviceTimes = new ServiceTimes();
@@ -127,7 +127,7 @@ public final class Forecaster {
             double backlog = Math.max(0, load.queued() - fleet.starting() * fleet.slots());
             double underWay = load.queued() - backlog;
             slots = Math.max(slots, load.running() + underWay)
-                    + backlog * Math.clamp(serviceTimes.mean() / DRAIN, LEAST_SHARE, 1);
+                    + backlog * Math.clamp(serviceTimes.mean() / DRAIN, MIN_SHARE, 1);
         }
         return (int) Math.ceil(slots / fleet.slots());
     }
@@ -152,7 +152,7 @@ public final class Forecaster {
         int now = history.now();
         int begin = Math.max(observedFrom, history.oldest());
         int first = begin + DemandHistory.LOOKBACK;
-        int stride = Math.max(LEAST_STRIDE, Math.ceilDiv(now - first, MOST_ROWS));
+        int stride = Math.max(MIN_STRIDE, Math.ceilDiv(now - first, MAX_ROWS));
         var times = IntStream.iterate(now - horizon, at -> at >= first, at -> at - stride).toArray();
         return new Fit(now, now - begin, horizon, season, new QuantileRegression(
                 IntStream.of(times).mapToObj(at -> history.features(at, horizon, season)).toArray(double[][]::new),

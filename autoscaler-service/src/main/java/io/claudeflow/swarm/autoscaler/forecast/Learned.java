@@ -26,14 +26,14 @@ public record Learned(int format, Map<String, Double> errors, double peak, int s
      */
     public record History(int step, byte[] demand, double arrivalRate) {
         /** More values would not fit into a register. */
-        private static final int MOST_VALUES = 400;
+        private static final int MAX_VALUES = 400;
         /** The largest float of 16 bits. */
         private static final float LARGEST = 65_504;
 
         /** Keeps as much of the history as the features of that season read. */
         static History of(DemandHistory history, int season) {
             int seconds = Math.min(history.now() - history.oldest(), season + 2 * DemandHistory.LOOKBACK);
-            int step = Math.max(1, Math.ceilDiv(seconds, MOST_VALUES));
+            int step = Math.max(1, Math.ceilDiv(seconds, MAX_VALUES));
             var values = ByteBuffer.allocate(seconds / step * Short.BYTES);
             for (int back = seconds / step - 1; back >= 0; back--) {
                 values.putShort(Float

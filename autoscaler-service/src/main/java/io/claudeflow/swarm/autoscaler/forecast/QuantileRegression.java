@@ -16,10 +16,10 @@ final class QuantileRegression {
     /** The penalty on the weights, which keeps the equations solvable when features are nearly equal. */
     private static final double RIDGE = 1e-3;
     /** A feature that varies less is not scaled up, because that would amplify its noise. */
-    private static final double LEAST_SCALE = 0.01;
-    /** Residuals count as at least this share of the targets' deviation, plus {@link #LEAST_RESIDUAL}, which bounds a row's weight. */
+    private static final double MIN_SCALE = 0.01;
+    /** Residuals count as at least this share of the targets' deviation, plus {@link #MIN_RESIDUAL}, which bounds a row's weight. */
     private static final double SMOOTHING = 0.005;
-    private static final double LEAST_RESIDUAL = 1e-3;
+    private static final double MIN_RESIDUAL = 1e-3;
     /** Smoothing decreases for levels that fewer than one row in this many exceeds. */
     private static final int TAIL = 10;
 
@@ -32,7 +32,7 @@ final class QuantileRegression {
         scales = new double[means.length];
         Arrays.setAll(means, column -> Stream.of(features).mapToDouble(row -> row[column]).sum() / features.length);
         Arrays.setAll(scales,
-                column -> Math.max(LEAST_SCALE,
+                column -> Math.max(MIN_SCALE,
                         deviation(Stream.of(features).mapToDouble(row -> row[column]).toArray())));
         var rows = Stream.of(features).map(this::standardised).toArray(double[][]::new);
         double spread = deviation(targets) + 1e-9;
@@ -71,7 +71,7 @@ final class QuantileRegression {
 
     private static double[] improved(double[] fitted, double[][] rows, double[] targets, double level, double spread) {
         // Few rows lie above a high level. With as much smoothing as the median has, its line would lie above them all.
-        double least = (SMOOTHING * spread + LEAST_RESIDUAL) * Math.min(1, TAIL * (1 - level));
+        double least = (SMOOTHING * spread + MIN_RESIDUAL) * Math.min(1, TAIL * (1 - level));
         var left = new double[fitted.length][fitted.length];
         var right = new double[fitted.length];
         for (int n = 0; n < rows.length; n++) {

@@ -14,7 +14,7 @@ public final class Stabilizer {
     /** Kubernetes' controller decides every so many seconds, and may double the size each time. */
     private static final int SYNC_PERIOD = 15;
     /** The longest {@code periodSeconds} that Kubernetes allows. */
-    private static final int LONGEST_PERIOD = 1_800;
+    private static final int MAX_PERIOD_SECONDS = 1_800;
     /** Without a {@code behavior}, Kubernetes lets a small size jump to this one. */
     private static final int FIRST_JUMP = 4;
 
@@ -46,7 +46,7 @@ public final class Stabilizer {
         int up = behavior == null ? 0 : behavior.up().window();
         int down = Objects.requireNonNullElse(behavior, ScalingPolicy.Behavior.DEFAULT).down().window();
         forget(recommendations, now - Math.max(up, down));
-        forget(changes, now - LONGEST_PERIOD);
+        forget(changes, now - MAX_PERIOD_SECONDS);
         int least = recommended;
         int most = recommended;
         for (var earlier : recommendations) {

@@ -9,14 +9,14 @@ import java.util.List;
 public record Trace(List<Arrival> steps) {
     public static final String HEADER = "arrival,duration";
     /** The longest trace and the longest step. A simulation takes time for each second. */
-    public static final int LONGEST = 7 * 86_400;
+    public static final int MAX_SECONDS = 7 * 86_400;
 
     public record Arrival(double time, double duration) {}
 
     /** Sorts the steps, and counts time from the second of the first arrival. Throws Invalid. */
     public static Trace of(List<Arrival> unsorted) {
         var steps = unsorted.stream().sorted(Comparator.comparingDouble(Arrival::time)).toList();
-        if (steps.isEmpty() || steps.getLast().time() - steps.getFirst().time() > LONGEST) {
+        if (steps.isEmpty() || steps.getLast().time() - steps.getFirst().time() > MAX_SECONDS) {
             throw new SwarmException(ErrorCode.INVALID,
                     "a trace needs at least one step, and may cover 7 days; its times are seconds");
         }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** An agent's stream to a gateway; reconnects when it breaks. Frames of one event-loop tick are sent together. */
 final class AgentLink {
     private static final long HEARTBEAT = 1_000;
-    private static final long AGAIN = 200;
+    private static final long RETRY_DELAY_MILLIS = 200;
 
     private final Vertx vertx;
     private final Context context;
@@ -56,13 +56,13 @@ final class AgentLink {
             say(AgentFrame.newBuilder()
                     .setRegister(Register.newBuilder().setToken(token).setSession(session))
                     .build());
-        }).onFailure(_ -> vertx.setTimer(AGAIN, _ -> connect()));
+        }).onFailure(_ -> vertx.setTimer(RETRY_DELAY_MILLIS, _ -> connect()));
     }
 
     private void over(GrpcClientRequest<AgentFrames, GatewayFrames> call) {
         if (stream == call) {
             stream = null;
-            vertx.setTimer(AGAIN, _ -> connect());
+            vertx.setTimer(RETRY_DELAY_MILLIS, _ -> connect());
         }
     }
 

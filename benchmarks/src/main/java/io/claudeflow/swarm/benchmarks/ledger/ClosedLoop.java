@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Repeats an operation with a fixed number of concurrent ones, on one context. A round fails if an operation fails or gets no answer. */
 final class ClosedLoop {
     static final String HEADER = "what,outstanding,round,done,seconds,per_s,p50_us,p99_us,max_us";
-    private static final long PATIENCE = 10_000;
+    private static final long GRACE_MILLIS = 10_000;
 
     private final Vertx vertx;
     private final Context context;
@@ -79,7 +79,7 @@ final class ClosedLoop {
                 });
             }
         });
-        long timer = vertx.setTimer(TimeUnit.SECONDS.toMillis(seconds) + PATIENCE,
+        long timer = vertx.setTimer(TimeUnit.SECONDS.toMillis(seconds) + GRACE_MILLIS,
                 _ -> round.tryFail(what + ": something has no answer"));
         round.future().await();
         vertx.cancelTimer(timer);

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /** A replica of the hive-mind as a process. It also does the operator's part: the leader declares the token issuer and the agents. */
 final class Replica {
     private static final int PLACES = 512;
-    private static final long AGAIN = 200;
+    private static final long RETRY_DELAY_MILLIS = 200;
 
     private final Vertx vertx;
     private final Bus bus;
@@ -59,7 +59,7 @@ final class Replica {
                 .compose(_ -> tell(new HivemindCommand.DeclareAgents(
                         IntStream.range(0, agents).mapToObj(Replica::agent).toList(), Long.MAX_VALUE)))
                 .onSuccess(_ -> System.out.println("replica " + ordinal + " has declared the agents"))
-                .onFailure(_ -> vertx.setTimer(AGAIN, _ -> found(jwks)));
+                .onFailure(_ -> vertx.setTimer(RETRY_DELAY_MILLIS, _ -> found(jwks)));
     }
 
     private Future<HivemindReply> tell(HivemindCommand command) {

@@ -14,7 +14,7 @@ public final class AnswerVote {
     private static final String MAJORITY = "majority";
     private static final String DEADLINE = "deadline";
     private static final String UNLIMITED = "365d";
-    private static final String MOST = "voters.max";
+    private static final String MAX_VOTERS_FIELD = "voters.max";
     private static final String OWN = "ballots.own";
     /** A judge may wait for a rate limit, and then think for minutes. */
     private static final String JUDGING_TIME = "30m";
@@ -40,13 +40,13 @@ public final class AnswerVote {
         var said = VotingRules.judged(all)
                 ? all
                 : all.or(DEADLINE, run == null ? UNLIMITED : Durations.format(run));
-        boolean sized = Stream.of(MOST, "voters.min").anyMatch(said.fields()::containsKey);
+        boolean sized = Stream.of(MAX_VOTERS_FIELD, "voters.min").anyMatch(said.fields()::containsKey);
         var many = said.fields().getOrDefault(CANDIDATES, spec.usesLlm() && !sized ? MODEL_CANDIDATES : null);
         if (models && many != null && many.matches("[12]")) {
             throw new IllegalArgumentException(
                     "candidates: judge needs at least 3, because no agent judges its own answer");
         }
-        return VotingRules.of(many == null ? said : new DecisionSettings(Map.of(MOST, many)).over(said));
+        return VotingRules.of(many == null ? said : new DecisionSettings(Map.of(MAX_VOTERS_FIELD, many)).over(said));
     }
 
     /** The leader casts all ballots, and a single patch that passes is enough. The rules of the SwarmCluster are about agents, and do not apply. */
@@ -65,7 +65,8 @@ public final class AnswerVote {
                 });
         var sized = own.or(CANDIDATES, MODEL_CANDIDATES);
         return VotingRules.of(new DecisionSettings(
-                Map.of(VotingRules.JUDGE, "true", "quorum", "0", MOST, sized.fields().getOrDefault(CANDIDATES, "")))
+                Map.of(VotingRules.JUDGE, "true", "quorum", "0", MAX_VOTERS_FIELD,
+                        sized.fields().getOrDefault(CANDIDATES, "")))
                 .over(judgedByModels(sized)));
     }
 

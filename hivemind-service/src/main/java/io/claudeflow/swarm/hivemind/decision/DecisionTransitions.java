@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record DecisionTransitions(long time, Instant wall, @Nullable Voter queen) {
     /** The reason of an outcome that needed no vote, because all answers were the same. */
     public static final String ONLY_ANSWER = "OnlyAnswer";
-    private static final int MOST_ROUNDS = 3;
+    private static final int MAX_ROUNDS = 3;
 
     /** Opens a new decision. */
     public Decision open(Decision.About about, VotingRules rules, List<Voter> electorate, boolean scheduled) {
@@ -178,7 +178,7 @@ public record DecisionTransitions(long time, Instant wall, @Nullable Voter queen
         if (then.equals(VotingRules.QUEEN) && queen != null && mayDecide(decision, queen)) {
             return next(decision, rules.byQueen(), List.of(queen), decision.round().standing());
         }
-        if (then.equals(VotingRules.RETRY) && number < MOST_ROUNDS) {
+        if (then.equals(VotingRules.RETRY) && number < MAX_ROUNDS) {
             return next(decision, rules, decision.electorate(), decision.round().standing());
         }
         if (option >= 0) {

@@ -17,7 +17,7 @@ import java.util.Set;
 public final class Electorate {
     private static final String TYPES = "voters.types";
     private static final String WEIGHT = "weights.types.";
-    private static final BigDecimal MOST = BigDecimal.valueOf(1_000);
+    private static final BigDecimal MAX_WEIGHT = BigDecimal.valueOf(1_000);
 
     private Electorate() {}
 
@@ -32,13 +32,13 @@ public final class Electorate {
         boolean all = reader.text("voters.pick", Set.of("diverse", "all", "lot")).equals("all");
         reader.number("voters.max", 1, all ? VotingRules.MAX_VOTERS : 101);
         reader.text("weights.by", Set.of("equal", "explicit"));
-        reader.decimal("weights.queen", "weights from 0 to 1000", MOST);
+        reader.decimal("weights.queen", "weights from 0 to 1000", MAX_WEIGHT);
         if (reader.share("weights.maxShare").signum() == 0) {
             reader.wrong("weights.maxShare", "shares above 0 and at most 1");
         }
         for (var field : reader.fields().keySet()) {
             if (field.startsWith(WEIGHT)) {
-                reader.decimal(field, "weights from 0 to 1000", MOST);
+                reader.decimal(field, "weights from 0 to 1000", MAX_WEIGHT);
             }
         }
     }

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventLog {
     /** An event is dropped when there are that many newer ones, or when it is that old. */
-    public static final int MOST = 100_000;
-    public static final Duration LONGEST = Duration.ofHours(1);
+    public static final int MAX_EVENTS = 100_000;
+    public static final Duration MAX_AGE = Duration.ofHours(1);
 
     private static final long UNKNOWN = Long.MAX_VALUE;
     /** About the heap of an event without its texts. */
     private static final int EVENT_BYTES = 128;
 
-    private final @Nullable SwarmEvent[] ring = new SwarmEvent[MOST];
+    private final @Nullable SwarmEvent[] ring = new SwarmEvent[MAX_EVENTS];
     /** The running numbers of the oldest event and of the next one. */
     private long first;
     private long end;
@@ -82,7 +82,7 @@ public final class EventLog {
             }
             nextIndex = index + 1;
             floorMillis = floorMillis == UNKNOWN ? millis : floorMillis;
-            while (first < end && at(first).millis() < millis - LONGEST.toMillis()) {
+            while (first < end && at(first).millis() < millis - MAX_AGE.toMillis()) {
                 dropOldest();
             }
             events.forEach(this::add);
@@ -99,10 +99,10 @@ public final class EventLog {
 
     private void add(SwarmEvent event) {
         bytes += bytes(event);
-        while (end - first == MOST || first < end && bytes > maxBytes) {
+        while (end - first == MAX_EVENTS || first < end && bytes > maxBytes) {
             dropOldest();
         }
-        ring[(int) (end++ % MOST)] = event;
+        ring[(int) (end++ % MAX_EVENTS)] = event;
     }
 
     private static long bytes(SwarmEvent event) {
@@ -120,11 +120,11 @@ public final class EventLog {
         bytes -= bytes(oldest);
         floor = oldest.id();
         floorMillis = oldest.millis();
-        ring[(int) (first++ % MOST)] = null;
+        ring[(int) (first++ % MAX_EVENTS)] = null;
     }
 
     private SwarmEvent at(long number) {
-        return Objects.requireNonNull(ring[(int) (number % MOST)]);
+        return Objects.requireNonNull(ring[(int) (number % MAX_EVENTS)]);
     }
 
     /** The ledger continues at that entry, after a snapshot. If this skips entries, all older events are dropped: there is never a gap. */

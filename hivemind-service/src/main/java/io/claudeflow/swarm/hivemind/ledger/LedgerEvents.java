@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LedgerEvents {
     /** Longer texts are cut, because {@code EventLog.MOST} events are kept in memory. */
-    public static final int LONGEST_TEXT = 256;
+    public static final int MAX_TEXT_LENGTH = 256;
 
     private final Map<String, Task> tasks = new HashMap<>();
     private final Map<String, Agent> agents = new HashMap<>();
@@ -225,10 +225,10 @@ public final class LedgerEvents {
     }
 
     private static String cut(String text) {
-        if (text.length() <= LONGEST_TEXT) {
+        if (text.length() <= MAX_TEXT_LENGTH) {
             return text;
         }
-        int end = LONGEST_TEXT - 1;
+        int end = MAX_TEXT_LENGTH - 1;
         return text.substring(0, Character.isLowSurrogate(text.charAt(end)) ? end - 1 : end) + "…";
     }
 }

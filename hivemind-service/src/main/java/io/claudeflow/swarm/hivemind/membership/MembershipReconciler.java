@@ -32,7 +32,7 @@ public final class MembershipReconciler {
     /** A replica that has not repeated its request for this long is forgotten, in milliseconds. */
     private static final long FORGOTTEN = 5_000;
     private static final long EVERY = 100;
-    private static final long AGAIN = 500;
+    private static final long RETRY_DELAY_MILLIS = 500;
 
     private final RaftGroup group;
     private final Supplier<@Nullable Membership> wanted;
@@ -114,7 +114,7 @@ public final class MembershipReconciler {
         step.onComplete(done -> {
             acting = false;
             if (done.failed()) {
-                next = now + AGAIN;
+                next = now + RETRY_DELAY_MILLIS;
                 LOG.atWarn().setCause(done.cause()).log("the members of the group could not be changed; trying again");
             }
         });

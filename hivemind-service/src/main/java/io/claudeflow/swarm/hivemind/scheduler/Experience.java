@@ -30,10 +30,10 @@ public final class Experience {
     /** So many steps of a script in a row, or so many different scripts in a row, have an agent avoided. */
     private static final int STRIKES = 3;
     private static final long FIRST_PAUSE = Duration.ofMinutes(1).toMillis();
-    private static final long LONGEST_PAUSE = Duration.ofHours(1).toMillis();
+    private static final long MAX_PAUSE_MILLIS = Duration.ofHours(1).toMillis();
     /** How long a retry waits for another agent, which may be busy for hours. */
-    private static final long PATIENCE = Duration.ofMinutes(5).toMillis();
-    private static final int MOST_STREAKS = 10_000;
+    private static final long OTHER_AGENT_TIMEOUT_MILLIS = Duration.ofMinutes(5).toMillis();
+    private static final int MAX_STREAKS = 10_000;
     private static final int ERROR_SHOWN = 120;
     private static final int ANNOUNCED = 16;
 
@@ -82,7 +82,7 @@ public final class Experience {
     private Streak streak(Pair pair, String agent) {
         var streak = Objects.requireNonNullElseGet(streaks.get(pair), () -> new Streak(pair, agent));
         streaks.putLast(pair, streak);
-        if (streaks.size() > MOST_STREAKS) {
+        if (streaks.size() > MAX_STREAKS) {
             forget(streaks.firstEntry().getKey());
         }
         return streak;
@@ -118,7 +118,7 @@ public final class Experience {
         streak.strikes.add(what);
         if (streak.pause > 0 || streak.strikes.size() >= STRIKES) {
             streak.strikes.clear();
-            streak.pause = Math.clamp(2 * streak.pause, FIRST_PAUSE, LONGEST_PAUSE);
+            streak.pause = Math.clamp(2 * streak.pause, FIRST_PAUSE, MAX_PAUSE_MILLIS);
             streak.until = now + streak.pause;
             streak.error = shown(failure.error());
             avoided.put(streak.pair, streak);
@@ -161,7 +161,7 @@ public final class Experience {
     /** The pods that a retry should not go to. */
     Set<String> failedAt(StepKey step) {
         var all = failures.isEmpty() ? null : failures.get(StepId.of(step));
-        return all == null || now - all.getLast().time() >= PATIENCE
+        return all == null || now - all.getLast().time() >= OTHER_AGENT_TIMEOUT_MILLIS
                 ? Set.of()
                 : all.stream().map(failure -> failure.by().podUid()).collect(Collectors.toSet());
     }

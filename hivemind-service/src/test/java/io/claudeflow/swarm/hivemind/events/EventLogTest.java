@@ -37,7 +37,7 @@ class EventLogTest {
 
         assertNull(log.after(new EventId(500, 99), 1));
         var kept = after(new EventId(500, 100));
-        assertEquals(EventLog.MOST, kept.size());
+        assertEquals(EventLog.MAX_EVENTS, kept.size());
         assertEquals(List.of(new EventId(501, 1), new EventId(1_500, 100)), List.of(kept.getFirst(), kept.getLast()));
         assertEquals(new EventLog.Start(new EventId(500, 100), false), log.since(400));
         assertEquals(new EventLog.Start(new EventId(599, 100), true), log.since(600));
@@ -47,7 +47,7 @@ class EventLogTest {
     void itDropsEventsAfterAnHour() {
         append(1, 1, 1);
         append(2, 2, 1);
-        append(3, 2 + EventLog.LONGEST.toMillis(), 1);
+        append(3, 2 + EventLog.MAX_AGE.toMillis(), 1);
 
         assertNull(log.after(new EventId(1, 0), 1));
         assertEquals(List.of(new EventId(2, 1), new EventId(3, 1)), after(new EventId(1, 1)));

@@ -167,7 +167,7 @@ class AwaitedVotersTest extends TestLeader {
         cast("b", 1);
         tell(gone(PODS));
 
-        pass(AwaitedVoters.PATIENCE_MILLIS);
+        pass(AwaitedVoters.MAX_SILENCE_MILLIS);
 
         assertEquals("REJECTED", state());
         assertEquals(List.of(), pods());

@@ -14,7 +14,7 @@ import java.util.Map;
 /** Reconciles Jobs: runs pods until enough have succeeded or too many have failed. {@link JobDecision} plans each step. */
 final class JobController implements Controller {
     /** The maximum length of a pod's name before its five random letters. */
-    private static final int LONGEST_PREFIX = 58;
+    private static final int MAX_PREFIX_LENGTH = 58;
     private static final String MANAGER = "kubernetes.io/job-controller";
 
     private final KubernetesClient client;
@@ -94,7 +94,7 @@ final class JobController implements Controller {
 
     private static Pod pod(Job job) {
         var prefix = job.getMetadata().getName() + "-";
-        var name = prefix.substring(0, Math.min(LONGEST_PREFIX, prefix.length())) + PodTemplates.suffix();
+        var name = prefix.substring(0, Math.min(MAX_PREFIX_LENGTH, prefix.length())) + PodTemplates.suffix();
         var pod = PodTemplates.pod(job.getSpec().getTemplate(), job, name);
         var finalizers = new ArrayList<>(pod.getMetadata().getFinalizers());
         if (!finalizers.contains(JobPods.FINALIZER)) {

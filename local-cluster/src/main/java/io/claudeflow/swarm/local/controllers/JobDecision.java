@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Pure.
  */
 final class JobDecision {
-    private static final int MOST_AT_ONCE = 500;
+    private static final int MAX_PODS_PER_SYNC = 500;
 
     private final Job job;
     private final List<Pod> pods;
@@ -188,7 +188,7 @@ final class JobDecision {
         if (due != null && now.isBefore(due)) {
             again = again == null || due.isBefore(again) ? due : again;
         } else {
-            create = Math.min(missing, MOST_AT_ONCE);
+            create = Math.min(missing, MAX_PODS_PER_SYNC);
         }
     }
 

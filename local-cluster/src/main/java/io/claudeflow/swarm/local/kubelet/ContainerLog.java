@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ContainerLog implements AutoCloseable {
     static final long ROTATE_AT = 10L << 20;
-    private static final int LONGEST_LINE = 16 << 10;
+    private static final int MAX_LINE_LENGTH = 16 << 10;
     private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z'")
             .withZone(ZoneOffset.UTC);
     private static final Logger LOG = LoggerFactory.getLogger(ContainerLog.class);
@@ -60,8 +60,8 @@ final class ContainerLog implements AutoCloseable {
         var prefix = TIMESTAMP.format(Instant.now()) + " " + stream;
         for (var line : text.split("\n", -1)) {
             int from = 0;
-            for (; line.length() - from > LONGEST_LINE; from += LONGEST_LINE) {
-                append(prefix + " P " + line.substring(from, from + LONGEST_LINE) + "\n");
+            for (; line.length() - from > MAX_LINE_LENGTH; from += MAX_LINE_LENGTH) {
+                append(prefix + " P " + line.substring(from, from + MAX_LINE_LENGTH) + "\n");
             }
             append(prefix + " F " + line.substring(from) + "\n");
         }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** The Java heap size of a container: 70 % of its memory limit, which also has to cover the rest of the JVM, or else its memory request. */
 final class JvmHeap {
     private static final String MEMORY = "memory";
-    private static final long LEAST = 16L << 20;
+    private static final long MIN_HEAP_BYTES = 16L << 20;
 
     private JvmHeap() {}
 
@@ -20,7 +20,7 @@ final class JvmHeap {
         long limit = bytes(resources.getLimits());
         long request = bytes(resources.getRequests());
         long heap = limit > 0 ? limit * 7 / 10 : request;
-        return heap == 0 ? 0 : Math.max(LEAST, heap);
+        return heap == 0 ? 0 : Math.max(MIN_HEAP_BYTES, heap);
     }
 
     private static long bytes(@Nullable Map<String, Quantity> amounts) {

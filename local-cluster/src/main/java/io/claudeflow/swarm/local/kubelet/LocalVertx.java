@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * were clustered; all other applications share another one. Created on first use, and closed with the last user. Thread-safe.
  */
 final class LocalVertx {
-    private static final int LEAST_EVENT_LOOPS = 2;
+    private static final int MIN_EVENT_LOOPS = 2;
     private static final int WORKERS = 8;
 
     private final Map<String, Shared> shared = new HashMap<>();
@@ -51,7 +51,7 @@ final class LocalVertx {
     }
 
     private static Vertx create() {
-        int loops = Math.max(LEAST_EVENT_LOOPS, Runtime.getRuntime().availableProcessors());
+        int loops = Math.max(MIN_EVENT_LOOPS, Runtime.getRuntime().availableProcessors());
         var vertx = ProcessMeters.measured(new VertxOptions().setEventLoopPoolSize(loops)
                 .setWorkerPoolSize(WORKERS)
                 .setFileSystemOptions(

@@ -25,22 +25,22 @@ public record Labels(String type, List<String> tags, List<String> sharedWith, in
     /** The defaults. */
     public static final Labels NONE = new Labels("", List.of(), List.of(), ORDINARY);
 
-    private static final int MOST_TAGS = 64;
-    private static final int MOST_AGENTS = 256;
-    private static final int MOST_PRIORITY = 100;
+    private static final int MAX_TAGS = 64;
+    private static final int MAX_AGENTS = 256;
+    private static final int MAX_PRIORITY = 100;
     /** Commas are excluded, so that a list of words fits into an HTTP header. */
     private static final Pattern WORD = Pattern.compile("[\\p{Graph}&&[^,]]{1,63}", Pattern.UNICODE_CHARACTER_CLASS);
 
     /** Throws Invalid with an explanation. */
     public Labels {
-        tags = words("tags", tags, MOST_TAGS);
-        sharedWith = words("sharedWith", sharedWith, MOST_AGENTS);
+        tags = words("tags", tags, MAX_TAGS);
+        sharedWith = words("sharedWith", sharedWith, MAX_AGENTS);
         if (!type.isEmpty()) {
             words("type", List.of(type), 1);
         }
-        if (priority < 0 || priority > MOST_PRIORITY) {
+        if (priority < 0 || priority > MAX_PRIORITY) {
             throw new SwarmException(ErrorCode.INVALID,
-                    "priority: " + priority + " is not allowed; it has to be 0 to " + MOST_PRIORITY);
+                    "priority: " + priority + " is not allowed; it has to be 0 to " + MAX_PRIORITY);
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.Set;
 /** Keeps the number of findings below what a search can take, by deleting the oldest of those that would expire anyway. */
 final class Capacity {
     private static final int WANTED = 8_000;
-    private static final int MOST = 9_000;
+    private static final int MAX_FINDINGS = 9_000;
     /** So many of the newest findings that expire are kept, however many are permanent. */
     private static final int MIN_EXPIRING = 500;
     /** Findings between two counts. Five gateways together still stay below the 10,000 entries of a search. */
@@ -95,9 +95,9 @@ final class Capacity {
                 .sorted(Comparator.comparing(listed -> listed.stored().entry().created()))
                 .toList();
         var surplus = expiring.subList(0, Math.max(0, Math.min(all.size() - WANTED, expiring.size() - MIN_EXPIRING)));
-        if (all.size() - expiring.size() >= MOST) {
+        if (all.size() - expiring.size() >= MAX_FINDINGS) {
             throw new SwarmException(MemoryCodes.FULL,
-                    "there are " + MOST + " confirmed findings; retract some of them");
+                    "there are " + MAX_FINDINGS + " confirmed findings; retract some of them");
         }
         // One that was reviewed meanwhile has another version, and stays.
         return Future.join(surplus.stream()

@@ -31,7 +31,7 @@ public record Finding(String text, @Nullable String failure, @Nullable String sc
 
     /** The reason of a confirmation that nobody has asked for: its author has reported the same text. */
     static final String FOUND_THE_SAME = "found the same";
-    private static final int MOST_REVIEWS = 256;
+    private static final int MAX_REVIEWS = 256;
 
     public Finding {
         basedOn = List.copyOf(basedOn);
@@ -102,9 +102,9 @@ public record Finding(String text, @Nullable String failure, @Nullable String sc
             throw new SwarmException(ErrorCode.INVALID, "the finding is retracted, and takes no more reviews");
         }
         var others = reviews.stream().filter(earlier -> !earlier.by().equals(review.by())).toList();
-        if (others.size() >= MOST_REVIEWS && review.ofAgent() && review.verdict() != Status.RETRACTED) {
+        if (others.size() >= MAX_REVIEWS && review.ofAgent() && review.verdict() != Status.RETRACTED) {
             throw new SwarmException(ErrorCode.EXHAUSTED,
-                    "the finding has " + MOST_REVIEWS + " reviews, and takes no more from agents");
+                    "the finding has " + MAX_REVIEWS + " reviews, and takes no more from agents");
         }
         return new Finding(text, failure, script, author, task, attempt, basedOn,
                 Stream.concat(others.stream(), Stream.of(review)).toList(), decision);

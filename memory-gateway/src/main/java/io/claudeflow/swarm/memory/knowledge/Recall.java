@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds findings by their meaning or, without an embedding model, by their words. Disputed ones come last, retracted ones not at all. */
 public final class Recall {
     /** Below this score a finding has nothing to do with the query, by either method. benchmarks/lessons says how it was chosen. */
-    private static final float LEAST_SCORE = 0.3f;
+    private static final float MIN_SCORE = 0.3f;
     /** Beyond those that are asked for, because some may be disputed or retracted. */
     private static final int SPARE = 20;
 
@@ -79,7 +79,7 @@ public final class Recall {
             Filter filter) {
         return search.find(memory, Findings.KEEPER, Findings.NAMESPACE, filter, words, query.limit() + SPARE)
                 .compose(matches -> best(method, query, matches.stream()
-                        .filter(match -> match.score() >= LEAST_SCORE)
+                        .filter(match -> match.score() >= MIN_SCORE)
                         .map(match -> findings.get(match.entry().id().key())
                                 .map(found -> found.scored(match.score())))));
     }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * no queue, and notices when it has missed changes. Used on one Vert.x context.
  */
 public final class ChangeFeed implements Changes {
-    static final int MOST = 10_000;
+    static final int MAX_CHANGES = 10_000;
 
-    private final @Nullable Changed[] changes = new Changed[MOST];
+    private final @Nullable Changed[] changes = new Changed[MAX_CHANGES];
     private final Set<Runnable> readers = new LinkedHashSet<>();
     private long begin;
     private long end;
@@ -22,9 +22,9 @@ public final class ChangeFeed implements Changes {
 
     @Override
     public void changed(Changed change) {
-        changes[(int) (end % MOST)] = change;
+        changes[(int) (end % MAX_CHANGES)] = change;
         end++;
-        begin = Math.max(begin, end - MOST);
+        begin = Math.max(begin, end - MAX_CHANGES);
         if (change.position() != null) {
             position = change.position();
         }
@@ -51,13 +51,13 @@ public final class ChangeFeed implements Changes {
 
     /** The change with that number, which must be below {@link #end}; null when it is no longer buffered. */
     public @Nullable Changed at(long number) {
-        return number < begin ? null : changes[(int) (number % MOST)];
+        return number < begin ? null : changes[(int) (number % MAX_CHANGES)];
     }
 
     /** The number after that of the change at a position; empty when the position is unknown or no longer buffered. */
     public OptionalLong after(String wanted) {
         for (long number = end - 1; number >= begin; number--) {
-            var change = changes[(int) (number % MOST)];
+            var change = changes[(int) (number % MAX_CHANGES)];
             if (change != null && wanted.equals(change.position())) {
                 return OptionalLong.of(number + 1);
             }

@@ -18,7 +18,7 @@ final class Ranking {
     /** Of a word's inverse document frequency. With a lower one, a common word outweighs a difference in meaning. */
     private static final int RARITY_POWER = 3;
     private static final double CLOSE = 0.1;
-    private static final int MOST_CLOSE_CALLS = 8;
+    private static final int MAX_CLOSE_CALLS = 8;
     private static final Comparator<Scored> CLOSEST_FIRST = Comparator.comparingDouble(Scored::score).reversed();
 
     private final Features query;
@@ -83,7 +83,7 @@ final class Ranking {
     /** The first of a ranking, as far as their scores are too close to tell which one is best. */
     static List<Scored> closeCalls(List<Scored> ranked) {
         return ranked.stream()
-                .limit(MOST_CLOSE_CALLS)
+                .limit(MAX_CLOSE_CALLS)
                 .takeWhile(scored -> scored.score() >= ranked.getFirst().score() - CLOSE)
                 .toList();
     }

@@ -29,12 +29,12 @@ import java.util.function.Function;
  * not searched. Used on one Vert.x context.
  */
 public final class SemanticSearch {
-    static final int MOST_ENTRIES = 10_000;
+    static final int MAX_ENTRIES = 10_000;
     private static final int PAGE = 1_000;
     private static final int AT_ONCE = 16;
     /** Of a value, in bytes: more than the model reads. */
     private static final int HEAD = 4_096;
-    private static final Duration LONGEST = Duration.ofSeconds(20);
+    private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(20);
     private static final float[] NO_TEXT = {};
 
     private final Embeddings embeddings;
@@ -63,7 +63,7 @@ public final class SemanticSearch {
     /** The closest first. Fails with Unavailable if too many entries are new for one search; the next one goes on from there. */
     public Future<List<Match>> find(Memory memory, Caller caller, String namespace, Filter filter, String words,
             int most) {
-        var deadline = clock.instant().plus(LONGEST);
+        var deadline = clock.instant().plus(SEARCH_TIMEOUT);
         return embeddings.of(List.of(words)).compose(query -> {
             var ranking = new Ranking(new Ranking.Features(query.vectors().getFirst(), new Words(words)));
             var search = new Search(memory, caller, query.digest(), ranking, deadline);
@@ -94,9 +94,10 @@ public final class SemanticSearch {
         Future<Void> list(String namespace, Filter filter, String after) {
             return memory.list(caller, namespace, filter, after, PAGE).compose(page -> {
                 listed += page.entries().size();
-                if (listed > MOST_ENTRIES || page.next() != null && clock.instant().isAfter(deadline.plus(LONGEST))) {
+                if (listed > MAX_ENTRIES
+                        || page.next() != null && clock.instant().isAfter(deadline.plus(SEARCH_TIMEOUT))) {
                     throw new SwarmException(ErrorCode.INVALID,
-                            "near: searches at most " + MOST_ENTRIES + " entries; choose fewer with a prefix");
+                            "near: searches at most " + MAX_ENTRIES + " entries; choose fewer with a prefix");
                 }
                 page.entries()
                         .stream()
@@ -170,7 +171,7 @@ public final class SemanticSearch {
 
         private void remember(Listed entry, Ranking.Features features) {
             known.put(key(entry), features);
-            if (known.size() > 2 * MOST_ENTRIES) {
+            if (known.size() > 2 * MAX_ENTRIES) {
                 known.pollFirstEntry();
             }
         }

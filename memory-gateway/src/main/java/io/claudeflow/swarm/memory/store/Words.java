@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 /** The different words at the beginning of a text, whatever their case. Only their hashes are kept. */
 final class Words {
     /** About as many as the embedding model reads. */
-    private static final int MOST = 200;
+    private static final int MAX_WORDS = 200;
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{M}\\p{N}]+");
 
     /** In ascending order. */
@@ -18,7 +18,7 @@ final class Words {
     Words(String text) {
         hashes = WORD.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT))
                 .results()
-                .limit(MOST)
+                .limit(MAX_WORDS)
                 .mapToInt(word -> word.group().hashCode())
                 .sorted()
                 .distinct()

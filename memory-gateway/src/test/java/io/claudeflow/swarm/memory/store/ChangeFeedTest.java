@@ -37,7 +37,7 @@ class ChangeFeedTest {
 
     @Test
     void whoeverIsTooSlowSeesThatSomethingIsMissing() {
-        for (int n = 0; n <= ChangeFeed.MOST; n++) {
+        for (int n = 0; n <= ChangeFeed.MAX_CHANGES; n++) {
             change("p" + n);
         }
         assertNull(feed.at(0));

@@ -14,7 +14,7 @@ public final class KeepAlive {
     /** The silence after which a peer is pinged unless {@link #quiet} is called, in milliseconds. */
     private static final long QUIET = 500;
     /** The timeout of the answer, in milliseconds; a busy replica needs less than a second. */
-    private static final long PATIENCE = 1_000;
+    private static final long ANSWER_TIMEOUT_MILLIS = 1_000;
 
     private final Vertx vertx;
     private final HttpConnection connection;
@@ -59,7 +59,7 @@ public final class KeepAlive {
         long asked = now();
         // A failed ping needs no handling, because the timeout covers it.
         connection.ping(Buffer.buffer(8).appendLong(asked)).onSuccess(_ -> heard()).onFailure(_ -> {});
-        timer = vertx.setTimer(PATIENCE, _ -> {
+        timer = vertx.setTimer(ANSWER_TIMEOUT_MILLIS, _ -> {
             if (heard >= asked) {
                 listen();
             } else {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * their token with each request. The expiry is not cached as a result, and has to be checked each time. Any thread.
  */
 final class VerifiedTokens {
-    static final int MOST = 1_024;
+    static final int MAX_TOKENS = 1_024;
 
     private final Map<String, Owned> byDigest = new ConcurrentHashMap<>();
     /** The digests in the order of their verification. Readers take no lock, because they run on all event loops. */
@@ -31,7 +31,7 @@ final class VerifiedTokens {
         var digest = Sha256.hex(token);
         byDigest.put(digest, new Owned(trust, owner));
         order.addLast(digest);
-        if (order.size() > MOST) {
+        if (order.size() > MAX_TOKENS) {
             byDigest.remove(order.removeFirst());
         }
     }

@@ -97,7 +97,7 @@ class JwtVerifierTest {
     void theOldestOfTooManyTokensIsForgotten() {
         var verified = new VerifiedTokens();
         var owner = new Verification.User("u", NOW);
-        for (int n = 0; n <= VerifiedTokens.MOST; n++) {
+        for (int n = 0; n <= VerifiedTokens.MAX_TOKENS; n++) {
             verified.put("t" + n, tokens.trust(), owner);
         }
         assertNull(verified.owner("t0", tokens.trust()));

@@ -43,7 +43,7 @@ public final class ServiceRunner {
     /**
      * The longest time from a signal to the end of the process, unless {@value #STOP_DEADLINE} is set. A pod needs a longer grace period.
      */
-    public static final Duration LONGEST_END = ServiceVerticle.STOP.plus(ANSWER).plus(CLOSE);
+    public static final Duration MAX_SHUTDOWN_TIME = ServiceVerticle.STOP.plus(ANSWER).plus(CLOSE);
 
     private final String service;
     private final ServiceVerticle verticle;

@@ -27,7 +27,7 @@ final class BusInternals {
                 .setTrustOptions(certificates.trust())
                 .setHostnameVerificationAlgorithm("");
         // The client takes its time limit from these options. The server keeps the one that it was created with.
-        client.setSslHandshakeTimeout(MemberConfig.PATIENCE.toSeconds());
+        client.setSslHandshakeTimeout(MemberConfig.HEARTBEAT_TIMEOUT.toSeconds());
         return Future.all(part(vertx.eventBus(), "server", NetServer.class).updateSSLOptions(server),
                 part(vertx.eventBus(), "client", NetClient.class).updateSSLOptions(client)).mapEmpty();
     }

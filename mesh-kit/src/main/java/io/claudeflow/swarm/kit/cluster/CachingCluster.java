@@ -37,7 +37,7 @@ final class CachingCluster extends HazelcastClusterManager implements ConsumerCh
     private static final int QUIET_PERIODS = 12;
     /** How long a message waits for Hazelcast before it is sent to the consumers that were read last. */
     private static final long LOOKUP_MS = 500;
-    /** A write to a silent member times out after 30 s. A service that starts meanwhile must outlast {@link MemberConfig#PATIENCE}. */
+    /** A write to a silent member times out after 30 s. A service that starts meanwhile must outlast {@link MemberConfig#HEARTBEAT_TIMEOUT}. */
     private static final int WRITE_ATTEMPTS = 4;
 
     private final Map<String, List<RegistrationInfo>> consumers = new ConcurrentHashMap<>();

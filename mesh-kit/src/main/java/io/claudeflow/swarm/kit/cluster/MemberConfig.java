@@ -16,7 +16,7 @@ final class MemberConfig {
      * How long a member may be silent before the others give it up. On a busy node a healthy pod is silent for many seconds, and removing
      * it only adds work. A killed member is noticed by its connections, an unreachable one by {@link SilentMembers}, and every request has its own deadline.
      */
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(60);
     /** A member refuses an operation that has waited so long for a thread. */
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
     /** The name of the multimap in which vertx-hazelcast keeps the consumers of each address. */
@@ -33,7 +33,7 @@ final class MemberConfig {
     private MemberConfig() {}
 
     static Config of(ClusterConfig cluster) {
-        var config = MemberSettings.at(cluster.mesh(), cluster.address(), cluster.memberPort(), PATIENCE);
+        var config = MemberSettings.at(cluster.mesh(), cluster.address(), cluster.memberPort(), HEARTBEAT_TIMEOUT);
         // vertx-hazelcast needs this attribute on a member that it has not started itself. Closing Vert.x ends the member.
         config.getMemberAttributeConfig().setAttribute(NODE_ID, UUID.randomUUID().toString());
         config.setProperty("hazelcast.shutdownhook.enabled", "false");
@@ -73,7 +73,7 @@ final class MemberConfig {
                 .addDiscoveryStrategyConfig(new DiscoveryStrategyConfig(
                         new HazelcastKubernetesDiscoveryStrategyFactory(),
                         Map.of("service-dns", name, "service-port", String.valueOf(port), "service-dns-timeout",
-                                String.valueOf(PATIENCE.toSeconds()))));
+                                String.valueOf(HEARTBEAT_TIMEOUT.toSeconds()))));
     }
 
     /** The two data structures in which vertx-hazelcast keeps the consumers of the event bus. */

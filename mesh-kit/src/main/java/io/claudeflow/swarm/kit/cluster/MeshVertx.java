@@ -115,7 +115,7 @@ public final class MeshVertx {
     }
 
     private static EventBusOptions bus(ClusterConfig config) {
-        long patience = MemberConfig.PATIENCE.toMillis();
+        long patience = MemberConfig.HEARTBEAT_TIMEOUT.toMillis();
         var options = new EventBusOptions().setHost(config.address())
                 .setPort(config.busPort())
                 .setClusterPingInterval(10_000)
@@ -127,7 +127,7 @@ public final class MeshVertx {
         return certificates.present()
                 ? options.setSsl(true)
                         .setSslEngineOptions(Certificates.engine())
-                        .setSslHandshakeTimeout(MemberConfig.PATIENCE.toSeconds())
+                        .setSslHandshakeTimeout(MemberConfig.HEARTBEAT_TIMEOUT.toSeconds())
                         .setKeyCertOptions(certificates.files())
                         .setTrustOptions(certificates.trust())
                         .setClientAuth(ClientAuth.REQUIRED)

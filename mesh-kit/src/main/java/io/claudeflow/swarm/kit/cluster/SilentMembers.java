@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Tells unreachable members from slow ones. The kernel accepts connections for a process however slow that is, so a silent member that accepts
- * none is cut off or gone. It is removed without the wait of {@link MemberConfig#PATIENCE}, during which no new pod could join.
+ * none is cut off or gone. It is removed without the wait of {@link MemberConfig#HEARTBEAT_TIMEOUT}, during which no new pod could join.
  */
 final class SilentMembers {
     private static final long PERIOD_MILLIS = 2_000;
@@ -63,7 +63,7 @@ final class SilentMembers {
                 }
             }
         }
-        silent.values().removeIf(seen -> now - seen > MemberConfig.PATIENCE.toMillis());
+        silent.values().removeIf(seen -> now - seen > MemberConfig.HEARTBEAT_TIMEOUT.toMillis());
         manager.silent(silent.keySet());
     }
 

@@ -10,10 +10,10 @@ public record TimeoutScale(int times) {
     public static final String VARIABLE = "SWARM_TIMEOUT_SCALE";
     public static final TimeoutScale UNCHANGED = new TimeoutScale(1);
 
-    private static final int MOST = 10;
+    private static final int MAX_FACTOR = 10;
 
     public static TimeoutScale from(Settings settings) {
-        return new TimeoutScale(settings.number(VARIABLE, UNCHANGED.times, 1, MOST));
+        return new TimeoutScale(settings.number(VARIABLE, UNCHANGED.times, 1, MAX_FACTOR));
     }
 
     /** The scaled duration, in the same unit. */

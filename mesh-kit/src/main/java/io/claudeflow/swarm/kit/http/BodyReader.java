@@ -26,9 +26,9 @@ public final class BodyReader {
     private static final Refusal PLAIN = (length, most) -> "the body has " + length + " bytes or more, allowed are "
             + most;
     /** Time for the answer to be sent before the connection is closed, in milliseconds. */
-    private static final long PARTING = 1_000;
+    private static final long CLOSE_DELAY_MILLIS = 1_000;
     /** A body that exceeds its limit by more bytes is not read to its end, unless it is refused at once. Its connection is closed after the answer. */
-    private static final long ABANDONED = 16L << 20;
+    private static final long MAX_DISCARDED_BYTES = 16L << 20;
 
     private final Vertx vertx;
     private final long all;
@@ -134,7 +134,7 @@ public final class BodyReader {
             }
             if (length > most && refusal.atOnce()) {
                 fail(tooLarge());
-            } else if (length > most + ABANDONED) {
+            } else if (length > most + MAX_DISCARDED_BYTES) {
                 fail(tooLarge());
                 abandon();
             } else if (length <= most && !full) {
@@ -162,7 +162,7 @@ public final class BodyReader {
 
         /** Closes the connection, or resets the HTTP/2 stream, after the time for the answer to be sent. */
         private void abandon() {
-            vertx.setTimer(PARTING, _ -> {
+            vertx.setTimer(CLOSE_DELAY_MILLIS, _ -> {
                 var gone = request.version() == HttpVersion.HTTP_2
                         ? request.response().reset()
                         : request.connection().close();

@@ -32,7 +32,7 @@ public final class JsonFields {
     private static final int MAX_PATH = 384;
     private static final ObjectReader READER = Json.MAPPER.reader()
             .with(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY, DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-    private static final Duration LONGEST = Duration.ofDays(3_650);
+    private static final Duration MAX_DURATION = Duration.ofDays(3_650);
     private static final int SHOWN = 40;
 
     private final String path;
@@ -173,10 +173,10 @@ public final class JsonFields {
         }
         try {
             var duration = Durations.parse(value.asText());
-            return value.isTextual() && duration.compareTo(least) >= 0 && duration.compareTo(LONGEST) <= 0
+            return value.isTextual() && duration.compareTo(least) >= 0 && duration.compareTo(MAX_DURATION) <= 0
                     ? duration
                     : wrong(name, "is " + shown(value) + ", allowed are texts from \"" + Durations.format(least)
-                            + "\" to \"" + Durations.format(LONGEST) + "\"");
+                            + "\" to \"" + Durations.format(MAX_DURATION) + "\"");
         } catch (IllegalArgumentException e) {
             return wrong(name, "is " + shown(value) + "; " + e.getMessage());
         }

@@ -21,7 +21,7 @@ import java.util.List;
 
 /** Micrometer's meters of the JVM and of Vert.x. They belong to the process, so pods that share a JVM all report the same ones. */
 public final class ProcessMeters {
-    private static final int MOST_ADDRESSES = 100;
+    private static final int MAX_ADDRESSES = 100;
     private static final PrometheusMeterRegistry REGISTRY = registry();
     private static boolean jvmBound;
 
@@ -46,7 +46,7 @@ public final class ProcessMeters {
         registry.config()
                 .meterFilter(MeterFilter.maximumAllowableTags(MetricsDomain.EVENT_BUS.getPrefix(),
                         Label.EB_ADDRESS.toString(),
-                        MOST_ADDRESSES, MeterFilter.deny()))
+                        MAX_ADDRESSES, MeterFilter.deny()))
                 // Pools of connections are named after their server or at random; only pools of threads have fixed names.
                 .meterFilter(MeterFilter.replaceTagValues(Label.POOL_NAME.toString(),
                         name -> name.startsWith("vert.x-") ? name : "connections"));

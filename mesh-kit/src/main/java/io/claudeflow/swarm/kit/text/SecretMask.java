@@ -28,11 +28,11 @@ public final class SecretMask {
     public static final SecretMask NONE = new SecretMask(Map.of());
     public static final String STARS = "***";
     /** Shorter lines of a secret with several lines, such as a brace, are too common to be masked. */
-    private static final int SHORTEST_LINE = 4;
+    private static final int MIN_LINE_LENGTH = 4;
     /** The line lengths of the base64 command and MIME, of OpenSSL, and of Ruby. */
     private static final List<Integer> BASE64_WIDTHS = List.of(76, 64, 60);
     /** Inside other Base64 text, a shorter secret would be found by chance. */
-    private static final int SHORTEST_EMBEDDED = 8;
+    private static final int MIN_EMBEDDED_LENGTH = 8;
     private static final int WINDOW = 8;
     /** They cover a secret of 384 bytes. Each one makes the search slower. */
     private static final int MAX_WINDOWS = 64;
@@ -56,7 +56,7 @@ public final class SecretMask {
 
     private static Stream<String> forms(String secret) {
         var lines = secret.strip().lines().map(String::strip).toList();
-        var parts = lines.stream().filter(line -> lines.size() == 1 || line.length() >= SHORTEST_LINE);
+        var parts = lines.stream().filter(line -> lines.size() == 1 || line.length() >= MIN_LINE_LENGTH);
         return Stream.concat(parts.flatMap(SecretMask::escaped),
                 secret.isBlank() ? Stream.empty() : encoded(secret));
     }
@@ -81,13 +81,13 @@ public final class SecretMask {
         var lines = BASE64_WIDTHS.stream()
                 .flatMap(width -> IntStream.iterate(0, at -> at < text.length(), at -> at + width)
                         .mapToObj(at -> text.substring(at, Math.min(text.length(), at + width))));
-        return Stream.concat(Stream.of(text), lines.filter(line -> line.length() >= SHORTEST_LINE));
+        return Stream.concat(Stream.of(text), lines.filter(line -> line.length() >= MIN_LINE_LENGTH));
     }
 
     /** The characters that depend only on the secret when it is encoded with other text, as in HTTP's basic authentication. */
     private static Stream<String> embedded(String secret) {
         int bytes = bytewise(secret).length();
-        return bytes < SHORTEST_EMBEDDED
+        return bytes < MIN_EMBEDDED_LENGTH
                 ? Stream.empty()
                 : IntStream.range(0, 3)
                         .mapToObj(before -> base64(" ".repeat(before) + secret).substring(Math.ceilDiv(before * 4, 3),

@@ -25,7 +25,7 @@ public final class HttpTransfer {
     private static final int SILENCE_MS = 60_000;
 
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
-    private static final int MOST_REDIRECTS = 20;
+    private static final int MAX_REDIRECTS = 20;
 
     private final Outbound outbound;
 
@@ -57,7 +57,7 @@ public final class HttpTransfer {
             boolean sameServer = uri.getScheme().equals(first.getScheme())
                     && Objects.equals(uri.getAuthority(), first.getAuthority());
             var connection = request(method, uri, sameServer ? headers : Map.of(), null);
-            var next = redirects < MOST_REDIRECTS ? redirect(connection, uri) : null;
+            var next = redirects < MAX_REDIRECTS ? redirect(connection, uri) : null;
             if (next == null) {
                 return successful(connection, uri);
             }

@@ -240,7 +240,7 @@ class MeshVertxIT {
         var registered = Future.all(
                 IntStream.range(0, 20).mapToObj(n -> EchoMember.serve(members.getLast(), "late" + n)).toList());
         Awaitility.await("the removal of the frozen member")
-                .atMost(MemberConfig.PATIENCE.multipliedBy(2))
+                .atMost(MemberConfig.HEARTBEAT_TIMEOUT.multipliedBy(2))
                 .until(() -> refused(members.getFirst(), "m2").code().equals(ErrorCode.UNAVAILABLE));
         registered.mapEmpty().await();
         signal("CONT", third);
@@ -248,7 +248,7 @@ class MeshVertxIT {
         eventually(() -> assertEquals("m2", ask(members.getFirst(), "m2", "hello").by()));
     }
 
-    /** The wait is shorter than {@link MemberConfig#PATIENCE}, so it is the closed connections that remove the member. */
+    /** The wait is shorter than {@link MemberConfig#HEARTBEAT_TIMEOUT}, so it is the closed connections that remove the member. */
     @Test
     @Tag("fault")
     void requestsToAKilledMemberFailFast() throws Exception {

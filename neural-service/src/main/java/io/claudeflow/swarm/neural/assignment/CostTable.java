@@ -17,9 +17,9 @@ import java.util.stream.Stream;
  * step if the agents that the model prefers were in fact faster than the others, in recent steps that it was not trained on.
  */
 public final class CostTable {
-    private static final int FEWEST_STEPS = 4;
+    private static final int MIN_STEPS = 4;
     /** A difference in the logarithm of seconds, which is about a tenth of a duration. */
-    private static final double LEAST_GAIN = 0.1;
+    private static final double MIN_GAIN = 0.1;
     private static final double STANDARD_ERRORS = 3;
 
     private CostTable() {}
@@ -55,8 +55,8 @@ public final class CostTable {
         Predicate<StepDuration> prefers = step -> Objects.requireNonNull(costs.get(step.agent())) < middle;
         var preferred = logarithms(recent.stream().filter(prefers));
         var others = logarithms(recent.stream().filter(prefers.negate()));
-        return Math.min(preferred.length, others.length) >= FEWEST_STEPS && mean(others) - mean(preferred) > Math
-                .max(LEAST_GAIN, STANDARD_ERRORS * Math.sqrt(varianceOfMean(preferred) + varianceOfMean(others)));
+        return Math.min(preferred.length, others.length) >= MIN_STEPS && mean(others) - mean(preferred) > Math
+                .max(MIN_GAIN, STANDARD_ERRORS * Math.sqrt(varianceOfMean(preferred) + varianceOfMean(others)));
     }
 
     private static double[] logarithms(Stream<StepDuration> steps) {

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /** Asks a model how long each task takes at each agent, and plans with that. */
 public final class Planner {
-    public static final int MOST = 256;
+    public static final int MAX_ENTRIES = 256;
     /** Bounds the logarithm of a duration. */
     private static final float EXTREME = 30;
 
@@ -43,7 +43,7 @@ public final class Planner {
 
     private static <T> void check(String field, List<T> all, int least, Function<T, String> name,
             BiConsumer<String, T> check) {
-        Limits.count(field, all.size(), least, MOST);
+        Limits.count(field, all.size(), least, MAX_ENTRIES);
         var names = new HashSet<String>();
         for (var one : all) {
             var place = field + "[" + names.size() + "]";

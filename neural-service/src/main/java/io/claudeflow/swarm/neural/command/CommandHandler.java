@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks a command, chooses its model, and has the answer computed. */
 public final class CommandHandler {
-    private static final int MOST_QUANTILES = 21;
+    private static final int MAX_QUANTILES = 21;
 
     private final ModelRegistry models;
     private final InferenceService inference;
@@ -129,7 +129,7 @@ public final class CommandHandler {
 
     private NeuralReply forecast(ServedModel model, NeuralCommand.Forecast command, Deadline deadline) {
         Limits.range("horizon", command.horizon(), 1, ModelType.WIDEST);
-        Limits.count("quantiles", command.quantiles().length, 1, MOST_QUANTILES);
+        Limits.count("quantiles", command.quantiles().length, 1, MAX_QUANTILES);
         Arrays.stream(command.quantiles()).forEach(level -> Limits.range("quantiles", level, 0.01, 0.99));
         var series = values(command.series());
         var season = command.season();
@@ -145,9 +145,9 @@ public final class CommandHandler {
 
     private double[] values(Series series) {
         return switch (series) {
-            case Series.Metric(var name) -> history.series(name, Forecaster.SHORTEST);
+            case Series.Metric(var name) -> history.series(name, Forecaster.MIN_SERIES_LENGTH);
             case Series.Values(var values) -> {
-                Limits.series("series", values, Forecaster.SHORTEST);
+                Limits.series("series", values, Forecaster.MIN_SERIES_LENGTH);
                 yield values;
             }
         };

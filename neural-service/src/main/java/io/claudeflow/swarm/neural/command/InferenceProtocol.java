@@ -15,9 +15,9 @@ public final class InferenceProtocol {
     /** The protocol's extensions that this server supports. */
     public static final List<String> EXTENSIONS = List.of("binary_tensor_data");
     /** The limit of a request for an inference, in bytes. It has room for a batch of images. */
-    public static final int LONGEST_INFERENCE = 64 << 20;
+    public static final int MAX_INFERENCE_BYTES = 64 << 20;
     /** The limit of any other request, in bytes. */
-    public static final int LONGEST_REQUEST = 4 << 20;
+    public static final int MAX_REQUEST_BYTES = 4 << 20;
 
     private InferenceProtocol() {}
 

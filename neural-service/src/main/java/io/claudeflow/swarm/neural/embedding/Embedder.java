@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /** Runs texts through an embedding model. */
 public final class Embedder {
-    public static final int MOST_TEXTS = 256;
-    public static final int LONGEST_TEXT = 65_536;
+    public static final int MAX_TEXTS = 256;
+    public static final int MAX_TEXT_LENGTH = 65_536;
     /** Texts of one request that wait at the model together. */
     private static final int AT_ONCE = 4;
 
@@ -28,14 +28,14 @@ public final class Embedder {
 
     /** Throws Invalid. */
     public static void check(List<String> texts) {
-        Limits.count("input", texts.size(), 1, MOST_TEXTS);
+        Limits.count("input", texts.size(), 1, MAX_TEXTS);
         IntStream.range(0, texts.size()).forEach(at -> check("input[" + at + "]", texts.get(at)));
     }
 
     /** Throws Invalid. */
     public static void check(String field, String text) {
-        if (text.length() > LONGEST_TEXT) {
-            throw Limits.invalid(field, "has " + text.length() + " characters, allowed are " + LONGEST_TEXT);
+        if (text.length() > MAX_TEXT_LENGTH) {
+            throw Limits.invalid(field, "has " + text.length() + " characters, allowed are " + MAX_TEXT_LENGTH);
         }
     }
 

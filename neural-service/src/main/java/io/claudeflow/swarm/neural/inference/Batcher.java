@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * session is opened by the first run.
  */
 final class Batcher {
-    static final int MOST_WAITING = 256;
-    private static final long MOST_WAITING_BYTES = 64L << 20;
+    static final int MAX_WAITING = 256;
+    private static final long MAX_WAITING_BYTES = 64L << 20;
 
     private final Supplier<Engine.Session> loader;
     private final Executor threads;
@@ -53,9 +53,9 @@ final class Batcher {
 
     /** Fails with Exhausted if the queue is full. */
     synchronized Future<List<Tensor>> submit(List<Tensor> inputs, int maxBatch, Deadline deadline) {
-        if (waiting.size() >= MOST_WAITING || waitingBytes >= MOST_WAITING_BYTES) {
+        if (waiting.size() >= MAX_WAITING || waitingBytes >= MAX_WAITING_BYTES) {
             return Future.failedFuture(new SwarmException(ErrorCode.EXHAUSTED, "the model's queue is full with "
-                    + MOST_WAITING + " requests or " + (MOST_WAITING_BYTES >> 20) + " MiB; try again"));
+                    + MAX_WAITING + " requests or " + (MAX_WAITING_BYTES >> 20) + " MiB; try again"));
         }
         var request = new Request(inputs, Batches.rows(inputs), Batches.bytes(inputs), maxBatch, deadline,
                 Promise.promise());

@@ -7,7 +7,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 public final class Limits {
     /** Models compute with 32 bits, in which the square of a larger number may be infinite. */
     private static final double LARGEST = 1e15;
-    private static final int LONGEST_SERIES = 100_000;
+    private static final int MAX_SERIES_LENGTH = 100_000;
 
     private Limits() {}
 
@@ -28,7 +28,7 @@ public final class Limits {
     }
 
     public static void series(String field, double[] values, int shortest) {
-        count(field, values.length, shortest, LONGEST_SERIES);
+        count(field, values.length, shortest, MAX_SERIES_LENGTH);
         for (int at = 0; at < values.length; at++) {
             if (!(Math.abs(values[at]) <= LARGEST)) {
                 range(field + "[" + at + "]", values[at], -LARGEST, LARGEST);

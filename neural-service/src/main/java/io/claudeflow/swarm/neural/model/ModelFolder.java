@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** The files that were exported with the model at a path. Those of an embedding model are named as sentence-transformers names them. */
 record ModelFolder(ModelSource source, String path) {
     private static final String FILE_NAME = "/[^/?]*(?=\\?|$)";
-    private static final int FEWEST_TOKENS = 8;
+    private static final int MIN_TOKENS = 8;
 
     interface Reader<T> {
         T read(String path) throws IOException;
@@ -67,12 +67,12 @@ record ModelFolder(ModelSource source, String path) {
         if (given == null) {
             return EmbeddingSettings.DEFAULT.mostTokens();
         }
-        if (given instanceof Integer most && most >= FEWEST_TOKENS) {
+        if (given instanceof Integer most && most >= MIN_TOKENS) {
             return most;
         }
         throw new SwarmException(NeuralCodes.INVALID_MODEL,
                 "max_seq_length in its sentence_bert_config.json is " + given
-                        + ", and has to be a whole number from " + FEWEST_TOKENS);
+                        + ", and has to be a whole number from " + MIN_TOKENS);
     }
 
     private Pooling pooling() throws IOException {

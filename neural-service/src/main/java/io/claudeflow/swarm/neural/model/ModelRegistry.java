@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class ModelRegistry {
     private static final int SHORT_IMPORT_SECONDS = 5;
     private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
-    private static final Duration LONGEST_RETRY = Duration.ofMinutes(10);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(10);
 
     private final StoredVersions versions;
     private final @Nullable Consumer<DeclaredModel> primary;
@@ -286,7 +286,7 @@ public final class ModelRegistry {
             failures.remove(model);
         } catch (RuntimeException e) {
             failures.put(model, new Failure(String.valueOf(e.getMessage()), failed + 1,
-                    clock.instant().plus(Backoff.delay(FIRST_RETRY, LONGEST_RETRY, failed))));
+                    clock.instant().plus(Backoff.delay(FIRST_RETRY, MAX_RETRY_DELAY, failed))));
         } finally {
             synchronized (this) {
                 imports.keySet().remove(model.name());

@@ -17,7 +17,7 @@ import java.util.Enumeration;
 
 /** Makes a secondary replica's versions equal to the primary's. A version serves only when its files are complete. */
 public final class Mirror {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     private final Replicas replicas;
     private final StoredVersions versions;
@@ -30,14 +30,15 @@ public final class Mirror {
     }
 
     public ReplicaReply.Catalog catalog() {
-        return replicas.ask(Replicas.PRIMARY, new ReplicaCommand.ReadCatalog(), ReplicaReply.Catalog.class, PATIENCE)
+        return replicas
+                .ask(Replicas.PRIMARY, new ReplicaCommand.ReadCatalog(), ReplicaReply.Catalog.class, REQUEST_TIMEOUT)
                 .await();
     }
 
     /** Has the primary import a model, and copies it. */
     public void fetch(DeclaredModel model) {
         replicas.ask(Replicas.PRIMARY, new ReplicaCommand.Import(model.name()), ReplicaReply.Status.class,
-                Deadline.LONGEST).await();
+                Deadline.MAX_TIMEOUT).await();
         copy();
     }
 
@@ -105,7 +106,7 @@ public final class Mirror {
         public InputStream nextElement() {
             var bytes = replicas
                     .ask(Replicas.PRIMARY, new ReplicaCommand.ReadFile(model, digest, offset), ReplicaReply.Chunk.class,
-                            PATIENCE)
+                            REQUEST_TIMEOUT)
                     .await()
                     .bytes();
             offset += bytes.length;

@@ -11,14 +11,14 @@ final class AnomalyDetector {
     /** Each value is compared with the level of this many values before it. */
     private static final int RECENT = 12;
     /** The mean of {@link #SPAN} values is compared with the level of this many, which shows small but lasting changes. */
-    private static final int LONG = 288;
+    private static final int LONG_WINDOW = 288;
     private static final int SPAN = 8;
     /** The model's forecasts replace the recent level if they reduce the error to this share. */
     private static final double BETTER = 0.5;
     /** An anomaly is over after this many steps below half the limit. */
     private static final int QUIET = 24;
     /** A series without noise is judged as if it had this share of its own variation as noise. */
-    private static final double LEAST_NOISE = 0.01;
+    private static final double MIN_NOISE = 0.01;
     /** The relative precision of a model that computes with 32 bits. */
     private static final double ROUNDING = 1e-6;
 
@@ -28,8 +28,8 @@ final class AnomalyDetector {
     static List<Anomaly> find(Predictor model, double[] series, int period, double sensitivity) {
         var baseline = Baseline.of(series, period);
         var recent = recent(model, series, baseline);
-        var usual = baseline.expected(LONG);
-        double least = LEAST_NOISE
+        var usual = baseline.expected(LONG_WINDOW);
+        double least = MIN_NOISE
                 * ResidualScore.deviation(Decomposition.fit(usual, Seasonality.NONE).remainder(usual))
                 + ROUNDING * Math.abs(Outliers.median(series)) + Float.MIN_NORMAL;
         var sudden = ResidualScore.of(residuals(series, recent, 1), SPAN, least);
@@ -37,10 +37,10 @@ final class AnomalyDetector {
         var stuck = StuckValues.excess(series);
 
         var anomalies = new ArrayList<Anomaly>();
-        int last = -LONG;
+        int last = -LONG_WINDOW;
         double strongest = 0;
         for (int at = 0; at < series.length; at++) {
-            boolean returned = at - last < LONG / 2
+            boolean returned = at - last < LONG_WINDOW / 2
                     && Math.abs(series[at] - usual[at]) < Math.abs(series[at] - recent[at]) / 2;
             boolean repeated = at > 0 && series[at] == series[at - 1] && last == at - 1;
             double jump = returned ? 0 : sensitivity * sudden[at];

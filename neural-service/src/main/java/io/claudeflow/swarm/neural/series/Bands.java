@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
  */
 final class Bands {
     /** A step needs this many errors of its own, and a quarter of those of the first step. */
-    private static final int FEWEST_ERRORS = 8;
+    private static final int MIN_ERRORS = 8;
     /** Beyond the steps that the series can test, errors grow with this power of the step. A random walk has 0.5, and noise has 0. */
     private static final double GROWTH = 0.3;
 
@@ -26,7 +26,7 @@ final class Bands {
                     .mapToDouble(n -> Math.abs(series[origins[n] + ahead] - ensemble.at(n, ahead)))
                     .sorted()
                     .toArray();
-            if (step > 0 && known.length < Math.max(FEWEST_ERRORS, origins.length / 4)) {
+            if (step > 0 && known.length < Math.max(MIN_ERRORS, origins.length / 4)) {
                 break;
             }
             errors.add(known);

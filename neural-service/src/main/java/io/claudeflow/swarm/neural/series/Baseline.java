@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 final class Baseline {
     /** A value's season is that of this many cycles before it. The first cycles use later ones too. */
     private static final int CYCLES = 10;
-    private static final int FEWEST_CYCLES = 3;
+    private static final int MIN_CYCLES = 3;
     /** Days often form weeks. */
     private static final int WEEK = 7;
     /** The window of the level by which baselines are compared. */
@@ -38,7 +38,7 @@ final class Baseline {
     static Baseline of(double[] series, int period) {
         var best = new Baseline(series, Seasonality.NONE, false);
         for (int length : new int[]{period, WEEK * period}) {
-            if (period != Seasonality.NONE && series.length >= FEWEST_CYCLES * length) {
+            if (period != Seasonality.NONE && series.length >= MIN_CYCLES * length) {
                 best = best.or(new Baseline(series, length, false)).or(new Baseline(series, length, true));
             }
         }
@@ -59,7 +59,7 @@ final class Baseline {
 
     /** The level is the median of that many values before each one. The first values share the first level. */
     double[] expected(int longestWindow) {
-        int window = Math.min(longestWindow, Math.max(Forecaster.SHORTEST, series.length / 4));
+        int window = Math.min(longestWindow, Math.max(Forecaster.MIN_SERIES_LENGTH, series.length / 4));
         return each(at -> {
             int end = Math.max(at, window);
             double level = Outliers.median(rest, end - window, end) + slope * at;

@@ -5,12 +5,12 @@ import java.util.List;
 
 /** Finds where level or trend change: binary segmentation into straight lines (Truong et al., 2020, section 5.2.2). */
 final class ChangePoints {
-    private static final int SHORTEST_SEGMENT = 8;
+    private static final int MIN_SEGMENT_LENGTH = 8;
     private static final int DEPTH = 4;
     /** The cost of a split, in multiples of log n. It is twice that of the Bayesian information criterion for place, level and slope. */
     private static final double PENALTY = 6;
     /** A split has to explain this share of all variation, because in a long series even tiny changes are significant. */
-    private static final double LEAST_GAIN = 0.05;
+    private static final double MIN_GAIN = 0.05;
 
     private final double[] sums;
     private final double[] moments;
@@ -38,7 +38,7 @@ final class ChangePoints {
         double whole = cost(from, to);
         double least = whole;
         int best = from;
-        for (int at = from + SHORTEST_SEGMENT; depth > 0 && at <= to - SHORTEST_SEGMENT; at++) {
+        for (int at = from + MIN_SEGMENT_LENGTH; depth > 0 && at <= to - MIN_SEGMENT_LENGTH; at++) {
             double parts = cost(from, at) + cost(at, to);
             if (parts < least) {
                 least = parts;
@@ -46,7 +46,7 @@ final class ChangePoints {
             }
         }
         int all = sums.length - 1;
-        if (whole - least > LEAST_GAIN * cost(0, all)
+        if (whole - least > MIN_GAIN * cost(0, all)
                 && (to - from) * Math.log(whole / least) > PENALTY * Math.log(all)) {
             split(from, best, depth - 1, found);
             found.add(best);

@@ -22,7 +22,7 @@ final class Ensemble {
     /** The newest test counts e to this power times as much as the oldest. */
     private static final double RECENCY = 1;
     /** A method with a smaller share of the weights is left out. */
-    private static final double LEAST_SHARE = 0.02;
+    private static final double MIN_SHARE = 0.02;
     /** This share of the weights is ignored at each end of a step's values, so that one wild forecast cannot spoil the result. */
     private static final double TRIMMED = 0.25;
 
@@ -51,7 +51,7 @@ final class Ensemble {
             weights.merge(NAIVE, JUMP / tests, Double::sum);
             normalize();
         }
-        weights.values().removeIf(share -> share < LEAST_SHARE);
+        weights.values().removeIf(share -> share < MIN_SHARE);
         normalize();
     }
 

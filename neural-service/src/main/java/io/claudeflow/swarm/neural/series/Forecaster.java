@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * how they are combined, and how wide the bands are.
  */
 public final class Forecaster {
-    public static final int SHORTEST = 8;
+    public static final int MIN_SERIES_LENGTH = 8;
     /** The most earlier forecasts that are made. */
     private static final int BACKTESTS = 128;
     /** The earlier forecasts reach back this many horizons at most, because older errors say little about the next ones. */

@@ -14,14 +14,14 @@ import java.util.stream.IntStream;
  */
 record ModelMethods(Predictor model, double[] raw, double[] series, int period, int horizon) {
     /** Trend and season are fitted to at least this many seasons, if the series has them. */
-    private static final int FEWEST_CYCLES = 8;
+    private static final int MIN_CYCLES = 8;
 
     /** The forecasts from each origin, by the name of their method. */
     Map<String, double[][]> forecasts(int[] origins) {
         var forecasts = new LinkedHashMap<String, double[][]>();
         var nothing = new Decomposition(0, new double[1]);
         forecasts.put("model", forecasts(raw, origins, _ -> nothing));
-        int cycles = Math.max(FEWEST_CYCLES, Math.ceilDiv(model.inputs(), period));
+        int cycles = Math.max(MIN_CYCLES, Math.ceilDiv(model.inputs(), period));
         if (origins[origins.length - 1] >= 2 * period) {
             forecasts.put("model-decomposed",
                     forecasts(series, origins,

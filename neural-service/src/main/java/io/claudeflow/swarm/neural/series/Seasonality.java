@@ -15,13 +15,13 @@ final class Seasonality {
     private static final double NOISE = 3.5;
     private static final double CERTAIN_PEAK = 0.55;
     /** Two bursts look like a season, so a third cycle has to have begun. */
-    private static final double FEWEST_CYCLES = 2.25;
+    private static final double MIN_CYCLES = 2.25;
     /** A season that is seen only twice has to repeat this exactly: the share of the variance that it may leave unexplained. */
     private static final double EXACT = 0.1;
     /** The most common season: a day of hourly values. It is the only one that is tried on a series of less than two seasons. */
     private static final int DAY = 24;
     /** The second day needs this many values. */
-    private static final int FEWEST_PAIRS = 4;
+    private static final int MIN_PAIRS = 4;
     /** Its distance from the first day is at most this share of the mean distance at the shorter lags. */
     private static final double ALIKE = 0.6;
     /** A burst is this many times as far from the median as three quarters of the values are. */
@@ -69,7 +69,7 @@ final class Seasonality {
     private static int seenTwice(double[] rest) {
         double least = Math.min(EXACT * product(rest, 0) / rest.length, mismatch(rest, 1));
         int best = NONE;
-        for (int lag = Math.max(2, rest.length / 3); lag <= rest.length / FEWEST_CYCLES; lag++) {
+        for (int lag = Math.max(2, rest.length / 3); lag <= rest.length / MIN_CYCLES; lag++) {
             double mismatch = mismatch(rest, lag);
             if (mismatch < least) {
                 least = mismatch;
@@ -81,7 +81,7 @@ final class Seasonality {
 
     /** Whether a short series begins its second day as it began the first. A burst rules that out, because it would be repeated. */
     private static boolean beginsSecondDay(double[] series) {
-        if (series.length < DAY + FEWEST_PAIRS || series.length >= FEWEST_CYCLES * DAY || hasBurst(series)) {
+        if (series.length < DAY + MIN_PAIRS || series.length >= MIN_CYCLES * DAY || hasBurst(series)) {
             return false;
         }
         double shorter = IntStream.range(1, DAY).mapToDouble(lag -> distance(series, lag)).average().orElseThrow();

@@ -18,7 +18,7 @@ record SimpleMethods(double[] raw, double[] series, int period, int horizon) {
     /** The number of values whose median is the recent level. */
     private static final int RECENT = 24;
     /** The number of values whose median is the level of a long time. */
-    private static final int LONG = 500;
+    private static final int LONG_WINDOW = 500;
     /** A burst has faded if the recent level is this many times as far from the long-term level as the last value is. */
     private static final double BURST = 2;
     /** The number of seasons whose median is the usual profile. */
@@ -28,7 +28,7 @@ record SimpleMethods(double[] raw, double[] series, int period, int horizon) {
     /** Growth is continued only if the slopes of the series' two halves differ by less than this factor, in logarithms. */
     private static final double STEADY = 1.5;
     /** The largest logarithm of a growth, which keeps forecasts finite. */
-    private static final double MOST_GROWTH = 20;
+    private static final double MAX_GROWTH = 20;
 
     /** The forecasts from each origin, by the name of their method. */
     Map<String, double[][]> forecasts(int[] origins) {
@@ -37,7 +37,7 @@ record SimpleMethods(double[] raw, double[] series, int period, int horizon) {
         methods.put("drift", this::drift);
         methods.put("recent-median", origin -> constant(recentLevel(origin)));
         if (series.length > 2 * RECENT) {
-            methods.put("median", origin -> constant(level(origin, LONG)));
+            methods.put("median", origin -> constant(level(origin, LONG_WINDOW)));
         }
         if (growsSteadily()) {
             methods.put("growth", this::growth);
@@ -70,7 +70,7 @@ record SimpleMethods(double[] raw, double[] series, int period, int horizon) {
     private double recentLevel(int origin) {
         double recent = level(origin, RECENT);
         double last = raw[origin - 1];
-        double usual = level(origin, LONG);
+        double usual = level(origin, LONG_WINDOW);
         return Math.abs(recent - usual) > BURST * Math.abs(last - usual) ? last : recent;
     }
 
@@ -88,7 +88,7 @@ record SimpleMethods(double[] raw, double[] series, int period, int horizon) {
     /** Drift in the logarithm of the series. */
     private double[] growth(int origin) {
         double rate = Math.log(series[origin - 1] / series[0]) / (origin - 1);
-        return steps(step -> series[origin - 1] * Math.exp(Math.min(MOST_GROWTH, rate * (step + 1))));
+        return steps(step -> series[origin - 1] * Math.exp(Math.min(MAX_GROWTH, rate * (step + 1))));
     }
 
     private double[] seasonalMedian(int origin, int cycles) {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Teaches an optimization model how long tasks take at agents. */
 public record OutcomeDataset(List<Outcome> outcomes) implements Dataset {
-    public static final int MOST = 100_000;
-    public static final int FEWEST = 40;
+    public static final int MAX_OUTCOMES = 100_000;
+    public static final int MIN_OUTCOMES = 40;
     private static final int KEPT = 5_000;
 
     public record Outcome(NeuralCommand.Task task, NeuralCommand.Agent agent, double seconds) implements Sample {
@@ -38,7 +38,7 @@ public record OutcomeDataset(List<Outcome> outcomes) implements Dataset {
         if (type != ModelType.OPTIMIZATION) {
             throw Limits.invalid("outcomes", "train models of type optimization, not " + type.word());
         }
-        Limits.count("outcomes", outcomes.size(), 1, MOST);
+        Limits.count("outcomes", outcomes.size(), 1, MAX_OUTCOMES);
         for (int at = 0; at < outcomes.size(); at++) {
             var field = "outcomes[" + at + "]";
             CostFeatures.check(field + ".task", outcomes.get(at).task());
@@ -77,7 +77,7 @@ public record OutcomeDataset(List<Outcome> outcomes) implements Dataset {
 
     @Override
     public Optional<Dataset> fitted(ModelVersion version) {
-        return version.type() == ModelType.OPTIMIZATION && outcomes.size() >= FEWEST
+        return version.type() == ModelType.OPTIMIZATION && outcomes.size() >= MIN_OUTCOMES
                 ? Optional.of(this)
                 : Optional.empty();
     }

@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Teaches a model the next {@code outputs} values of series from the last {@code inputs}. */
 public record SeriesDataset(List<double[]> series, int inputs, int outputs) implements Dataset {
-    public static final int MOST_SERIES = 1_024;
-    private static final int FEWEST_SAMPLES = 8;
+    public static final int MAX_SERIES = 1_024;
+    private static final int MIN_SAMPLES = 8;
     /** The limit of window plus horizon in a round, because the sums that replicas exchange grow with its square. */
     public static final int WIDEST_IN_ROUNDS = 256;
     private static final int KEPT_VALUES = 200_000;
     /** The most samples in each part. If there are more, a random subset is used. */
-    private static final double MOST_SAMPLES = 65_536;
+    private static final double MAX_SAMPLES = 65_536;
 
     /** The length at which each part of a series has some samples. */
     public static int shortest(int inputs, int outputs) {
-        return Math.max(Math.ceilDiv(5 * (inputs + outputs + FEWEST_SAMPLES), 3), 5 * (outputs + FEWEST_SAMPLES));
+        return Math.max(Math.ceilDiv(5 * (inputs + outputs + MIN_SAMPLES), 3), 5 * (outputs + MIN_SAMPLES));
     }
 
     @Override
@@ -33,7 +33,7 @@ public record SeriesDataset(List<double[]> series, int inputs, int outputs) impl
             throw Limits.invalid("series",
                     "train models of type prediction and pattern-recognition, not " + type.word());
         }
-        Limits.count("series", series.size(), 1, MOST_SERIES);
+        Limits.count("series", series.size(), 1, MAX_SERIES);
         for (int at = 0; at < series.size(); at++) {
             var field = "series[" + at + "]";
             if (series.get(at).length < shortest(inputs, outputs)) {
@@ -53,7 +53,7 @@ public record SeriesDataset(List<double[]> series, int inputs, int outputs) impl
     /** A sample's target lies within the part; its input may reach back into the previous one. */
     @Override
     public List<Sample> samples(Part part) {
-        double share = MOST_SAMPLES
+        double share = MAX_SAMPLES
                 / series.stream().mapToInt(values -> part.end(values.length) - part.begin(values.length)).sum();
         var random = new Random(0);
         var samples = new ArrayList<Sample>();

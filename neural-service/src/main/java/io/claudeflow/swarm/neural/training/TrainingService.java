@@ -89,7 +89,7 @@ public final class TrainingService implements AutoCloseable {
         var dataset = data.apply(version.signature());
         dataset.check(version.type());
         if (dataset instanceof OutcomeDataset(var outcomes)) {
-            Limits.count("outcomes", outcomes.size(), OutcomeDataset.FEWEST, OutcomeDataset.MOST);
+            Limits.count("outcomes", outcomes.size(), OutcomeDataset.MIN_OUTCOMES, OutcomeDataset.MAX_OUTCOMES);
         }
         synchronized (this) {
             if (runs.containsKey(model)) {
@@ -211,7 +211,7 @@ public final class TrainingService implements AutoCloseable {
         private void finish(Dataset data, byte[] trained) {
             var serving = models.serving(model);
             var comparison = trainer.compare(data, trained, serving.version().number(),
-                    inference.predictor(serving, new Deadline(Deadline.LONGEST)));
+                    inference.predictor(serving, new Deadline(Deadline.MAX_TIMEOUT)));
             ifCurrent(() -> {
                 if (comparison.better()) {
                     models.promote(model, trained, comparison);

@@ -10,7 +10,7 @@ import java.time.Duration;
 public final class Deadline {
     public static final ErrorCode EXCEEDED = new ErrorCode("DeadlineExceeded", Blame.RESOURCE);
     public static final Duration USUAL = Duration.ofSeconds(30);
-    public static final Duration LONGEST = Duration.ofMinutes(5);
+    public static final Duration MAX_TIMEOUT = Duration.ofMinutes(5);
 
     private final Duration length;
     private final long end;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class BatcherTest {
     private final Deque<Runnable> thread = new ArrayDeque<>();
     private final List<String> calls = new ArrayList<>();
-    private final Deadline deadline = new Deadline(Deadline.LONGEST);
+    private final Deadline deadline = new Deadline(Deadline.MAX_TIMEOUT);
     private final Batcher batcher = new Batcher(Echo::new, thread::add, 1);
     private Runnable meanwhile = () -> {};
 
@@ -78,9 +78,9 @@ class BatcherTest {
 
     @Test
     void aFullQueueRefusesAndWhatNobodyWaitsForIsNotRun() {
-        var all = Stream.generate(() -> submit(1)).limit(Batcher.MOST_WAITING + 1).toList();
+        var all = Stream.generate(() -> submit(1)).limit(Batcher.MAX_WAITING + 1).toList();
         deadline.cancel();
-        assertEquals("DeadlineExceeded ".repeat(Batcher.MOST_WAITING) + "Exhausted", results(all));
+        assertEquals("DeadlineExceeded ".repeat(Batcher.MAX_WAITING) + "Exhausted", results(all));
         assertEquals(List.of(), calls);
     }
 

@@ -42,7 +42,7 @@ class SeriesAlgorithmsTest {
     void quantilesOfAnySeriesAreFiniteAndInOrder() {
         var random = new SplittableRandom(1);
         for (int run = 0; run < 300; run++) {
-            int length = random.nextInt(Forecaster.SHORTEST, 80);
+            int length = random.nextInt(Forecaster.MIN_SERIES_LENGTH, 80);
             double scale = Math.pow(10, random.nextInt(-9, 15));
             int kinds = random.nextInt(1, 5);
             var bands = new Forecaster(WRONG, series(length, _ -> scale * random.nextInt(kinds)), random.nextInt(1, 40),

@@ -18,7 +18,7 @@ import java.util.List;
 /** Replaces the outdated pods of a swarm's StatefulSets, as {@link OutdatedPods} chooses them. Any thread. */
 final class Rollouts {
     /** How long a pod that is not ready is waited for before it is replaced out of turn. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
     private final EventRecorder events;
     private final Clock clock;
@@ -42,7 +42,7 @@ final class Rollouts {
     /** Deletes the pods whose turn it is. The cache may show a pod as ready that is already gone, so the pods are read again first. */
     void advance(SwarmCluster cluster, StatefulSet set, List<Pod> cached, KubernetesClient client) {
         // After a restart of the whole cluster, the times in a pod's status may be those from before it.
-        var waited = clock.instant().minus(PATIENCE);
+        var waited = clock.instant().minus(READY_TIMEOUT);
         var stuckBefore = waited.isBefore(started) ? Instant.MIN : waited;
         if (OutdatedPods.next(set, cached, stuckBefore).isEmpty()) {
             return;

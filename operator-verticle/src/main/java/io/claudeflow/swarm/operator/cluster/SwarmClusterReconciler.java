@@ -63,7 +63,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
     private static final Logger LOG = LoggerFactory.getLogger(SwarmClusterReconciler.class);
 
     /** How often pods that have not started are checked for problems. */
-    private static final Duration PODS = Duration.ofSeconds(5);
+    private static final Duration POD_POLL_INTERVAL = Duration.ofSeconds(5);
 
     private final Images images;
     private final MeshOperators meshOperators;
@@ -197,7 +197,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
                 .filter(delay -> !renewal.isPositive() || delay < renewal.toMillis())
                 .isPresent()
                         ? control
-                        : control.rescheduleAfter(renewal.isPositive() ? renewal : RetryDelay.SHORTEST);
+                        : control.rescheduleAfter(renewal.isPositive() ? renewal : RetryDelay.MIN_DELAY);
     }
 
     private UpdateControl<SwarmCluster> apply(SwarmCluster held, @Nullable PodCertificate certificate,
@@ -223,7 +223,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
         pauses.end(uid);
         return control.rescheduleAfter(
                 awaitsPods(held, after, cache) || claims.pending(held)
-                        ? PODS
+                        ? POD_POLL_INTERVAL
                         : MonitoringSync.interval(clusters.size()));
     }
 

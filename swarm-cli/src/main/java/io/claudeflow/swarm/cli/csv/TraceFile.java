@@ -82,7 +82,7 @@ public final class TraceFile {
             if (Double.isNaN(arrivals[row])) {
                 throw table.invalid(row, arrives, "is not a time");
             }
-            if (!(duration >= 0 && duration <= Trace.LONGEST)) {
+            if (!(duration >= 0 && duration <= Trace.MAX_SECONDS)) {
                 throw table.invalid(row, lasts, "gives no duration from 0 s to 7 days");
             }
             return new Trace.Arrival(arrivals[row], duration);

@@ -11,7 +11,7 @@ import java.util.Map;
 /** The agents of a swarm and the connections between them, from {@code GET /v1/topology}. */
 public final class AgentGraph {
     /** A mesh of more agents is drawn without edges, because they would cover everything. */
-    private static final int MOST_JOINED = 12;
+    private static final int MAX_AGENTS_WITH_EDGES = 12;
     private static final Map<String, Shape> SHAPES = Map.of("mesh", Shape.MESH, "ring", Shape.RING);
 
     private final JsonNode formation;
@@ -52,7 +52,7 @@ public final class AgentGraph {
                         ? List.of()
                         : List.of(name(ring.get(Math.floorMod(place - 1, ring.size()))));
             }
-            case MESH -> agents.size() > MOST_JOINED
+            case MESH -> agents.size() > MAX_AGENTS_WITH_EDGES
                     ? List.of()
                     : agents.subList(0, index).stream().map(AgentGraph::name).toList();
         };

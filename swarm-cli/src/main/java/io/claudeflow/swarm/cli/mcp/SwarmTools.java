@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public record SwarmTools(CapturedCommand swarm, Waiter waiter, Path folder, List<String> borrowed) {
     /** Clients give up after 60 s. */
-    private static final int LONGEST_WAIT_SECONDS = 45;
+    private static final int MAX_WAIT_SECONDS = 45;
     /** No script has this exit code. */
     private static final int GOES_ON = -1;
 
@@ -52,7 +52,7 @@ public record SwarmTools(CapturedCommand swarm, Waiter waiter, Path folder, List
 
     /** Blocks. */
     Result call(String tool, ObjectNode arguments) {
-        var until = Instant.now().plusSeconds(arguments.path("wait_seconds").asInt(LONGEST_WAIT_SECONDS));
+        var until = Instant.now().plusSeconds(arguments.path("wait_seconds").asInt(MAX_WAIT_SECONDS));
         var task = arguments.path("task").asText();
         long offset = arguments.path("offset").asLong();
         try {

@@ -11,18 +11,18 @@ public final class ConditionSeverity {
     /** Conditions that report a problem if they are True. */
     private static final Set<String> BAD_WHEN_TRUE = Set.of("Degraded", "Failed", "InputRequired");
     /** Conditions that report progress, not problems. */
-    private static final Set<String> COURSE = Set.of("Progressing", "Drained", "Complete");
+    private static final Set<String> PROGRESS_TYPES = Set.of("Progressing", "Drained", "Complete");
     /** While a newer key is introduced, all entries stay readable. Every memory is in this state for its first minutes. */
     private static final String RENEWAL = "EncryptionReady";
     /** Conditions for which NotAvailable blocks or ignores something that the spec asks for. */
-    private static final Set<String> HELD_UP = Set.of("Accepted", "StorageReady", "RetentionReady",
+    private static final Set<String> BLOCKING_TYPES = Set.of("Accepted", "StorageReady", "RetentionReady",
             "MemoryOptionsReady");
 
     private ConditionSeverity() {}
 
     /** Whether the condition reports a problem. */
     public static boolean notFine(Condition condition) {
-        if (COURSE.contains(condition.type())
+        if (PROGRESS_TYPES.contains(condition.type())
                 || condition.type().equals(RENEWAL) && condition.reason().equals("Changing")) {
             return false;
         }
@@ -43,7 +43,7 @@ public final class ConditionSeverity {
 
     /** Whether the condition only names a section of the spec that this release does not implement, and everything else works. */
     public static boolean notAvailable(Condition condition) {
-        return condition.reason().equals("NotAvailable") && !HELD_UP.contains(condition.type());
+        return condition.reason().equals("NotAvailable") && !BLOCKING_TYPES.contains(condition.type());
     }
 
     /** Formats one condition as a sentence. */

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<KubeObject> tasks,
         List<KubeObject> memories, Clock clock) {
     private static final String ROOT = "apis/swarm.claudeflow.io/v1alpha1/";
-    private static final int MOST_NOTES = 20;
-    private static final int MOST_REASONS = 5;
+    private static final int MAX_NOTES = 20;
+    private static final int MAX_REASONS = 5;
 
     /** Reads the data; {@code namespace} null: all namespaces. */
     public static Overview read(KubeApi api, @Nullable String namespace, Clock clock) {
@@ -86,15 +86,15 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
         history.reversed()
                 .stream()
                 .filter(task -> task.phase().equals("Failed") && !resources.contains(task.uid()))
-                .limit(MOST_NOTES + 1L)
+                .limit(MAX_NOTES + 1L)
                 .forEach(task -> notes.add(new Note(task.from() + " task " + task.name().replaceAll("\\p{Cc}", " "),
                         task.message().replaceAll("\\p{Cc}", " "))));
         if (!notes.isEmpty()) {
             terminal.line("");
             terminal.line("NOT FINE");
-            notes.stream().limit(MOST_NOTES).forEach(note -> terminal.line("  " + note.text(terminal.colour())));
-            if (notes.size() > MOST_NOTES) {
-                terminal.line("  … and " + (notes.size() - MOST_NOTES) + " more");
+            notes.stream().limit(MAX_NOTES).forEach(note -> terminal.line("  " + note.text(terminal.colour())));
+            if (notes.size() > MAX_NOTES) {
+                terminal.line("  … and " + (notes.size() - MAX_NOTES) + " more");
             }
         }
         var later = later();
@@ -164,7 +164,7 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
                 .entrySet()
                 .stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .limit(MOST_REASONS)
+                .limit(MAX_REASONS)
                 .map(reason -> reason.getValue() + " Pending: " + reason.getKey())
                 .toList();
     }

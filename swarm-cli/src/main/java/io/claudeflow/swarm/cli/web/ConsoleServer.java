@@ -30,7 +30,7 @@ public final class ConsoleServer {
                     + "form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types lit-html",
             "X-Content-Type-Options", "nosniff", "Referrer-Policy", "no-referrer");
     private static final ProblemMapper PROBLEMS = new ProblemMapper("the console", Map.of());
-    private static final int LONGEST_BODY = 2 << 20;
+    private static final int MAX_BODY_BYTES = 2 << 20;
 
     private final Loopback loopback = new Loopback();
     private final SwarmConnection swarm;
@@ -65,7 +65,7 @@ public final class ConsoleServer {
 
     private Router router() {
         var router = Router.router(loopback.vertx());
-        var bodies = new BodyReader(loopback.vertx(), 4L * LONGEST_BODY, Duration.ofSeconds(30));
+        var bodies = new BodyReader(loopback.vertx(), 4L * MAX_BODY_BYTES, Duration.ofSeconds(30));
         Handler<RoutingContext> signedIn = routing -> {
             sessions.check(routing.request().getHeader("Authorization"));
             routing.next();
@@ -103,7 +103,7 @@ public final class ConsoleServer {
     }
 
     private Handler<RoutingContext> json(BodyReader bodies, Call.Endpoint endpoint) {
-        return bodies.handler(LONGEST_BODY, (routing, body) -> {
+        return bodies.handler(MAX_BODY_BYTES, (routing, body) -> {
             var parameters = new HashMap<String, String>();
             routing.queryParams().forEach(parameters::put);
             parameters.putAll(routing.pathParams());

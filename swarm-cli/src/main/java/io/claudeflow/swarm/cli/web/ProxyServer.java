@@ -29,7 +29,7 @@ public final class ProxyServer {
     private static final Pattern OF_ONE_CONNECTION = Pattern.compile(
             "(?i)host|authorization|swarm-person|connection|keep-alive|content-length|transfer-encoding|te|expect|upgrade|http2-settings|origin|cookie|proxy-.*");
     private static final ProblemMapper PROBLEMS = new ProblemMapper("the proxy", Map.of());
-    private static final int LONGEST_BODY = 64 << 20;
+    private static final int MAX_BODY_BYTES = 64 << 20;
     private static final int MAX_CONNECTIONS = 1_024;
     /** A request that no pod has taken is tried this often, a second apart. */
     private static final int TRIES = 15;
@@ -53,11 +53,11 @@ public final class ProxyServer {
     /** Completes with its URL. With port 0, it takes any free one. */
     public Future<String> listen(int port) {
         var router = Router.router(loopback.vertx());
-        var bodies = new BodyReader(loopback.vertx(), 2L * LONGEST_BODY, Duration.ofMinutes(1));
+        var bodies = new BodyReader(loopback.vertx(), 2L * MAX_BODY_BYTES, Duration.ofMinutes(1));
         router.route()
                 .handler(Loopback::guard)
                 .handler(this::authenticate)
-                .handler(bodies.handler(LONGEST_BODY, this::pass));
+                .handler(bodies.handler(MAX_BODY_BYTES, this::pass));
         ProblemHandler.install(router, (_, cause) -> HttpReply.problem(PROBLEMS.of(cause)));
         return loopback.listen(router, port, "the proxy");
     }
@@ -105,7 +105,7 @@ public final class ProxyServer {
         boolean reads = request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
         return service.pods().request(uri).compose(options -> {
             copy(request.headers(), options.getHeaders());
-            options.setMethod(request.method()).setIdleTimeout(SwarmConnection.LONGEST_REQUEST.toMillis());
+            options.setMethod(request.method()).setIdleTimeout(SwarmConnection.REQUEST_TIMEOUT.toMillis());
             return service.client()
                     .<HttpClientResponse>send(options, body, reads, Future::succeededFuture)
                     .recover(cause -> Future.failedFuture(SwarmException.hasCode(cause, ErrorCode.UNAVAILABLE)

@@ -134,7 +134,7 @@ final class ServicePods implements ReplicaClient.Pods {
         routes.forEach((key, route) -> {
             if (!keys.contains(key)) {
                 routes.remove(key);
-                CompletableFuture.delayedExecutor(SwarmConnection.LONGEST_REQUEST.toSeconds(), TimeUnit.SECONDS)
+                CompletableFuture.delayedExecutor(SwarmConnection.REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                         .execute(route::close);
             }
         });

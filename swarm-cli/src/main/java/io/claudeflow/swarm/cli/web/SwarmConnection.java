@@ -22,7 +22,7 @@ public final class SwarmConnection {
     /** A client is replaced well before its token expires. */
     private static final Duration CLIENT_LIFE = Duration.ofMinutes(30);
     /** A replaced client stays open for this long, because other requests may still use its port forwarding. */
-    static final Duration LONGEST_REQUEST = Duration.ofMinutes(6);
+    static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(6);
 
     private final KubeApi api;
     private final String namespace;
@@ -113,7 +113,7 @@ public final class SwarmConnection {
     private synchronized void forget(String service) {
         var opened = clients.remove(service);
         if (opened != null) {
-            CompletableFuture.delayedExecutor(LONGEST_REQUEST.toSeconds(), TimeUnit.SECONDS)
+            CompletableFuture.delayedExecutor(REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .execute(opened.client()::close);
         }
     }

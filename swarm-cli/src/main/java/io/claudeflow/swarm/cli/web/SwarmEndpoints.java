@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** What the console reads about the topology, decisions, the memory, the replicas and scaling, and the votes that it casts. */
 final class SwarmEndpoints {
     private static final String PAGE = "200";
-    private static final int LONGEST_VALUE = 64 << 10;
+    private static final int MAX_VALUE_LENGTH = 64 << 10;
 
     private final SwarmConnection swarm;
 
@@ -93,9 +93,9 @@ final class SwarmEndpoints {
     private Object value(Call call) throws InterruptedException {
         var key = call.get("namespace") + "/" + call.get("key");
         var value = swarm.on(() -> new MemoryClient(swarm.client("memory")).get(key), "memory");
-        return Map.of("text", new String(value, 0, Math.min(value.length, LONGEST_VALUE), StandardCharsets.UTF_8),
+        return Map.of("text", new String(value, 0, Math.min(value.length, MAX_VALUE_LENGTH), StandardCharsets.UTF_8),
                 "cut",
-                value.length > LONGEST_VALUE);
+                value.length > MAX_VALUE_LENGTH);
     }
 
     private Replicas replicas() {

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 
 /** The requests of scripts for findings. */
 final class KnowledgeCalls {
-    private static final int MOST_BASES = 16;
-    private static final int LONGEST_ID = 64;
-    private static final int MOST_FOUND = 100;
+    private static final int MAX_BASES = 16;
+    private static final int MAX_ID_LENGTH = 64;
+    private static final int MAX_RESULTS = 100;
     private static final int FOUND = 3;
     private static final Map<String, String> VERBS = Map.of("confirm", "confirm", "dispute", "dispute", "retract",
             "retract");
@@ -24,7 +24,7 @@ final class KnowledgeCalls {
     static Future<ScriptApiReply> learn(Buffer body, ScriptCalls run) {
         var fields = JsonFields.lenient(body);
         var text = fields.textOrEmpty("text");
-        var bases = fields.list("basedOn", MOST_BASES, LONGEST_ID);
+        var bases = fields.list("basedOn", MAX_BASES, MAX_ID_LENGTH);
         boolean lesson = Boolean.TRUE.equals(fields.flag("lesson"));
         fields.finish();
         return run.knowing(knowledge -> {
@@ -39,7 +39,7 @@ final class KnowledgeCalls {
     static Future<ScriptApiReply> recall(Buffer body, ScriptCalls run) {
         var fields = JsonFields.lenient(body);
         var words = fields.textOrEmpty("words");
-        int limit = Objects.requireNonNullElse(fields.number("limit", 1, MOST_FOUND), FOUND);
+        int limit = Objects.requireNonNullElse(fields.number("limit", 1, MAX_RESULTS), FOUND);
         fields.finish();
         return run.knowing(knowledge -> knowledge.recall(words, limit))
                 .map(found -> ScriptApiReply.document(found,
@@ -60,7 +60,7 @@ final class KnowledgeCalls {
         var fields = JsonFields.lenient(body);
         fields.require("id", "the id of a finding");
         fields.require("verdict", "confirm, dispute or retract");
-        var id = fields.text("id", LONGEST_ID);
+        var id = fields.text("id", MAX_ID_LENGTH);
         var verb = fields.word("verdict", VERBS);
         var reason = fields.textOrEmpty("reason");
         fields.finish();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param patience how long to wait for an answer; null: do not wait for one
  */
 record MessageBody(OutgoingMessage outgoing, @Nullable Duration patience) {
-    static final Duration LONGEST = Duration.ofDays(1);
+    static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
     static MessageBody parse(Buffer body) {
         var fields = JsonFields.lenient(body);
@@ -38,7 +38,7 @@ record MessageBody(OutgoingMessage outgoing, @Nullable Duration patience) {
         }
         try {
             var duration = Durations.parse(text);
-            if (duration.compareTo(LONGEST) <= 0) {
+            if (duration.compareTo(MAX_TIMEOUT) <= 0) {
                 return duration;
             }
         } catch (IllegalArgumentException e) {

@@ -40,7 +40,7 @@ public final class ScriptApiServer {
     private static final int MESSAGE_BYTES = 512 << 10;
     private static final long ALL_BYTES = Long.MAX_VALUE;
     /** Limit for receiving a request body. It is long because a script may write the body while it still computes it. */
-    private static final Duration PATIENCE = Duration.ofDays(1);
+    private static final Duration BODY_TIMEOUT = Duration.ofDays(1);
 
     private final Vertx vertx;
     private final TokenHandler<ScriptCalls> runs;
@@ -57,7 +57,7 @@ public final class ScriptApiServer {
                 .orElseThrow(() -> new SwarmException(ErrorCode.UNAUTHENTICATED,
                         "Authorization: no run of this agent has that token; "
                                 + "$SWARM_AGENT_TOKEN is of use while its own script runs")));
-        bodies = new BodyReader(vertx, ALL_BYTES, PATIENCE);
+        bodies = new BodyReader(vertx, ALL_BYTES, BODY_TIMEOUT);
         router = Router.router(vertx);
         post("/v1/progress", "progress", PROGRESS_BYTES, ScriptApiServer::progress);
         post("/v1/checkpoint", "checkpoint", CheckpointData.MAX_BYTES, ScriptApiServer::checkpoint);

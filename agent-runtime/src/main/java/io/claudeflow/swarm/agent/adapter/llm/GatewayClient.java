@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 /** Sends requests to the model gateway with the agent's token. Used on the agent's context. */
 public final class GatewayClient implements Gateway {
     /** How long a request waits for a gateway that restarts. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
 
     private static final int CONNECTIONS = 1_024;
 
@@ -84,7 +84,7 @@ public final class GatewayClient implements Gateway {
         private final Request request;
         private final Function<HttpClientResponse, Future<T>> reader;
         private final Promise<T> result = Promise.promise();
-        private final Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+        private final Backoff backoff = new Backoff(FIRST_PAUSE, MAX_PAUSE);
         private Duration paused = Duration.ZERO;
         private @Nullable HttpClientRequest sent;
 
@@ -137,7 +137,7 @@ public final class GatewayClient implements Gateway {
             } else if (sent != null && !request.repeatable()) {
                 result.fail(new SwarmException(ErrorCode.INDETERMINATE,
                         "the connection to the gateway broke, so it is unknown whether the call had its effect; check that before you repeat it"));
-            } else if (paused.compareTo(PATIENCE) > 0) {
+            } else if (paused.compareTo(RESTART_TIMEOUT) > 0) {
                 result.fail(new SwarmException(GatewayProtocol.UPSTREAM_FAILED,
                         "the model gateway is not available: " + cause.getMessage()
                                 + "; see: swarm status"));

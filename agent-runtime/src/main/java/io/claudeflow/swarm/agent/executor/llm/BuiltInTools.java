@@ -39,7 +39,7 @@ final class BuiltInTools {
     private static final int RECALLED = 5;
     private static final int DEFAULT_TIMEOUT_SECONDS = 120;
     private static final int MAX_TIMEOUT_SECONDS = 3_600;
-    private static final int MOST_TASKS = 16;
+    private static final int MAX_TASKS = 16;
 
     private final ContextCalls agent;
     private final LlmStep step;
@@ -141,7 +141,7 @@ final class BuiltInTools {
         schema.withObject("/properties/tasks")
                 .put("type", "array")
                 .put("minItems", 1)
-                .put("maxItems", MOST_TASKS)
+                .put("maxItems", MAX_TASKS)
                 .set("items", task);
         return tool("run_tasks",
                 "Lets other agents do independent tasks in parallel, and returns their results. They see only the text of"

@@ -21,7 +21,7 @@ import java.util.HexFormat;
  * and tail}. Invalid UTF-8 becomes the replacement character. One thread.
  */
 final class BoundedResult {
-    private static final int MOST = MemoryVariables.MAX_VALUE_BYTES;
+    private static final int MAX_BYTES = MemoryVariables.MAX_VALUE_BYTES;
     private static final int END = HeadAndTail.END;
 
     private final ByteArrayOutputStream head = new ByteArrayOutputStream();
@@ -32,7 +32,7 @@ final class BoundedResult {
 
     void append(byte[] bytes) {
         digest.update(bytes);
-        int fits = Math.min(bytes.length, MOST - head.size());
+        int fits = Math.min(bytes.length, MAX_BYTES - head.size());
         head.write(bytes, 0, fits);
         for (int i = fits; i < bytes.length; i++) {
             if (tail.length == 0) {
@@ -60,7 +60,7 @@ final class BoundedResult {
         try (var channel = FileChannel.open(file)) {
             long size = channel.size();
             var digest = Sha256.hex(Files.newInputStream(file));
-            if (size <= MOST) {
+            if (size <= MAX_BYTES) {
                 return bound(read(channel, 0, (int) size), size, digest);
             }
             var kept = new ByteArrayOutputStream();
@@ -82,7 +82,7 @@ final class BoundedResult {
         if (total == kept.length) {
             var text = new String(kept, StandardCharsets.UTF_8);
             var all = HeadAndTail.withoutLineEnd(text);
-            if (HeadAndTail.length(all) <= MOST) {
+            if (HeadAndTail.length(all) <= MAX_BYTES) {
                 return new InlineResult(all, false,
                         Arrays.equals(kept, text.getBytes(StandardCharsets.UTF_8)) ? "" : ResultFlaws.NOT_TEXT);
             }

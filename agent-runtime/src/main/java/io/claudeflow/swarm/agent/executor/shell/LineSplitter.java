@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Splits a stream of bytes into lines; a line longer than {@value #LONGEST} bytes is split into pieces. Pure; one thread. */
+/** Splits a stream of bytes into lines; a line longer than {@value #MAX_LINE_BYTES} bytes is split into pieces. Pure; one thread. */
 final class LineSplitter {
-    static final int LONGEST = 16 * 1024;
+    static final int MAX_LINE_BYTES = 16 * 1024;
 
     private byte[] pending = new byte[1024];
     private int length;
@@ -37,11 +37,11 @@ final class LineSplitter {
         var pieces = new ArrayList<Piece>();
         for (int i = 0; i < count; i++) {
             if (length == pending.length) {
-                pending = Arrays.copyOf(pending, Math.min(LONGEST, pending.length * 2));
+                pending = Arrays.copyOf(pending, Math.min(MAX_LINE_BYTES, pending.length * 2));
             }
             pending[length++] = bytes[i];
             boolean ends = bytes[i] == '\n';
-            if (ends || length == LONGEST) {
+            if (ends || length == MAX_LINE_BYTES) {
                 pieces.add(take(!continued && ends));
                 continued = !ends;
             }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 final class LongVariables {
     /** Linux's limit for one variable, including its name, the = and the terminating zero byte. */
-    static final int LONGEST = 128 * 1024;
+    static final int MAX_VARIABLE_BYTES = 128 * 1024;
     /** Limit for all variables together: programs need room for their arguments too, and macOS has 1 MiB for both. */
     private static final int TOGETHER = 512 * 1024;
     /** The variable with the file that bash reads when it starts. */
@@ -32,7 +32,7 @@ final class LongVariables {
         var moved = new ArrayList<String>();
         for (var name : sizes.keySet().stream().sorted(Comparator.comparing(sizes::get).reversed()).toList()) {
             int size = sizes.getOrDefault(name, 0);
-            if (size <= LONGEST && all <= TOGETHER) {
+            if (size <= MAX_VARIABLE_BYTES && all <= TOGETHER) {
                 break;
             }
             all -= size;

@@ -29,8 +29,8 @@ final class StepProcesses {
     private static final Set<Long> MAINS = ConcurrentHashMap.newKeySet();
     /** Up to this number, process IDs are checked one by one, which is quicker than listing all processes. */
     private static final int FEW = 64;
-    private static final Duration LOOK = Duration.ofMillis(20);
-    private static final Duration LONGEST_LOOK = Duration.ofMillis(200);
+    private static final Duration MIN_POLL_INTERVAL = Duration.ofMillis(20);
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofMillis(200);
     /** How often {@link #killAll} looks for processes that were started while others were killed. */
     private static final int ROUNDS = 20;
     private static final int THREADS = 17;
@@ -117,7 +117,7 @@ final class StepProcesses {
             signal(Posix.SIGTERM);
             strays().forEach(ProcessHandle::destroy);
         }
-        var backoff = new Backoff(LOOK, LONGEST_LOOK);
+        var backoff = new Backoff(MIN_POLL_INTERVAL, MAX_POLL_INTERVAL);
         while (!killed && System.nanoTime() < end && (main.isAlive() || !strays().isEmpty())) {
             Thread.sleep(backoff.next());
         }
@@ -141,7 +141,7 @@ final class StepProcesses {
             }
             strays.forEach(ProcessHandle::destroyForcibly);
             ended.addAll(strays);
-            Thread.sleep(LOOK);
+            Thread.sleep(MIN_POLL_INTERVAL);
         }
         return ended.size();
     }
@@ -244,7 +244,7 @@ final class StepProcesses {
             var fields = stat(process);
             loading = fields[STARTCODE].equals("0") && !fields[VSIZE].equals("0");
             if (loading) {
-                LockSupport.parkNanos(LOOK.toNanos());
+                LockSupport.parkNanos(MIN_POLL_INTERVAL.toNanos());
             }
             environment = Files.readAllBytes(process.resolve("environ"));
         }

@@ -22,7 +22,7 @@ class LineSplitterTest {
 
     @Test
     void aLongLineComesInPiecesOfWhichNoneIsALine() {
-        var bytes = ("x".repeat(LineSplitter.LONGEST + 10) + "\nshort\n").getBytes(StandardCharsets.UTF_8);
+        var bytes = ("x".repeat(LineSplitter.MAX_LINE_BYTES + 10) + "\nshort\n").getBytes(StandardCharsets.UTF_8);
 
         var pieces = split(bytes, 4096);
 

@@ -37,7 +37,7 @@ final class BridgeSession {
     static final String LOGIN = "swarm.login";
     static final String HOW_TO_LOG_IN = "send the header 'Authorization: Bearer TOKEN', with what 'swarm token' prints";
 
-    private static final int LONGEST_ADDRESS = 512;
+    private static final int MAX_ADDRESS_LENGTH = 512;
     private static final Pattern HEADER_VALUE = Pattern.compile("[ -~]*");
     private static final Set<String> HEADERS = Set.of("authorization", "last-event-id", TraceContext.HEADER);
 
@@ -100,8 +100,8 @@ final class BridgeSession {
 
     private static @Nullable String address(JsonNode frame, String field) {
         var address = frame.path(field).textValue();
-        if (address != null && address.length() > LONGEST_ADDRESS) {
-            throw new UnreadableRequestException(field, "has more than " + LONGEST_ADDRESS + " characters");
+        if (address != null && address.length() > MAX_ADDRESS_LENGTH) {
+            throw new UnreadableRequestException(field, "has more than " + MAX_ADDRESS_LENGTH + " characters");
         }
         return address;
     }

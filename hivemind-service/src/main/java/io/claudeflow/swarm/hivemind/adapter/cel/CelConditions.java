@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * characters, and a comprehension at most 10,000 steps.
  */
 public final class CelConditions implements Conditions {
-    private static final int MOST_ITERATIONS = 10_000;
+    private static final int MAX_ITERATIONS = 10_000;
 
     private final Vertx vertx;
     private @Nullable Language language;
@@ -64,7 +64,7 @@ public final class CelConditions implements Conditions {
     private synchronized Language language() {
         var known = language;
         if (known == null) {
-            var options = CelOptions.current().comprehensionMaxIterations(MOST_ITERATIONS).build();
+            var options = CelOptions.current().comprehensionMaxIterations(MAX_ITERATIONS).build();
             known = new Language(
                     CelCompilerFactory.standardCelCompilerBuilder()
                             .setOptions(options)

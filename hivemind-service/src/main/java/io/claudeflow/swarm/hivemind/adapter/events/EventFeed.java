@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * on one Vert.x context.
  */
 public final class EventFeed {
-    public static final int MOST_SUBSCRIBERS = 2_000;
+    public static final int MAX_SUBSCRIBERS = 2_000;
 
     /** Small enough that a round over all subscribers does not hold the event loop for long. */
     private static final int PAGE = 128;
@@ -66,9 +66,9 @@ public final class EventFeed {
         if (!current.getAsBoolean()) {
             throw new SwarmException(ErrorCode.UNAVAILABLE, "this replica has not caught up with a leader: ask again");
         }
-        if (subscriptions.size() >= MOST_SUBSCRIBERS) {
+        if (subscriptions.size() >= MAX_SUBSCRIBERS) {
             throw new SwarmException(ErrorCode.EXHAUSTED,
-                    "this replica has " + MOST_SUBSCRIBERS + " subscribers already: ask another one, or later");
+                    "this replica has " + MAX_SUBSCRIBERS + " subscribers already: ask another one, or later");
         }
         var start = last == null && sinceMillis != null
                 ? log.since(sinceMillis)

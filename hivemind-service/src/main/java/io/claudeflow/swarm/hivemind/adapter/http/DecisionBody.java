@@ -22,7 +22,7 @@ final class DecisionBody {
     private static final int REASON = 4_096;
     private static final Map<String, Question.Kind> KINDS = Map.of("yesno", Question.Kind.YES_NO, "options",
             Question.Kind.OPTIONS);
-    private static final Duration LEAST = Duration.ofSeconds(1);
+    private static final Duration MIN_EXTENSION = Duration.ofSeconds(1);
 
     private DecisionBody() {}
 
@@ -76,9 +76,9 @@ final class DecisionBody {
     /** {@code {"by": "2m"}}. */
     static Duration more(Buffer body) {
         var fields = JsonFields.of(body);
-        var more = fields.duration("by", LEAST);
+        var more = fields.duration("by", MIN_EXTENSION);
         fields.require("by", "how much more time there is to be, for example 2m");
         fields.finish();
-        return more == null ? LEAST : more;
+        return more == null ? MIN_EXTENSION : more;
     }
 }

@@ -85,7 +85,7 @@ final class Queries {
                 EventType::named);
         var follow = parameters.value("follow", "true and false", Map.of("true", true, "false", false)::get);
         var events = new Events(types == null ? Set.of(EventType.values()) : types, said.get("subject"),
-                parameters.duration("since", EventLog.LONGEST), !Boolean.FALSE.equals(follow));
+                parameters.duration("since", EventLog.MAX_AGE), !Boolean.FALSE.equals(follow));
         parameters.finish();
         return events;
     }

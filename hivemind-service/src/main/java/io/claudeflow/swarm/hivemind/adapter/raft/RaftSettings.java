@@ -12,7 +12,7 @@ import org.apache.ratis.util.TimeDuration;
 /** Ratis' settings, and why they differ from its defaults. */
 final class RaftSettings {
     private static final long ELECTION_MILLIS = 300;
-    private static final long LONGEST_MILLIS = 2 * ELECTION_MILLIS;
+    private static final long MAX_ELECTION_MILLIS = 2 * ELECTION_MILLIS;
     private static final long FIRST_MILLIS = 100;
 
     /**
@@ -41,7 +41,7 @@ final class RaftSettings {
     }
 
     private static void elections(RaftProperties properties, RaftConfig config) {
-        var longest = millis(config.timeoutScale().of(LONGEST_MILLIS));
+        var longest = millis(config.timeoutScale().of(MAX_ELECTION_MILLIS));
         // With the default of 150 to 300 ms, load alone can cause elections; there is no load yet at the first election. A follower checks
         // for its leader once per timeout, so it may take twice the maximum to notice that the leader is gone.
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(election(config)));

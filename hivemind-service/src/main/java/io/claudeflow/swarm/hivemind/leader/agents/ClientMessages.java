@@ -18,7 +18,7 @@ final class ClientMessages {
     /** The sender's UID in the delivery of such a message, which the receiver repeats in its acknowledgement. */
     static final String SENDER = "client";
 
-    private static final int MOST = 4_096;
+    private static final int MAX_PENDING_MESSAGES = 4_096;
     private static final Duration ACKNOWLEDGEMENT = Duration.ofSeconds(10);
 
     private final Map<String, Pending> pending = new HashMap<>();
@@ -30,8 +30,9 @@ final class ClientMessages {
         if (pending.containsKey(id)) {
             throw new SwarmException(ErrorCode.UNAVAILABLE, "a message with requestId " + id + " is still on its way");
         }
-        if (pending.size() >= MOST) {
-            throw new SwarmException(ErrorCode.EXHAUSTED, MOST + " messages wait for their agents: send it later");
+        if (pending.size() >= MAX_PENDING_MESSAGES) {
+            throw new SwarmException(ErrorCode.EXHAUSTED,
+                    MAX_PENDING_MESSAGES + " messages wait for their agents: send it later");
         }
         long deadline = now + (patience.isZero() ? ACKNOWLEDGEMENT : patience).toMillis();
         Promise<Delivered> delivered = Promise.promise();

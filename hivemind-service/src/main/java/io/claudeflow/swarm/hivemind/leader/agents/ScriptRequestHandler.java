@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScriptRequestHandler {
     /** A UID grows with each level of delegation, by 5 characters or more, and has to fit into a header of the gateway. */
-    private static final int LONGEST_PARENT_UID = 300;
+    private static final int MAX_PARENT_UID_LENGTH = 300;
 
     private final LedgerView view;
     private final TaskSubmissions submissions;
@@ -109,7 +109,7 @@ public final class ScriptRequestHandler {
             failed(agentUid, submit, refused.error());
             return;
         }
-        if (!submit.getExecutor().isEmpty() && key.taskUid().length() > LONGEST_PARENT_UID) {
+        if (!submit.getExecutor().isEmpty() && key.taskUid().length() > MAX_PARENT_UID_LENGTH) {
             answer(agentUid, refused(submit, "Invalid",
                     "this task is too many levels of delegation deep; do it without another agent"));
             return;

@@ -154,7 +154,7 @@ public final class StepReportHandler {
     private static boolean valid(Step step, io.claudeflow.swarm.mesh.agent.v1.Pause pause) {
         return pause.getId().length() + pause.getTool().length() <= MAX_MESSAGE_CHARS
                 && pause.getArguments().length() <= LlmState.Approval.MOST_ARGUMENTS
-                && pause.getAwaitedCount() <= Pause.MOST_AWAITED
+                && pause.getAwaitedCount() <= Pause.MAX_AWAITED
                 && pause.getAwaitedList()
                         .stream()
                         .allMatch(uid -> uid.startsWith(step.getTaskUid() + "/" + step.getPath() + "/"));

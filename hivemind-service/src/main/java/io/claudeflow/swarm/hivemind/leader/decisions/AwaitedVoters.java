@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AwaitedVoters {
     /** How long a voter may be silent while it has no pod, or its pod has not connected to this leader yet. */
-    public static final long PATIENCE_MILLIS = 120_000;
+    public static final long MAX_SILENCE_MILLIS = 120_000;
     /** The same for any absence under the first edition of the rules, which does not wait for a lost voter even if it decides nothing. */
-    public static final long FIRST_EDITION_PATIENCE_MILLIS = 900_000;
+    public static final long FIRST_EDITION_MAX_SILENCE_MILLIS = 900_000;
     private static final String NO_POD = "none/";
 
     private final LedgerView view;
@@ -101,9 +101,9 @@ public final class AwaitedVoters {
     public boolean awaits(Agent agent, long silence) {
         var decisions = ballotsOwed(agent);
         if (decisions.stream().anyMatch(decision -> !decision.rules().secondEdition())) {
-            return silence < FIRST_EDITION_PATIENCE_MILLIS;
+            return silence < FIRST_EDITION_MAX_SILENCE_MILLIS;
         }
-        return !decisions.isEmpty() && silence < PATIENCE_MILLIS
+        return !decisions.isEmpty() && silence < MAX_SILENCE_MILLIS
                 && !agent.declaration().podUid().equals(registered.get(agent.uid()));
     }
 

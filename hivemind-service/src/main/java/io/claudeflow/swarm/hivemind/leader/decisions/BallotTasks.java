@@ -31,11 +31,11 @@ public final class BallotTasks {
     private static final String ACCOUNT = "ballots";
     private static final String BALLOT = "/ballot/";
     private static final int PRIORITY = 90;
-    private static final long AGAIN = 1_000;
+    private static final long RETRY_DELAY_MILLIS = 1_000;
     /** Most characters of all options' contents together. */
     private static final int MAX_CHARS = 100_000;
     /** A voter that has no free place within this part of the deadline (a quarter) is skipped. */
-    private static final int PATIENCE = 4;
+    private static final int QUEUE_TIMEOUT_DIVISOR = 4;
     /** Exit code 3 of {@code vote} (voted already, or too late) counts as success, because the script may run twice. */
     private static final String WRAPPED = """
             set -o pipefail
@@ -120,7 +120,7 @@ public final class BallotTasks {
 
     public void tick(long now) {
         if (!again.isEmpty() && now >= next) {
-            next = now + AGAIN;
+            next = now + RETRY_DELAY_MILLIS;
             var ids = List.copyOf(again);
             again.clear();
             for (var id : ids) {
@@ -173,7 +173,8 @@ public final class BallotTasks {
                 .environment(Map.of("DECISION_ID", decision.id(), "QUESTION", question.text(), "OPTIONS", names))
                 .priority(PRIORITY)
                 .matching(Matching.of(null, List.of(), Map.of(), voter.name()))
-                .timeouts(Timeouts.of(null, deadline.dividedBy(PATIENCE), null, null, deadline, StepPlace.AGENT))
+                .timeouts(Timeouts.of(null, deadline.dividedBy(QUEUE_TIMEOUT_DIVISOR), null, null, deadline,
+                        StepPlace.AGENT))
                 .build();
         submissions
                 .submit(submissions.about(uid(decision, voter), "ballot", ACCOUNT, spec, "", ""),

@@ -14,11 +14,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest events of decisions, for people: at most {@value #MOST}, which is as many as one bus message carries. A decision about a task
+ * The latest events of decisions, for people: at most {@value #MAX_EVENTS}, which is as many as one bus message carries. A decision about a task
  * is reported in the task's own transitions; only its approaching deadline is reported here.
  */
 final class DecisionJournal {
-    private static final int MOST = 16;
+    private static final int MAX_EVENTS = 16;
     /** The deadline is near in the last tenth of a round's time. */
     private static final int NEARLY = 10;
     private static final long LOOK_MILLIS = 1_000;
@@ -32,7 +32,7 @@ final class DecisionJournal {
     void begin(Collection<Decision> decisions) {
         decisions.stream()
                 .sorted(Comparator.comparingLong(Decision::seq).reversed())
-                .limit(MOST)
+                .limit(MAX_EVENTS)
                 .sorted(Comparator.comparingLong(Decision::seq))
                 .forEach(decision -> changed(null, decision));
     }
@@ -75,7 +75,7 @@ final class DecisionJournal {
         var text = decision.question().text();
         last.addLast(new DecisionNews(decision.id(), round, kind,
                 "'" + (text.length() > 200 ? text.substring(0, 200) + "..." : text) + "': " + message, at));
-        if (last.size() > MOST) {
+        if (last.size() > MAX_EVENTS) {
             last.removeFirst();
         }
     }

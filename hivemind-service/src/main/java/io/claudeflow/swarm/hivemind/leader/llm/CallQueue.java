@@ -28,7 +28,7 @@ final class CallQueue {
     /** How long one question waits for its answer. */
     private static final long POLL = 500;
     /** A call loses its place if its caller has not asked for this long. */
-    private static final long ABANDONED = 2_000;
+    private static final long IDLE_TIMEOUT_MILLIS = 2_000;
     /** After a hold, calls go one by one at this distance, so that they reach the provider in the order of their priorities. */
     private static final long PACE = 50;
     private static final long PACED_FOR = 10_000;
@@ -95,7 +95,7 @@ final class CallQueue {
 
     void tick(long now) {
         for (var ticket : List.copyOf(tickets.values())) {
-            if (now - ticket.asked >= ABANDONED) {
+            if (now - ticket.asked >= IDLE_TIMEOUT_MILLIS) {
                 tickets.remove(ticket.id);
                 waiting.remove(ticket);
             }

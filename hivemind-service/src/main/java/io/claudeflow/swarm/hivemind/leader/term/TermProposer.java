@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class TermProposer {
     private static final Logger LOG = LoggerFactory.getLogger(TermProposer.class);
     /** How long a report whose write failed waits before the next attempt, in milliseconds. */
-    private static final long AGAIN = 250;
+    private static final long RETRY_DELAY_MILLIS = 250;
 
     private final LedgerLog ledger;
     private final LeaderMetrics meters;
@@ -61,7 +61,7 @@ public final class TermProposer {
             if (written.succeeded()) {
                 then.accept(written.result());
             } else {
-                again.add(new Report(command, then, now + AGAIN));
+                again.add(new Report(command, then, now + RETRY_DELAY_MILLIS));
             }
         });
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Pause(String taskUid, String path, LlmState.Approval call, List<String> awaited,
         Map<String, String> results, @Nullable Decided decision) {
-    public static final int MOST_AWAITED = 16;
+    public static final int MAX_AWAITED = 16;
 
     public Pause {
         awaited = List.copyOf(awaited);

@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Run histories of scripts, at most {@value #MOST}; the least recently used is dropped first. */
+/** Run histories of scripts, at most {@value #MAX_HISTORIES}; the least recently used is dropped first. */
 final class RunHistories {
-    private static final int MOST = 1_000;
+    private static final int MAX_HISTORIES = 1_000;
 
     /** By the script's digest, the most recently used last. */
     private final LinkedHashMap<String, RunHistory> histories = new LinkedHashMap<>();
@@ -30,7 +30,7 @@ final class RunHistories {
     void change(String script, UnaryOperator<RunHistory> how) {
         var next = how.apply(of(script));
         histories.putLast(next.script(), next);
-        if (histories.size() > MOST) {
+        if (histories.size() > MAX_HISTORIES) {
             histories.pollFirstEntry();
         }
     }

@@ -10,12 +10,12 @@ import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 /**
  * Chooses the strategy of tasks with strategy adaptive. A graph runs in parallel, unless its subtasks form a single chain, or one of them
  * fails so often that work beside it would be wasted: then it is sequential. A task with settings for consensus gets consensus until its
- * agents have agreed {@value #SURE} times in a row; from then on one agent does it, and every {@value #AGAIN}th time consensus is used
+ * agents have agreed {@value #SURE} times in a row; from then on one agent does it, and every {@value #REMEASURE_AFTER_RUNS}th time consensus is used
  * again. Any other task is done by one agent, because its submitter did not allow it to run several times.
  */
 final class StrategyRules {
     private static final int SURE = 5;
-    private static final int AGAIN = 10;
+    private static final int REMEASURE_AFTER_RUNS = 10;
     private static final int KNOWN = 5;
 
     private final RunHistories histories;
@@ -37,9 +37,9 @@ final class StrategyRules {
             return new ChosenStrategy(Strategy.CONSENSUS,
                     "its agents have agreed " + history.agreed() + " times in a row, and " + SURE + " are asked for");
         }
-        if (history.alone() + 1 >= AGAIN) {
+        if (history.alone() + 1 >= REMEASURE_AFTER_RUNS) {
             return new ChosenStrategy(Strategy.CONSENSUS,
-                    "its agents agree, which every " + AGAIN + "th time is checked");
+                    "its agents agree, which every " + REMEASURE_AFTER_RUNS + "th time is checked");
         }
         histories.change(spec.script(), RunHistory::doneAlone);
         return new ChosenStrategy(Strategy.PARALLEL,

@@ -20,7 +20,7 @@ public final class Results {
     /** The same for a wide task, whose thousands of steps each get them. */
     private static final int WIDE_ROOM = 16 * 1024;
     /** Fewest characters to which one result in a wide task's list is cut. */
-    private static final int SHORTEST = 64;
+    private static final int MIN_SHOWN_CHARS = 64;
     private static final String CUT = " [...]";
 
     private Results() {}
@@ -106,7 +106,7 @@ public final class Results {
         var kept = new ArrayList<String>();
         long left = room;
         for (var one : said) {
-            var shown = cut(one, Math.max(SHORTEST, room / said.size()));
+            var shown = cut(one, Math.max(MIN_SHOWN_CHARS, room / said.size()));
             left -= TaskLimits.bytes(JsonText.quoted(shown)) + ", ".length();
             if (left < 0) {
                 kept.add("[... " + (said.size() - kept.size()) + " more]");

@@ -12,20 +12,20 @@ import io.claudeflow.swarm.mesh.hivemind.Retries;
  */
 public record RetryBudget(long stock, long time) {
     private static final long ONE = 1_000;
-    private static final long MOST = 100 * ONE;
+    private static final long MAX_BALANCE = 100 * ONE;
     private static final long PER_SUBMISSION = ONE / 5;
     /** Thousandths per logged millisecond. */
     private static final long PER_MILLI = 10;
 
-    public static final RetryBudget FULL = new RetryBudget(MOST, 0);
+    public static final RetryBudget FULL = new RetryBudget(MAX_BALANCE, 0);
 
     public RetryBudget at(long now) {
-        long passed = Math.min(MOST, Math.max(0, now - time));
-        return new RetryBudget(Math.min(MOST, stock + passed * PER_MILLI), Math.max(time, now));
+        long passed = Math.min(MAX_BALANCE, Math.max(0, now - time));
+        return new RetryBudget(Math.min(MAX_BALANCE, stock + passed * PER_MILLI), Math.max(time, now));
     }
 
     public RetryBudget submitted() {
-        return new RetryBudget(Math.min(MOST, stock + PER_SUBMISSION), time);
+        return new RetryBudget(Math.min(MAX_BALANCE, stock + PER_SUBMISSION), time);
     }
 
     /**

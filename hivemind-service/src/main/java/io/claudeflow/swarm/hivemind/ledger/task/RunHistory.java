@@ -17,7 +17,7 @@ public record RunHistory(String script, List<Integer> runs, int agreed, int alon
     /** Fewest successful runs from which a percentile is taken. */
     static final int ENOUGH = 20;
     /** Shortest time after which a run is a straggler: anything shorter ends before another agent could have begun. */
-    static final int SHORTEST_MILLIS = 1_000;
+    static final int MIN_MILLIS = 1_000;
 
     public RunHistory {
         runs = List.copyOf(runs);
@@ -55,6 +55,6 @@ public record RunHistory(String script, List<Integer> runs, int agreed, int alon
             return Long.MAX_VALUE;
         }
         long late = well.get((well.size() * 95 + 99) / 100 - 1);
-        return Math.max(SHORTEST_MILLIS, Math.max(late, 2L * well.get(well.size() / 2)));
+        return Math.max(MIN_MILLIS, Math.max(late, 2L * well.get(well.size() / 2)));
     }
 }

@@ -76,7 +76,7 @@ class EventFeedTest {
         var _ = subscribe(log.head());
         append(1, 1);
         await().until(() -> heard.size() == 1);
-        append(2, EventLog.MOST + 1);
+        append(2, EventLog.MAX_EVENTS + 1);
         context.runOnContext(_ -> reads.complete());
         await().until(() -> heard.size() == 2);
         append(3, 1);
@@ -97,7 +97,7 @@ class EventFeedTest {
 
     @Test
     void subscribersBeyondTheLimitAreRefused() {
-        var all = IntStream.range(0, EventFeed.MOST_SUBSCRIBERS).mapToObj(_ -> subscribe(log.head())).toList();
+        var all = IntStream.range(0, EventFeed.MAX_SUBSCRIBERS).mapToObj(_ -> subscribe(log.head())).toList();
         assertEquals(ErrorCode.EXHAUSTED, assertThrows(SwarmException.class, () -> subscribe(log.head())).code());
         all.getFirst().cancel();
         assertDoesNotThrow(() -> subscribe(log.head()));

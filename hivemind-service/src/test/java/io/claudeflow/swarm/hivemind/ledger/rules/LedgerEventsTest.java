@@ -59,7 +59,7 @@ class LedgerEventsTest {
     void aLongMessageIsCutBetweenCharacters() {
         var _ = apply(Samples.submit("t", TaskOrigin.KUBERNETES, Samples.SPEC));
         assertEquals("task.cancelled", apply(new LedgerCommand.Cancel("t", "🐝".repeat(500))));
-        assertEquals("🐝".repeat(LedgerEvents.LONGEST_TEXT / 2 - 1) + "…",
+        assertEquals("🐝".repeat(LedgerEvents.MAX_TEXT_LENGTH / 2 - 1) + "…",
                 ((EventData.OfTask) last.getFirst().data()).message());
     }
 

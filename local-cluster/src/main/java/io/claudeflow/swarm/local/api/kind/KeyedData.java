@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** Validation of the key-value data in ConfigMaps and Secrets. */
 final class KeyedData {
     private static final Pattern KEY = Pattern.compile("[-._a-zA-Z0-9]{1,253}");
-    private static final int MOST = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
     private KeyedData() {}
 
@@ -55,7 +55,7 @@ final class KeyedData {
 
     /** @param field the field in the error message */
     static List<FieldError> checkSize(String field, long bytes) {
-        return bytes <= MOST ? List.of() : List.of(FieldError.tooLong(field, MOST));
+        return bytes <= MAX_BYTES ? List.of() : List.of(FieldError.tooLong(field, MAX_BYTES));
     }
 
     /** Returns errors for changed fields of an object that is marked as immutable. */

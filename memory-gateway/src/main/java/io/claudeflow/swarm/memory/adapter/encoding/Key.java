@@ -15,7 +15,7 @@ import javax.crypto.spec.HKDFParameterSpec;
  */
 record Key(String id, SecretKey secret) {
     /** The minimum number of random bytes for 256 bits of entropy. */
-    static final int LEAST = 32;
+    static final int MIN_KEY_BYTES = 32;
 
     private static final int ID_BYTES = 8;
     private static final int AES_BYTES = 32;
@@ -23,7 +23,7 @@ record Key(String id, SecretKey secret) {
     /**
      * Derives the key (HKDF, RFC 5869), so that the Secret may contain bytes as well as text.
      *
-     * @param content at least {@value #LEAST} random bytes
+     * @param content at least {@value #MIN_KEY_BYTES} random bytes
      */
     static Key of(byte[] content) {
         try {

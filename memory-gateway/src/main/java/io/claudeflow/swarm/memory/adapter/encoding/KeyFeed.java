@@ -75,11 +75,12 @@ public final class KeyFeed {
     static List<Key> keys(Map<String, ByteBuffer> contents) {
         var keys = new LinkedHashMap<String, Key>();
         contents.forEach((name, content) -> {
-            if (content.remaining() < Key.LEAST) {
+            if (content.remaining() < Key.MIN_KEY_BYTES) {
                 LOG.atError()
                         .addKeyValue("key", name)
                         .addKeyValue("bytes", content.remaining())
-                        .log("a key that is too short is not used; it has to have " + Key.LEAST + " bytes or more");
+                        .log("a key that is too short is not used; it has to have " + Key.MIN_KEY_BYTES
+                                + " bytes or more");
             } else {
                 keys.put(name, Key.of(content.array()));
             }

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class Rotation {
     private static final Logger LOG = LoggerFactory.getLogger(Rotation.class);
     /** The period for checking which key is current. */
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RETRY = Duration.ofSeconds(30);
 
     private final EntryStore store;
@@ -88,7 +88,7 @@ public final class Rotation {
                 if (store.connected()) {
                     rotate();
                 }
-                Thread.sleep(LOOK);
+                Thread.sleep(POLL_INTERVAL);
             }
         } catch (InterruptedException e) {
             ended.complete();

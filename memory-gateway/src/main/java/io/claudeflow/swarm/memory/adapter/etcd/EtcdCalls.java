@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class EtcdCalls {
     private static final String ROOT = "root";
     /** The maximum number of unanswered requests. */
-    private static final int MOST = 8_192;
+    private static final int MAX_OUTSTANDING_REQUESTS = 8_192;
 
     private final GrpcClient client;
     private final EtcdEndpoints members;
@@ -58,7 +58,7 @@ final class EtcdCalls {
     }
 
     <Q, A> Future<A> call(ServiceMethod<A, Q> method, Q message) {
-        if (outstanding >= MOST) {
+        if (outstanding >= MAX_OUTSTANDING_REQUESTS) {
             return Future.failedFuture(
                     new SwarmException(ErrorCode.EXHAUSTED, "too many requests wait for the memory's etcd: ask again"));
         }

@@ -45,7 +45,7 @@ public final class EtcdStore implements EntryStore {
     private static final ByteString END = ByteString.copyFrom(new byte[]{(byte) 0xff});
     private static final Future<Long> NO_LEASE = Future.succeededFuture(0L);
     /** The timeout of maintenance calls. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration MAINTENANCE_TIMEOUT = Duration.ofMinutes(1);
     /** How many runs of the maintenance a write to a full etcd waits for, and how long for each. */
     private static final int MAINTENANCE_RUNS = 2;
     private static final long ROOM_MS = 5_000;
@@ -71,7 +71,7 @@ public final class EtcdStore implements EntryStore {
     }
 
     private static EtcdCalls patient(Vertx vertx, StoreConfig config, List<String> members) {
-        return new EtcdCalls(vertx, members, config.password(), PATIENCE);
+        return new EtcdCalls(vertx, members, config.password(), MAINTENANCE_TIMEOUT);
     }
 
     @Override

@@ -12,7 +12,7 @@ import java.util.List;
 /** The configuration of a gateway's Hazelcast client, which connects in the background and retries without limit. */
 final class ClientSettings {
     /** The maximum number of unanswered requests. */
-    private static final String MOST = "8192";
+    private static final String MAX_OUTSTANDING_REQUESTS = "8192";
 
     private ClientSettings() {}
 
@@ -34,7 +34,7 @@ final class ClientSettings {
         config.setBackupAckToClientEnabled(true);
         config.setProperty("hazelcast.client.operation.fail.on.indeterminate.state", "true");
         config.setProperty("hazelcast.client.operation.backup.timeout.millis", "3000");
-        config.setProperty("hazelcast.client.max.concurrent.invocations", MOST);
+        config.setProperty("hazelcast.client.max.concurrent.invocations", MAX_OUTSTANDING_REQUESTS);
         config.setProperty("hazelcast.client.invocation.timeout.seconds", String.valueOf(store.deadline().toSeconds()));
         config.setProperty("hazelcast.client.heartbeat.interval", "1000");
         config.setProperty("hazelcast.client.heartbeat.timeout", "5000");

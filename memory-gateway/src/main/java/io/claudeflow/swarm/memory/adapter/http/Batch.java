@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Batch(List<String> get, Map<String, Put> put, List<String> delete) {
     /** Limit for the entries in one batch, because etcd accepts no more in one transaction. */
-    static final int MOST = 64;
+    static final int MAX_ENTRIES = 64;
 
     private static final ObjectReader READER = Json.MAPPER.readerFor(Batch.class)
             .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -96,8 +96,8 @@ record Batch(List<String> get, Map<String, Put> put, List<String> delete) {
             throw new SwarmException(ErrorCode.INVALID, "a key or an entry must not be null");
         }
         int entries = get.size() + put.size() + delete.size();
-        if (entries > MOST) {
-            throw new SwarmException(ErrorCode.INVALID, entries + " entries are too many; allowed are " + MOST);
+        if (entries > MAX_ENTRIES) {
+            throw new SwarmException(ErrorCode.INVALID, entries + " entries are too many; allowed are " + MAX_ENTRIES);
         }
         delete.stream().filter(put::containsKey).findFirst().ifPresent(key -> {
             throw new SwarmException(ErrorCode.INVALID, "delete: '" + key + "' is also to be written");

@@ -16,7 +16,7 @@ public final class ContentType {
     /** Counts as not declared, because curl sends it by default. */
     private static final String FORM = "application/x-www-form-urlencoded";
 
-    private static final int LONGEST = 255;
+    private static final int MAX_LENGTH = 255;
 
     private ContentType() {}
 
@@ -27,9 +27,9 @@ public final class ContentType {
      */
     public static String of(@Nullable String said, byte[] value) {
         if (said != null && !said.isBlank() && !said.equals(FORM)) {
-            if (said.length() > LONGEST || said.chars().anyMatch(character -> character < ' ' || character > '~')) {
+            if (said.length() > MAX_LENGTH || said.chars().anyMatch(character -> character < ' ' || character > '~')) {
                 throw new SwarmException(ErrorCode.INVALID,
-                        "contentType: has to be visible ASCII, at most " + LONGEST + " characters");
+                        "contentType: has to be visible ASCII, at most " + MAX_LENGTH + " characters");
             }
             if (isJson(said)) {
                 JsonText.require("the value", value);

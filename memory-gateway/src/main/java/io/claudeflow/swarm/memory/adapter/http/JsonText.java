@@ -30,7 +30,7 @@ final class JsonText extends JsonDeserializer<JsonNode> {
             .build();
     private static final ObjectWriter WRITER = Json.MAPPER.writer()
             .with(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8);
-    private static final int MOST_DIGITS = 1_000;
+    private static final int MAX_DIGITS = 1_000;
 
     /** Reads the value at which a parser stands, and leaves the parser at the value's end. */
     private interface Reading<T> {
@@ -86,8 +86,8 @@ final class JsonText extends JsonDeserializer<JsonNode> {
         }
         var digits = String.valueOf(((RawValue) raw.getPojo()).rawValue());
         try {
-            var number = digits.length() > MOST_DIGITS ? null : new BigDecimal(digits);
-            if (number != null && Math.abs((long) number.scale()) <= MOST_DIGITS) {
+            var number = digits.length() > MAX_DIGITS ? null : new BigDecimal(digits);
+            if (number != null && Math.abs((long) number.scale()) <= MAX_DIGITS) {
                 return Optional.of(number);
             }
         } catch (NumberFormatException e) {

@@ -26,10 +26,10 @@ public final class KnowledgeRequests {
     static final String PATH = "/v1/knowledge";
 
     private static final int TEXT_BYTES = 4 << 10;
-    private static final int LONGEST_REASON = 500;
-    private static final int LONGEST_NAME = 512;
-    private static final int MOST_BASES = 16;
-    private static final int MOST_FOUND = 100;
+    private static final int MAX_REASON_LENGTH = 500;
+    private static final int MAX_NAME_LENGTH = 512;
+    private static final int MAX_BASES = 16;
+    private static final int MAX_RESULTS = 100;
     private static final int FOUND = 3;
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{16}");
     private static final Map<String, Finding.Status> VERDICTS = Map.of("confirm", Finding.Status.CONFIRMED, "dispute",
@@ -90,13 +90,13 @@ public final class KnowledgeRequests {
         body.require("text", "what was found out");
         var text = Objects.requireNonNullElse(text(body, "text"), "");
         var failure = text(body, "failure");
-        var script = body.text("script", LONGEST_NAME, HASH, "and has to be 16 hexadecimal digits");
+        var script = body.text("script", MAX_NAME_LENGTH, HASH, "and has to be 16 hexadecimal digits");
         if (failure != null && !body.has("script")) {
             body.wrong("failure", "belongs to a lesson, which needs script too");
         }
-        var finding = new Finding(text, failure, script, caller.account(), body.text("task", LONGEST_NAME),
+        var finding = new Finding(text, failure, script, caller.account(), body.text("task", MAX_NAME_LENGTH),
                 body.number("attempt", 1, Integer.MAX_VALUE),
-                body.list("basedOn", MOST_BASES, LONGEST_NAME).stream().distinct().toList(), List.of(), null);
+                body.list("basedOn", MAX_BASES, MAX_NAME_LENGTH).stream().distinct().toList(), List.of(), null);
         boolean echo = Boolean.TRUE.equals(body.flag("recalled"));
         body.finish();
         return findings.add(caller, finding, echo)
@@ -116,7 +116,7 @@ public final class KnowledgeRequests {
         if (verdict == Finding.Status.DISPUTED) {
             body.require("reason", "why the finding is wrong");
         }
-        var reason = Objects.requireNonNullElse(body.text("reason", LONGEST_REASON), "");
+        var reason = Objects.requireNonNullElse(body.text("reason", MAX_REASON_LENGTH), "");
         body.finish();
         return reply(findings.review(caller, id, verdict, reason));
     }
@@ -126,7 +126,7 @@ public final class KnowledgeRequests {
         var words = query.value("near", "some words", text -> text.isBlank() ? null : text);
         var lessons = query.value("lessons", "true and false", Map.of("true", true, "false", false)::get);
         var script = query.value("script", "16 hexadecimal digits", text -> HASH.matcher(text).matches() ? text : null);
-        int limit = Objects.requireNonNullElse(query.number("limit", 1, MOST_FOUND), FOUND);
+        int limit = Objects.requireNonNullElse(query.number("limit", 1, MAX_RESULTS), FOUND);
         query.finish();
         return recall.find(new Recall.Query(words, Boolean.TRUE.equals(lessons), script, limit))
                 .map(found -> HttpReply.json(200,

@@ -30,9 +30,9 @@ final class NamespaceRequests {
 
     private static final int PAGE = 100;
     private static final int MATCHES = 10;
-    private static final int LONGEST_PAGE = 1_000;
+    private static final int MAX_PAGE_SIZE = 1_000;
     /** Limit for the entries that a batch returns, in bytes. */
-    private static final long LONGEST_ANSWER = 8L << 20;
+    private static final long MAX_ANSWER_BYTES = 8L << 20;
 
     private final Memory memory;
     private final SemanticSearch search;
@@ -77,14 +77,14 @@ final class NamespaceRequests {
         var said = request.getParam("limit", String.valueOf(otherwise));
         try {
             int limit = Integer.parseInt(said);
-            if (limit >= 1 && limit <= LONGEST_PAGE) {
+            if (limit >= 1 && limit <= MAX_PAGE_SIZE) {
                 return limit;
             }
         } catch (NumberFormatException e) {
             // Refused below, like a number out of range.
         }
         throw new SwarmException(ErrorCode.INVALID,
-                "limit: '" + said + "' is not allowed; it has to be 1 to " + LONGEST_PAGE);
+                "limit: '" + said + "' is not allowed; it has to be 1 to " + MAX_PAGE_SIZE);
     }
 
     private static String cursor(String key) {
@@ -127,9 +127,9 @@ final class NamespaceRequests {
                 size += found.map(Stored::size).orElse(0L);
                 found.ifPresent(stored -> entries.put(id.key(), EntryJson.withValue(id, stored)));
             }
-            if (size > LONGEST_ANSWER) {
+            if (size > MAX_ANSWER_BYTES) {
                 throw new SwarmException(ErrorCode.TOO_LARGE, "these entries have " + size
-                        + " bytes together, allowed are " + LONGEST_ANSWER + ": read fewer at once");
+                        + " bytes together, allowed are " + MAX_ANSWER_BYTES + ": read fewer at once");
             }
             return entries;
         });

@@ -16,11 +16,11 @@ import java.util.function.Function;
 /** Reads values from request bodies and limits their length. Any event loop. */
 final class ValueReader {
     /** Limit for one value, in bytes. */
-    static final int MOST = MemoryVariables.MAX_VALUE_BYTES;
+    static final int MAX_BYTES = MemoryVariables.MAX_VALUE_BYTES;
     /** Limit for the values of all current requests together, in bytes. */
     private static final long ALL = 64L << 20;
     private static final Duration TIME = Duration.ofSeconds(10);
-    private static final String TOO_LARGE = "the value is too long; allowed are " + MOST + " bytes";
+    private static final String TOO_LARGE = "the value is too long; allowed are " + MAX_BYTES + " bytes";
     private static final Refusal REFUSAL = new Refusal() {
         @Override
         public String tooLarge(long length, int most) {
@@ -53,14 +53,14 @@ final class ValueReader {
 
     /** Reads the value of a request and passes it to a function on the memory's event loop. Fails with TooLarge, Exhausted or RequestTimeout. */
     <T> Future<T> read(HttpServerRequest request, Function<Buffer, Future<T>> then) {
-        return bodies.read(request, MOST, REFUSAL, body -> store.call(() -> then.apply(body)));
+        return bodies.read(request, MAX_BYTES, REFUSAL, body -> store.call(() -> then.apply(body)));
     }
 
     /** The same edit, but it fails with TooLarge if the new value is too long. */
     static Edit bounded(Edit edit) {
         return before -> {
             var after = edit.on(before);
-            if (after.size() > MOST) {
+            if (after.size() > MAX_BYTES) {
                 throw new SwarmException(ErrorCode.TOO_LARGE, TOO_LARGE);
             }
             return after;

@@ -106,7 +106,8 @@ final class Watch {
 
     private void tell() {
         var events = Buffer.buffer();
-        while (!resyncing && next < feed.end() && !response.writeQueueFull() && events.length() < ValueReader.MOST) {
+        while (!resyncing && next < feed.end() && !response.writeQueueFull()
+                && events.length() < ValueReader.MAX_BYTES) {
             var change = feed.at(next);
             if (change == null) {
                 resync();

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /** All watching clients; limits their number. Used on the memory's event loop. */
 final class Watches {
-    private static final int MOST = 1_000;
+    private static final int MAX_WATCHES = 1_000;
     /** Shorter than the idle timeout of connections. */
     private static final long BEAT_MS = 15_000;
 
@@ -38,7 +38,7 @@ final class Watches {
     /** @param again authenticates the same token again: it may have expired, or the agent may be gone */
     Future<Void> watch(HttpServerRequest request, Future<?> disconnected, Caller caller, String namespace,
             Supplier<Caller> again) {
-        if (watching >= MOST) {
+        if (watching >= MAX_WATCHES) {
             throw new SwarmException(ErrorCode.EXHAUSTED, watching + " watch already: ask again later");
         }
         watching++;

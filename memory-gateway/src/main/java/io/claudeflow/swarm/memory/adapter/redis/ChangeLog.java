@@ -26,7 +26,7 @@ final class ChangeLog {
     private static final String BEGINNING = "0-0";
     /** The longest time for which XREAD blocks. */
     private static final int BLOCK_MS = 400;
-    private static final int MOST = 1_000;
+    private static final int MAX_CHANGES = 1_000;
     /** The pause between two reads, so that changes in quick succession are read together. */
     private static final long PAUSE_MS = 5;
     private static final long RETRY_MS = 100;
@@ -117,7 +117,7 @@ final class ChangeLog {
 
         var read = connection.ask(Request.cmd(Command.XREAD)
                 .arg("COUNT")
-                .arg(MOST)
+                .arg(MAX_CHANGES)
                 .arg("BLOCK")
                 .arg(block)
                 .arg("STREAMS")

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeptChanges {
     /** If more changes than this may not be kept, every read waits. Redis remembers ten times as many. */
-    private static final int MOST = 1_000;
+    private static final int MAX_UNCONFIRMED_CHANGES = 1_000;
 
     private final Pipeline writes;
     private final boolean checked;
@@ -80,7 +80,7 @@ final class KeptChanges {
         if (!checked || read.failed()) {
             return read;
         }
-        return check(connection, MOST).compose(unkept -> {
+        return check(connection, MAX_UNCONFIRMED_CHANGES).compose(unkept -> {
             var keys = unkept.keys();
             return keys == null || concerned.test(keys) ? await(unkept).compose(_ -> read) : read;
         });

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 final class Pipeline {
     private static final Logger LOG = LoggerFactory.getLogger(Pipeline.class);
     /** The maximum number of unanswered requests. */
-    private static final int MOST = 8_192;
+    private static final int MAX_OUTSTANDING_REQUESTS = 8_192;
     private static final long PAUSE_MS = 100;
 
     private final Vertx vertx;
@@ -92,7 +92,7 @@ final class Pipeline {
         }
         var made = Redis.createClient(vertx,
                 Login.to(address, RedisUsers.GATEWAY, config.password(), config.deadline())
-                        .setMaxWaitingHandlers(MOST));
+                        .setMaxWaitingHandlers(MAX_OUTSTANDING_REQUESTS));
         client = made;
         made.connect()
                 .compose(opened -> primary.verify(opened).compose(_ -> prepare.apply(opened)).map(opened))
@@ -162,7 +162,7 @@ final class Pipeline {
             return Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
                     "the memory's Redis cannot be reached at the moment: ask again"));
         }
-        if (outstanding >= MOST) {
+        if (outstanding >= MAX_OUTSTANDING_REQUESTS) {
             return Future.failedFuture(
                     new SwarmException(ErrorCode.EXHAUSTED,
                             "too many requests wait for the memory's Redis: ask again"));

@@ -22,7 +22,7 @@ class KeyringTest {
     private final Keyring keys = new Keyring(() -> now);
 
     private static Key key(String content) {
-        return Key.of(content.repeat(Key.LEAST).getBytes(StandardCharsets.UTF_8));
+        return Key.of(content.repeat(Key.MIN_KEY_BYTES).getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
@@ -62,6 +62,6 @@ class KeyringTest {
     }
 
     private static void write(Path folder, String name, String content) throws IOException {
-        Files.writeString(folder.resolve(name), content.repeat(Key.LEAST));
+        Files.writeString(folder.resolve(name), content.repeat(Key.MIN_KEY_BYTES));
     }
 }

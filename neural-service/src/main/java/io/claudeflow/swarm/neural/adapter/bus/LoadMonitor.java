@@ -30,7 +30,7 @@ public final class LoadMonitor {
     private static final int TRAIN_EVERY = 360;
     private static final int FIRST_CHECK = 180;
     /** A deviation of fewer tasks or agents than this is not reported, however quiet the swarm was. */
-    private static final double LEAST_SURPRISE = 3;
+    private static final double MIN_SURPRISE = 3;
 
     private final Bus bus;
     private final String clusterUid;
@@ -89,7 +89,7 @@ public final class LoadMonitor {
                 .onSuccess(reply -> ((NeuralReply.Patterns) reply).anomalies()
                         .stream()
                         .filter(anomaly -> anomaly.index() >= series.length - CHECK_EVERY
-                                && Math.abs(anomaly.value() - anomaly.expected()) >= LEAST_SURPRISE)
+                                && Math.abs(anomaly.value() - anomaly.expected()) >= MIN_SURPRISE)
                         .forEach(anomaly -> bus.publish(NeuralChannels.EVENTS,
                                 new NeuralEvent.LoadAnomaly(clusterUid, metric,
                                         now.minus(LoadHistory.STEP.multipliedBy(series.length - anomaly.index())),

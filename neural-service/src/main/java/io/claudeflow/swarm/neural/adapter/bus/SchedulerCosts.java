@@ -39,7 +39,7 @@ public final class SchedulerCosts {
     void collect() {
         var read = hivemind.ask(new HivemindCommand.ReadDurations(), HivemindReply.StepDurations.class).await().steps();
         var now = recent.update(read);
-        if (now.size() >= OutcomeDataset.FEWEST && !now.equals(steps)) {
+        if (now.size() >= OutcomeDataset.MIN_OUTCOMES && !now.equals(steps)) {
             models.serve(models.find(MODEL, null), null).await();
             samples.replace(MODEL, new OutcomeDataset(now.stream()
                     .map(step -> new OutcomeDataset.Outcome(CostTable.task(step),

@@ -76,7 +76,7 @@ public final class GrpcApiServer implements Handler<HttpServerRequest> {
         this.callers = callers;
         this.calls = calls;
         server = GrpcServer.server(vertx,
-                new GrpcServerOptions().setMaxMessageSize(InferenceProtocol.LONGEST_INFERENCE));
+                new GrpcServerOptions().setMaxMessageSize(InferenceProtocol.MAX_INFERENCE_BYTES));
         var name = Oip.ModelName.getDefaultInstance();
         serve("ServerLive", name, (_, _, _) -> Future.succeededFuture(healthy(true)));
         serve("ServerReady", name, (_, _, _) -> Future.succeededFuture(healthy(models.declared() && callers.known())));
@@ -101,13 +101,13 @@ public final class GrpcApiServer implements Handler<HttpServerRequest> {
         server.callHandler(ServiceMethod.<Q, Message>server(SERVICE, name, GrpcMessageEncoder.encoder(),
                 GrpcMessageDecoder.decoder(kind)), call -> {
                     var deadline = new Deadline(call.timeout() > 0
-                            ? Duration.ofMillis(Math.min(call.timeout(), Deadline.LONGEST.toMillis()))
+                            ? Duration.ofMillis(Math.min(call.timeout(), Deadline.MAX_TIMEOUT.toMillis()))
                             : Deadline.USUAL);
                     call.errorHandler(_ -> deadline.cancel());
                     var message = Promise.<Q>promise();
                     call.invalidMessageHandler(cause -> message.tryFail(cause instanceof MessageSizeOverflowException
                             ? new SwarmException(ErrorCode.TOO_LARGE,
-                                    "the request has more than the allowed " + InferenceProtocol.LONGEST_INFERENCE
+                                    "the request has more than the allowed " + InferenceProtocol.MAX_INFERENCE_BYTES
                                             + " bytes")
                             : Limits.invalid("request", "is not a message of the Open Inference Protocol")));
                     var parent = call.headers().get(TraceContext.HEADER);

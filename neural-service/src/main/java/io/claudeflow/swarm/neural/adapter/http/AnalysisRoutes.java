@@ -80,10 +80,10 @@ public final class AnalysisRoutes {
 
     private static NeuralCommand assign(JsonFields body) {
         body.require("tasks", "a list of objects with name, type and size");
-        var tasks = body.objects("tasks", Planner.MOST);
+        var tasks = body.objects("tasks", Planner.MAX_ENTRIES);
         tasks.forEach(task -> task.require("name", "the task's name"));
         return new NeuralCommand.Assign(model(body), tasks.stream().map(Bodies::task).toList(),
-                body.objects("agents", Planner.MOST).stream().map(Bodies::agent).toList());
+                body.objects("agents", Planner.MAX_ENTRIES).stream().map(Bodies::agent).toList());
     }
 
     private Future<EmbeddingList> embed(Endpoint.Request request) {
@@ -91,7 +91,7 @@ public final class AnalysisRoutes {
         body.require("input", "a text, or a list of texts");
         var texts = body.isText("input")
                 ? List.of(body.textOrEmpty("input"))
-                : body.list("input", Embedder.MOST_TEXTS, Embedder.LONGEST_TEXT);
+                : body.list("input", Embedder.MAX_TEXTS, Embedder.MAX_TEXT_LENGTH);
         boolean base64 = Boolean.TRUE.equals(body.word("encoding_format", BASE64));
         var dimensions = body.number("dimensions", 1, Integer.MAX_VALUE);
         var _ = body.value("user");

@@ -69,7 +69,7 @@ final class Bodies {
     /** Reads the outcomes. Call it last, because it throws the errors of all fields. */
     static Dataset outcomes(JsonFields body) {
         var outcomes = new ArrayList<OutcomeDataset.Outcome>();
-        for (var outcome : body.objects("outcomes", OutcomeDataset.MOST)) {
+        for (var outcome : body.objects("outcomes", OutcomeDataset.MAX_OUTCOMES)) {
             outcome.require("task", "an object with type and size");
             outcome.require("agent", "an object with name, type and load");
             outcome.require("seconds", "how long it took");
@@ -89,7 +89,7 @@ final class Bodies {
         var given = body.value("series");
         var series = new ArrayList<double[]>();
         if (given != null && given.path(0).isArray()) {
-            Limits.count("series", given.size(), 1, SeriesDataset.MOST_SERIES);
+            Limits.count("series", given.size(), 1, SeriesDataset.MAX_SERIES);
             given.forEach(one -> series.add(numbers(body, "series[" + series.size() + "]", one)));
         } else if (given != null) {
             series.add(numbers(body, "series", given));

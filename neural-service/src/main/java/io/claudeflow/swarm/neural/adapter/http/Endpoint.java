@@ -48,7 +48,7 @@ public record Endpoint(Access access, int longestBody, Set<String> parameters,
 
     /** Answers agents and people with JSON. */
     static Endpoint json(Function<Request, Future<?>> answer) {
-        return new Endpoint(Access.AGENT_OR_PERSON, InferenceProtocol.LONGEST_REQUEST, Set.of(),
+        return new Endpoint(Access.AGENT_OR_PERSON, InferenceProtocol.MAX_REQUEST_BYTES, Set.of(),
                 request -> answer.apply(request).map(body -> HttpReply.json(200, body)));
     }
 }

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /** Authenticates and routes requests, and hands over the calls of gRPC and those for the model gateway, which use the same port. */
 public final class HttpApiServer {
 
-    private static final long ALL_BODIES = 2L * InferenceProtocol.LONGEST_INFERENCE;
+    private static final long ALL_BODIES = 2L * InferenceProtocol.MAX_INFERENCE_BYTES;
     /** Longer bodies are parsed on a worker thread. */
     private static final int SHORT_BODY = 16 << 10;
 
@@ -83,8 +83,9 @@ public final class HttpApiServer {
 
     public Future<HttpServer> listen(String pod, int port, Certificates certificates, Draining draining) {
         var options = new HttpServerOptions().setHandle100ContinueAutomatically(true)
-                .setIdleTimeout((int) (gateway == null ? Deadline.LONGEST.plusMinutes(1) : GatewayProtocol.IDLE_TIMEOUT)
-                        .toSeconds());
+                .setIdleTimeout(
+                        (int) (gateway == null ? Deadline.MAX_TIMEOUT.plusMinutes(1) : GatewayProtocol.IDLE_TIMEOUT)
+                                .toSeconds());
         var server = draining.serve(vertx.createHttpServer(certificates.shownOn(options)), this::handle);
         return Servers.listen(server, ServerAddress.of(pod), port, "the API");
     }
@@ -112,7 +113,7 @@ public final class HttpApiServer {
         var known = new TreeSet<>(endpoint.parameters());
         known.add("timeout");
         var query = new QueryParameters(QueryParameters.of(routing), known);
-        var timeout = Objects.requireNonNullElse(query.duration("timeout", Deadline.LONGEST), Deadline.USUAL);
+        var timeout = Objects.requireNonNullElse(query.duration("timeout", Deadline.MAX_TIMEOUT), Deadline.USUAL);
         query.finish();
         var deadline = new Deadline(timeout);
         routing.addEndHandler(_ -> {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The Open Inference Protocol, version 2, with tensors in JSON or as bytes. */
 public final class InferenceRoutes {
-    private static final int MOST_TENSORS = 256;
+    private static final int MAX_TENSORS = 256;
 
     private final CommandHandler commands;
     private final ModelRegistry models;
@@ -56,7 +56,7 @@ public final class InferenceRoutes {
             routes.put("GET " + path + "/ready",
                     Endpoint.json(request -> served(request).map(Map.of("name", request.model(), "ready", true))));
             routes.put("POST " + path + "/infer", new Endpoint(Endpoint.Access.AGENT_OR_PERSON,
-                    InferenceProtocol.LONGEST_INFERENCE, Set.of(), this::infer));
+                    InferenceProtocol.MAX_INFERENCE_BYTES, Set.of(), this::infer));
         }
         return routes;
     }
@@ -83,12 +83,12 @@ public final class InferenceRoutes {
         var _ = body.value("model_name");
         var _ = body.value("model_version");
         var inputs = new ArrayList<Tensor>();
-        body.objects("inputs", MOST_TENSORS)
+        body.objects("inputs", MAX_TENSORS)
                 .forEach(input -> inputs.add(JsonTensors.read("inputs[" + inputs.size() + "]", input, bytes)));
         boolean allBinary = JsonTensors.parameter(body, "binary_data_output").asBoolean();
         var outputs = new ArrayList<String>();
         var binary = new HashMap<String, Boolean>();
-        for (var output : body.objects("outputs", MOST_TENSORS)) {
+        for (var output : body.objects("outputs", MAX_TENSORS)) {
             outputs.add(Bodies.required(output, "name", "the name of an output"));
             binary.put(outputs.getLast(), JsonTensors.parameter(output, "binary_data").asBoolean(allBinary));
         }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Lists, pushes, rolls back, trains and deletes models. Each change is answered with the model as it is then. */
 public final class ModelRoutes {
     private static final int LARGEST_PUSH = 16 << 20;
-    private static final int MOST_EPOCHS = 1_000;
+    private static final int MAX_EPOCHS = 1_000;
 
     private final ModelRegistry models;
     private final TrainingService trainings;
@@ -50,7 +50,7 @@ public final class ModelRoutes {
                 change(0,
                         request -> models.rollBack(request.model(), request.query().value("to", "versions", to -> to)),
                         "to"),
-                "POST /v1/models/{name}/training", change(InferenceProtocol.LONGEST_REQUEST, this::train),
+                "POST /v1/models/{name}/training", change(InferenceProtocol.MAX_REQUEST_BYTES, this::train),
                 "POST /v1/models/{name}/training/pause",
                 change(0, request -> trainings.pause(described(request).name())),
                 "POST /v1/models/{name}/training/resume",
@@ -101,7 +101,7 @@ public final class ModelRoutes {
     private void train(Endpoint.Request request) {
         var body = JsonFields.of(request.body());
         Bodies.oneOf(body, "series", "metric", "outcomes");
-        int epochs = Objects.requireNonNullElse(body.number("epochs", 0, MOST_EPOCHS), TrainingService.EPOCHS);
+        int epochs = Objects.requireNonNullElse(body.number("epochs", 0, MAX_EPOCHS), TrainingService.EPOCHS);
         trainings.start(request.model(),
                 serving -> body.has("outcomes") ? Bodies.outcomes(body) : series(body, serving),
                 epochs);

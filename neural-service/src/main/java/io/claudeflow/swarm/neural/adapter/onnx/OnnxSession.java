@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 final class OnnxSession implements Engine.Session {
     private static final Duration QUICK = Duration.ofSeconds(2);
     private static final Duration TINY = Duration.ofNanos(100_000);
-    private static final int LONGEST_REASON = 400;
+    private static final int MAX_REASON_LENGTH = 400;
     /** A place in the library's source, and the C++ signature of its function. */
     private static final Pattern LOCATION = Pattern.compile("\\S+\\.(?:cc|cpp|h):\\d+ "
             + "(?:[^()]*::[^()]*+\\((?:[^()]++|\\([^()]*+\\))*+\\)(?:::<lambda\\S*)?(?: const)?(?: \\[with [^\\]]*+])? )?");
@@ -119,11 +119,11 @@ final class OnnxSession implements Engine.Session {
             return reason(failure.getCause());
         }
         var message = String.valueOf(failure.getMessage());
-        var reason = LOCATION.matcher(message.substring(0, Math.min(message.length(), 10 * LONGEST_REASON))
+        var reason = LOCATION.matcher(message.substring(0, Math.min(message.length(), 10 * MAX_REASON_LENGTH))
                 .replaceFirst("^Error code - \\w+ - message: (Load model from .*? failed:)?", ""))
                 .replaceAll("")
                 .strip();
-        return reason.substring(0, Math.min(reason.length(), LONGEST_REASON));
+        return reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH));
     }
 
     @Override

@@ -61,7 +61,7 @@ final class ModelGatewayObjects {
                         PodParts.env(ServiceRunner.STOP_DEADLINE, Durations.format(DRAIN_TIMEOUT)))
                 .withResources(ResourceRequests.MODEL_GATEWAY.requirements());
         var pod = PodParts.withoutApiAccess()
-                .withTerminationGracePeriodSeconds(DRAIN_TIMEOUT.plus(ServiceRunner.LONGEST_END).toSeconds())
+                .withTerminationGracePeriodSeconds(DRAIN_TIMEOUT.plus(ServiceRunner.MAX_SHUTDOWN_TIME).toSeconds())
                 .withAffinity(PodParts.apart(Labels.selector(names.cluster(), Labels.MODEL_GATEWAY)));
         var secrets = config.keys().stream().map(GatewayConfig.Key::secret).distinct().toList();
         for (int at = 0; at < secrets.size(); at++) {

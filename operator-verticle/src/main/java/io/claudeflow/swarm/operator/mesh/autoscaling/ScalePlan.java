@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  */
 public record ScalePlan(SwarmClusterSpec spec, List<SwarmAgent> agents) {
     /** Keeps the status small. */
-    private static final int MOST_AT_ONCE = 200;
+    private static final int MAX_REMOVED_AT_ONCE = 200;
 
     /** By type, the smallest sizes up to that one that have one agent of it, two, and so on. */
     public Map<String, List<Integer>> firstSizes(int most) {
@@ -48,7 +48,7 @@ public record ScalePlan(SwarmClusterSpec spec, List<SwarmAgent> agents) {
 
     /** Of each type the last ones in that order, and among equals those with the highest numbers. */
     public List<SwarmAgent> surplus(int size, Comparator<SwarmAgent> order) {
-        var room = new HashMap<>(AgentTypeAllocation.of(spec, Math.max(size, agents.size() - MOST_AT_ONCE)));
+        var room = new HashMap<>(AgentTypeAllocation.of(spec, Math.max(size, agents.size() - MAX_REMOVED_AT_ONCE)));
         var surplus = new ArrayList<SwarmAgent>();
         for (var agent : agents.stream()
                 .sorted(order.thenComparing(one -> AgentPlan.number(one.getMetadata().getName())))

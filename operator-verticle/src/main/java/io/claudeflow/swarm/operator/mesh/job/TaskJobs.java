@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 public final class TaskJobs {
     private static final int PRIORITY = 50;
     /** How long after the task's end its pods may take to end by themselves. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration POD_GRACE_PERIOD = Duration.ofSeconds(5);
 
     private final TaskJobsParts parts;
     private final Map<String, Set<JobStep.Report>> reported = new ConcurrentHashMap<>();
@@ -144,7 +144,7 @@ public final class TaskJobs {
         }
         var jobs = known.jobs(task);
         var pods = known.pods(task);
-        var left = Duration.between(now, finished.plus(PATIENCE));
+        var left = Duration.between(now, finished.plus(POD_GRACE_PERIOD));
         JobPlan.leftovers(!left.isPositive(), jobs, pods).forEach(job -> remove(job, client));
         boolean waits = left.isPositive() && pods.stream().anyMatch(pod -> !JobPlan.ended(pod));
         return waits ? Optional.of(left.plusMillis(1)) : Optional.empty();

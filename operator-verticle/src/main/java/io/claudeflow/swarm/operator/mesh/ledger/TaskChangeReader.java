@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class TaskChangeReader implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TaskChangeReader.class);
     private static final int LARGEST = 256;
-    private static final Duration LONGEST = Duration.ofSeconds(10);
+    private static final Duration LONG_POLL_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration GRACE = Duration.ofSeconds(2);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -71,8 +71,8 @@ public final class TaskChangeReader implements AutoCloseable {
             asked = promise;
             leaderChanged = false;
         }
-        var command = new TailTasks(states.position(), LARGEST, LONGEST);
-        hivemind.once(CommandTrigger.TAIL, command, LONGEST.plus(GRACE))
+        var command = new TailTasks(states.position(), LARGEST, LONG_POLL_TIMEOUT);
+        hivemind.once(CommandTrigger.TAIL, command, LONG_POLL_TIMEOUT.plus(GRACE))
                 .onSuccess(promise::tryComplete)
                 .onFailure(promise::tryFail);
         switch (promise.future().await()) {

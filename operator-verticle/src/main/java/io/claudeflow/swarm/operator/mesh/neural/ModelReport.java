@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record ModelReport(SwarmCluster cluster, List<DeclaredModel> declared, Map<String, ModelStatus> states,
         @Nullable ModelStatus providers) {
     /** In one message, whose length is limited. */
-    private static final int MOST_PROBLEMS = 8;
+    private static final int MAX_PROBLEMS = 8;
 
     /** The cluster's ModelsReady, if it has a neural service. */
     public Optional<ConditionState> ofCluster() {
@@ -65,7 +65,7 @@ public record ModelReport(SwarmCluster cluster, List<DeclaredModel> declared, Ma
         var problems = wanted.stream()
                 .map(model -> status(model).problem())
                 .filter(problem -> !problem.isEmpty())
-                .limit(MOST_PROBLEMS)
+                .limit(MAX_PROBLEMS)
                 .toList();
         if (!problems.isEmpty()) {
             return ConditionState.no(type, ConditionCatalog.MODEL_FAILED, String.join("; ", problems));

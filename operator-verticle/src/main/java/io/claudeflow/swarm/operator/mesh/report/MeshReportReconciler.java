@@ -52,7 +52,7 @@ public final class MeshReportReconciler implements Reconciler<SwarmCluster> {
     /** The drain ends this long before the cluster operator's deadline, so that there is time left to release tasks. */
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
-    private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     /** No event says that this process's heap has grown. */
     private static final Duration HEAP_CHECK_INTERVAL = Duration.ofSeconds(30);
 
@@ -98,7 +98,7 @@ public final class MeshReportReconciler implements Reconciler<SwarmCluster> {
         boolean told = cluster.isMarkedForDeletion() || settingsSync.tell(cluster);
         var wait = report(cluster, context);
         if (!told) {
-            control.rescheduleAfter(AGAIN);
+            control.rescheduleAfter(RETRY_DELAY);
         } else if (!wait.isZero()) {
             control.rescheduleAfter(wait.plusMillis(1));
         }
@@ -148,7 +148,7 @@ public final class MeshReportReconciler implements Reconciler<SwarmCluster> {
         var now = MeshReport.of(cluster, seen, parts.agents().list(namespace), parts.swarm(), parts.clock().instant());
         var before = MeshReport.ownPart(cluster.getStatus());
         if (before.mesh() != null && !parts.ledgerState().complete() && !cluster.isMarkedForDeletion()) {
-            return AGAIN;
+            return RETRY_DELAY;
         }
         if (now.equals(before)) {
             return Duration.ZERO;

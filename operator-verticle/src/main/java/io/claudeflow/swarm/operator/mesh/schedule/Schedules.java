@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class Schedules {
     private static final int KEEP = 3;
     /** A timer does not notice that the machine has slept, or that its clock was set. */
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
     private static final DateTimeFormatter SHOWN = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm VV", Locale.ROOT);
 
     private final PrimaryResourceCache<SwarmTask> tasks;
@@ -70,7 +70,7 @@ public final class Schedules {
             return new Next(
                     scheduled(
                             restored ? RestoredStatus.SUSPENDED : "no runs while spec.suspend is true"),
-                    last, LONGEST_PAUSE);
+                    last, MAX_PAUSE);
         }
         var inEffect = schedule.cron() + " " + Objects.requireNonNullElse(schedule.timeZone(), "UTC");
         if (restored || last.times() != null && !last.times().equals(inEffect)) {
@@ -104,10 +104,10 @@ public final class Schedules {
             }
             var pause = Duration.between(now, next).plusMillis(1);
             return new Next(scheduled(message), last.withNextRunAt(next.toString()).withTimes(inEffect),
-                    pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE);
+                    pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE);
         } catch (IllegalArgumentException e) {
             return new Next(ConditionState.no(ConditionCatalog.ACCEPTED, ConditionCatalog.INVALID,
-                    String.valueOf(e.getMessage())), last, LONGEST_PAUSE);
+                    String.valueOf(e.getMessage())), last, MAX_PAUSE);
         }
     }
 

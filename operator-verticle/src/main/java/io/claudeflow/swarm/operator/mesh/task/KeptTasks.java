@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * too many, completed tasks without subtasks or candidates go first, because their status says everything; then those that ended first. Any thread.
  */
 final class KeptTasks {
-    static final int MOST = 1_000;
+    static final int MAX_TASKS = 1_000;
     static final long BYTES = 32L << 20;
 
     private final Map<String, Kept> byUid = new HashMap<>();
@@ -36,7 +36,7 @@ final class KeptTasks {
         order.add(kept);
         bytes += kept.bytes();
         var dropped = new ArrayList<Kept>();
-        while (order.size() > MOST
+        while (order.size() > MAX_TASKS
                 || bytes > (order.size() > 1 ? Math.min(BYTES, ledgerLimit / 4) : ledgerLimit / 4 * 3)) {
             dropped.add(order.first());
             forget(order.first().taskUid());

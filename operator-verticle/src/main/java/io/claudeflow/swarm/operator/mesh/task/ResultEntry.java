@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes the result of a task with {@code spec.result.memoryKey} into the shared memory, before its status says that it is complete. */
 final class ResultEntry {
     /** How long the status of a complete task waits for a memory that does not answer. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration MEMORY_TIMEOUT = Duration.ofMinutes(5);
 
     private ResultEntry() {}
 
@@ -45,7 +45,7 @@ final class ResultEntry {
             return new Outcome.Done();
         } catch (SwarmException e) {
             boolean passes = e.code().equals(ErrorCode.UNAVAILABLE) || e.code().equals(ErrorCode.INDETERMINATE);
-            return passes && now.isBefore(Objects.requireNonNullElse(state.finishedAt(), now).plus(PATIENCE))
+            return passes && now.isBefore(Objects.requireNonNullElse(state.finishedAt(), now).plus(MEMORY_TIMEOUT))
                     ? new Outcome.Later()
                     : new Outcome.Failed("spec.result.memoryKey: the result is only in the status: " + e.getMessage());
         }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** Reconciles SwarmTasks for the mesh operator: submits them to the ledger and writes the ledger's state to their status. */
 public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
     /** Shortest interval at which the reason why a task waits is read again; the intervals grow. */
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration MIN_POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final SwarmTaskParts parts;
     private final TaskBinding binding = new TaskBinding();
@@ -117,7 +117,7 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         }
         if (binding.ended(task) && parts.succession().inherits(task, state != null, TaskRerun.wanted(task))) {
             status.writeOnVersion(task, parts.restoredStatus().inherited(task), context);
-            return UpdateControl.<SwarmTask>noUpdate().rescheduleAfter(LOOK);
+            return UpdateControl.<SwarmTask>noUpdate().rescheduleAfter(MIN_POLL_INTERVAL);
         }
         if (binding.ended(task) && TaskDelivery.repeats(task) && mine(task).isPresent()) {
             delivery.repeat(task, context);
@@ -337,7 +337,7 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         }
         if (waits) {
             var pause = pauses.next(state.taskUid());
-            return control.rescheduleAfter(pause.compareTo(LOOK) < 0 ? LOOK : pause);
+            return control.rescheduleAfter(pause.compareTo(MIN_POLL_INTERVAL) < 0 ? MIN_POLL_INTERVAL : pause);
         }
         pauses.end(state.taskUid());
         reasons.forget(state.taskUid());

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 record IssueComment(List<String> events, boolean working, String text) {
     static final IssueComment NONE = new IssueComment(List.of(), false, "");
-    static final String AGAIN = "To try again, remove the label and set it again.";
+    static final String RETRY_HINT = "To try again, remove the label and set it again.";
 
     private static final Pattern STORED = Pattern
             .compile("(?s)<!-- swarm-issue 1 (working|done) ([\\w,]*) -->\\s*(.*)");
@@ -58,11 +58,11 @@ record IssueComment(List<String> events, boolean working, String text) {
             case CANCELLED -> "The swarm has stopped, because " + name
                     + " was cancelled. Removing the label or closing the issue does that too. To try again, set the label anew while the issue is open.";
             case FAILED -> "There is no pull request, because " + name + " has failed:\n\n"
-                    + Markdown.block(Objects.toString(status.message(), "")) + "\n\n" + AGAIN;
+                    + Markdown.block(Objects.toString(status.message(), "")) + "\n\n" + RETRY_HINT;
             case COMPLETED -> status.pullRequest() != null && status.pullRequest().url() != null
                     ? "The swarm has opened " + status.pullRequest().url() + " for this issue."
                     : "There is no pull request, because " + name + " has changed no file:\n\n"
-                            + Markdown.block(Objects.toString(status.result(), "")) + "\n\n" + AGAIN;
+                            + Markdown.block(Objects.toString(status.result(), "")) + "\n\n" + RETRY_HINT;
         };
     }
 }

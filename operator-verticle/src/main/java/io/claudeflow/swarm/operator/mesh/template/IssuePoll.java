@@ -128,14 +128,14 @@ final class IssuePoll {
         if (comment.now.events().contains(event)) {
             if (comment.now.working() && comment.now.events().getLast().equals(event)) {
                 comment.write(event, false,
-                        "The swarm has stopped, because its task was deleted. " + IssueComment.AGAIN);
+                        "The swarm has stopped, because its task was deleted. " + IssueComment.RETRY_HINT);
             }
             return true;
         }
         var text = text(issue);
         var refusal = refusal(issue, labeling, text);
         if (refusal != null) {
-            comment.write(event, false, "The swarm has not begun, because " + refusal + ". " + IssueComment.AGAIN);
+            comment.write(event, false, "The swarm has not begun, because " + refusal + ". " + IssueComment.RETRY_HINT);
             return true;
         }
         int maxOpen = Objects.requireNonNullElse(Objects.requireNonNull(template.getSpec().pullRequest()).maxOpen(),

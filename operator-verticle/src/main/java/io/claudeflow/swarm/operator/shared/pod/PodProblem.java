@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record PodProblem(String component, String subject, String cause, String advice, Instant from, Instant until) {
     /** Creating volumes and finding nodes takes seconds, during which the scheduler already reports failures. */
-    static final Duration PATIENCE = Duration.ofSeconds(15);
+    static final Duration SCHEDULING_GRACE_PERIOD = Duration.ofSeconds(15);
     /** Time after which the kubelet resets the restart backoff of a running container. */
     private static final Duration FORGIVEN = Duration.ofMinutes(10);
     public static final String MISSING_AGENT = "If its image does not contain the agent, set spec.agentTemplate.injectAgent: true in the SwarmCluster.";
-    private static final int MOST_CHARS = 400;
+    private static final int MAX_CHARS = 400;
     private static final String FAILED_CREATE = "FailedCreate";
     private static final Comparator<Event> LATEST = Comparator
             .comparing(event -> Objects.requireNonNullElse(event.getLastTimestamp(), ""));
@@ -108,7 +108,7 @@ public record PodProblem(String component, String subject, String cause, String 
         var line = message == null ? "" : message.strip().replaceAll("\\s+", " ").replaceAll("\\.$", "");
         return line.isEmpty()
                 ? ""
-                : ": " + (line.length() > MOST_CHARS ? line.substring(0, MOST_CHARS) + "…" : line);
+                : ": " + (line.length() > MAX_CHARS ? line.substring(0, MAX_CHARS) + "…" : line);
     }
 
     /** Whether the pod has not started yet: its problem may change without an event. */
@@ -249,7 +249,8 @@ public record PodProblem(String component, String subject, String cause, String 
                         return message.contains("PersistentVolumeClaim") && claim.isPresent()
                                 ? claim
                                 : found(scheduled.getReason() + said(aside < 0 ? message : message.substring(0, aside)),
-                                        "Give the cluster a node that fits, or ask for less.", created().plus(PATIENCE),
+                                        "Give the cluster a node that fits, or ask for less.",
+                                        created().plus(SCHEDULING_GRACE_PERIOD),
                                         Instant.MAX);
                     });
         }
@@ -270,7 +271,8 @@ public record PodProblem(String component, String subject, String cause, String 
                                 + (type == null || type.isEmpty()
                                         ? ", without a StorageClass"
                                         : ", of StorageClass " + type),
-                                "See kubectl describe pvc " + its + ".", created().plus(PATIENCE), Instant.MAX);
+                                "See kubectl describe pvc " + its + ".", created().plus(SCHEDULING_GRACE_PERIOD),
+                                Instant.MAX);
                     });
         }
 
@@ -280,7 +282,8 @@ public record PodProblem(String component, String subject, String cause, String 
                     .filter(event -> "Warning".equals(event.getType()) && event.getReason().startsWith("Failed"))
                     .max(LATEST)
                     .flatMap(event -> found(event.getReason() + said(event.getMessage()),
-                            "See kubectl describe pod " + name() + ".", created().plus(PATIENCE), Instant.MAX));
+                            "See kubectl describe pod " + name() + ".", created().plus(SCHEDULING_GRACE_PERIOD),
+                            Instant.MAX));
         }
 
         private Optional<PodCondition> condition(String type) {

@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
  * retried in between. Random jitter shortens each delay, because one cause often affects many resources.
  */
 public final class RetryDelay {
-    public static final Duration SHORTEST = Duration.ofMillis(500);
-    static final Duration LONGEST = Duration.ofSeconds(30);
+    public static final Duration MIN_DELAY = Duration.ofMillis(500);
+    static final Duration MAX_DELAY = Duration.ofSeconds(30);
 
     private final LongSupplier nanoTime;
     private final Map<String, Long> failingSince = new ConcurrentHashMap<>();
@@ -26,7 +26,7 @@ public final class RetryDelay {
         long now = nanoTime.getAsLong();
         long failing = now - failingSince.computeIfAbsent(uid, _ -> now);
         return Duration.ofMillis(
-                Backoff.jittered(Duration.ofNanos(Math.clamp(failing, SHORTEST.toNanos(), LONGEST.toNanos()))));
+                Backoff.jittered(Duration.ofNanos(Math.clamp(failing, MIN_DELAY.toNanos(), MAX_DELAY.toNanos()))));
     }
 
     /** Resets the backoff after a success, or when the resource is gone. */

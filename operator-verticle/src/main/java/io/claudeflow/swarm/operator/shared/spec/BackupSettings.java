@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 public record BackupSettings(boolean enabled, Duration interval, int keep, Quantity size, @Nullable String path,
         NeuralSpec.StorageSpec storage, @Nullable String restoreFrom) {
     /** An id counts whole seconds, and the backups of a shorter interval would follow each other without a pause. */
-    private static final Duration SHORTEST = Duration.ofSeconds(10);
-    private static final Duration LONGEST = Duration.ofDays(3_650);
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration MAX_INTERVAL = Duration.ofDays(3_650);
 
     public static BackupSettings of(SwarmCluster cluster) {
         var hiveMind = Objects.requireNonNullElse(cluster.getSpec().hiveMind(),
@@ -30,7 +30,8 @@ public record BackupSettings(boolean enabled, Duration interval, int keep, Quant
         var backup = Objects.requireNonNullElse(hiveMind.backup(), new BackupSpec(null, null, null, null));
         var interval = Durations.parse(Objects.requireNonNullElse(hiveMind.backupInterval(), "1h"));
         return new BackupSettings(hiveMind.on() && Boolean.TRUE.equals(hiveMind.backupEnabled()),
-                Duration.ofSeconds(Math.clamp(interval.toSeconds(), SHORTEST.toSeconds(), LONGEST.toSeconds())),
+                Duration.ofSeconds(
+                        Math.clamp(interval.toSeconds(), MIN_INTERVAL.toSeconds(), MAX_INTERVAL.toSeconds())),
                 Objects.requireNonNullElse(backup.keep(), 6),
                 Objects.requireNonNullElse(backup.size(), new Quantity("10Gi")), backup.path(),
                 Objects.requireNonNullElse(backup.storage(), new NeuralSpec.StorageSpec(null, null, null)),

@@ -45,7 +45,7 @@ public final class LanguageModels {
     private static final int ID_DIGITS = 12;
     private static final String BOUND_SECRET = "-key-for-";
     /** The options are part of a request's headers. */
-    private static final int LONGEST_OPTIONS = 2_048;
+    private static final int MAX_OPTIONS_LENGTH = 2_048;
 
     private final SwarmClusterSpec cluster;
     /** The template's first, then those of the types by name, each with what it inherits. */
@@ -250,8 +250,8 @@ public final class LanguageModels {
         if (!llm.prices().isEmpty() && named.stream().noneMatch(other -> other.prices().equals(llm.prices()))) {
             return Optional.of("prices: belong into the SwarmCluster's spec.agentTemplate");
         }
-        return llm.options() != null && Json.write(llm.options()).length() > LONGEST_OPTIONS
-                ? Optional.of("options: may have at most " + LONGEST_OPTIONS + " characters as JSON")
+        return llm.options() != null && Json.write(llm.options()).length() > MAX_OPTIONS_LENGTH
+                ? Optional.of("options: may have at most " + MAX_OPTIONS_LENGTH + " characters as JSON")
                 : Optional.empty();
     }
 

@@ -260,7 +260,7 @@ class SwarmTaskReconcilerTest extends ReconcilerFixture {
     void theLedgerMayDropTheOldestEndedTasksAndFirstThoseThatHaveCompleted() {
         var kept = new KeptTasks();
         kept.keep(TaskStateBuilder.task("failed", TaskPhase.FAILED).seq(1).build(), Long.MAX_VALUE);
-        var dropped = IntStream.rangeClosed(2, KeptTasks.MOST + 2)
+        var dropped = IntStream.rangeClosed(2, KeptTasks.MAX_TASKS + 2)
                 .mapToObj(seq -> TaskStateBuilder.task("t" + seq, TaskPhase.COMPLETED).seq(seq).build())
                 .flatMap(state -> kept.keep(state, Long.MAX_VALUE).stream());
         assertEquals(List.of("t2", "t3"), dropped.map(KeptTasks.Kept::taskUid).toList());

@@ -24,16 +24,16 @@ class RetryDelayTest {
     void noPauseIsLongerThanTheLongest() {
         pauses.next("a");
         nanos.set(Duration.ofDays(1).toNanos());
-        assertTrue(pauses.next("a").compareTo(RetryDelay.LONGEST) <= 0);
+        assertTrue(pauses.next("a").compareTo(RetryDelay.MAX_DELAY) <= 0);
     }
 
     @Test
     void afterASuccessTheyBeginAnew() {
         pauses.next("a");
         nanos.set(Duration.ofMinutes(1).toNanos());
-        assertTrue(pauses.next("a").compareTo(RetryDelay.SHORTEST) > 0);
-        assertTrue(pauses.next("b").compareTo(RetryDelay.SHORTEST) <= 0, "each resource has its own");
+        assertTrue(pauses.next("a").compareTo(RetryDelay.MIN_DELAY) > 0);
+        assertTrue(pauses.next("b").compareTo(RetryDelay.MIN_DELAY) <= 0, "each resource has its own");
         pauses.end("a");
-        assertTrue(pauses.next("a").compareTo(RetryDelay.SHORTEST) <= 0);
+        assertTrue(pauses.next("a").compareTo(RetryDelay.MIN_DELAY) <= 0);
     }
 }

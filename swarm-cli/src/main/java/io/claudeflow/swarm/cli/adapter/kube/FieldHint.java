@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** Suggests an existing field for an unknown one, from the kind's CustomResourceDefinition. */
 final class FieldHint {
-    private static final int MOST = 40;
+    private static final int MAX_LISTED_FIELDS = 40;
     private static final int CLOSE = 3;
 
     private FieldHint() {}
@@ -21,7 +21,7 @@ final class FieldHint {
         if (near.isPresent()) {
             return "there is no such field; did you mean " + near.get() + "?";
         }
-        return allowed.isEmpty() || allowed.size() > MOST
+        return allowed.isEmpty() || allowed.size() > MAX_LISTED_FIELDS
                 ? "there is no such field"
                 : "there is no such field; there are " + String.join(", ", allowed);
     }

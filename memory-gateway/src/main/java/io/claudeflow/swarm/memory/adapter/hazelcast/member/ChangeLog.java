@@ -34,7 +34,7 @@ final class ChangeLog
             MembershipListener {
     private static final int BATCH = 1_000;
     /** The maximum number of waiting changes; beyond it, they are replaced by a gap. */
-    private static final int MOST = 10_000;
+    private static final int MAX_CHANGES = 10_000;
     private static final long PAUSE_MS = 100;
 
     private final Vertx vertx;
@@ -93,7 +93,7 @@ final class ChangeLog
     }
 
     private synchronized void log(LoggedChange change) {
-        if (waiting.size() >= MOST) {
+        if (waiting.size() >= MAX_CHANGES) {
             waiting.clear();
             waiting.add(LoggedChange.GAP);
         }

@@ -18,7 +18,7 @@ import java.util.List;
  */
 record MemberConfig(List<String> members, String host, int monitoringPort, String password, long room) {
     /** Hazelcast's maximum number of backups. */
-    private static final int MOST_BACKUPS = 6;
+    private static final int MAX_BACKUPS = 6;
 
     MemberConfig {
         members = List.copyOf(members);
@@ -61,7 +61,7 @@ record MemberConfig(List<String> members, String host, int monitoringPort, Strin
 
     /** The number of backups of each entry. */
     int backups() {
-        return Math.min(members.size() - 1, MOST_BACKUPS);
+        return Math.min(members.size() - 1, MAX_BACKUPS);
     }
 
     /** The number of members that must see each other before they accept writes, so that two halves never both do. */

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** Detects split brain: members that exist but are not in this member's cluster view. Blocking, a few seconds for each member. */
 final class SplitBrainProbe {
-    private static final int PATIENCE_MS = 2_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
     private final MemberConfig config;
 
@@ -37,10 +37,10 @@ final class SplitBrainProbe {
 
     private ClientConfig settings(String address) {
         var settings = new ClientConfig().setClusterName(Grid.name(config.password()));
-        settings.getNetworkConfig().addAddress(address).setConnectionTimeout(PATIENCE_MS);
+        settings.getNetworkConfig().addAddress(address).setConnectionTimeout(CONNECT_TIMEOUT_MILLIS);
         settings.getConnectionStrategyConfig().getConnectionRetryConfig().setClusterConnectTimeoutMillis(0);
         settings.setProperty("hazelcast.client.heartbeat.interval", "1000");
-        settings.setProperty("hazelcast.client.heartbeat.timeout", String.valueOf(PATIENCE_MS));
+        settings.setProperty("hazelcast.client.heartbeat.timeout", String.valueOf(CONNECT_TIMEOUT_MILLIS));
         settings.setProperty("hazelcast.client.invocation.timeout.seconds", "2");
         // Otherwise it would log at length each time that a member does not answer.
         settings.setProperty("hazelcast.logging.type", "none");

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 
 /** The gateway's questions to the hive-mind's leader. They are repeated while there is no leader. */
 final class Admissions {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration RATE_WINDOW = Duration.ofMinutes(1);
     private static final long AGAIN_MILLIS = 250;
 
@@ -117,7 +117,7 @@ final class Admissions {
     }
 
     private static long deadline() {
-        return AwakeClock.SYSTEM.millis() + PATIENCE.toMillis();
+        return AwakeClock.SYSTEM.millis() + WAIT_TIMEOUT.toMillis();
     }
 
     private void ask(HivemindCommand command, BooleanSupplier gone, long until, Promise<HivemindReply> result) {

@@ -19,7 +19,7 @@ public final class Keys {
     private static final Pattern ONE_WORD = Pattern.compile("[!-~]+");
 
     /** A shorter key is a placeholder such as {@code ollama}, and hiding it would garble ordinary text. */
-    private static final int SHORTEST_SECRET = 8;
+    private static final int MIN_SECRET_LENGTH = 8;
 
     private final Environment environment;
     private final List<GatewayConfig.Key> all;
@@ -76,7 +76,7 @@ public final class Keys {
     public String masked(String text) {
         var masked = text;
         for (var value : values.values()) {
-            masked = value.length() < SHORTEST_SECRET ? masked : masked.replace(value, "***");
+            masked = value.length() < MIN_SECRET_LENGTH ? masked : masked.replace(value, "***");
         }
         return masked;
     }

@@ -41,7 +41,7 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
     public static final Duration REFRESH = Duration.ofSeconds(2);
     /** The requests that are in progress, together. Each is held about three times while it is parsed. */
     private static final long ALL_BODIES = 2L * GatewayProtocol.LONGEST_REQUEST;
-    private static final int LONGEST_ARGUMENTS = 1 << 20;
+    private static final int MAX_ARGUMENTS_LENGTH = 1 << 20;
     /** Longer bodies are parsed on a worker thread. */
     private static final int SHORT_BODY = 64 << 10;
 
@@ -80,7 +80,7 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
                 .handler(routing -> HttpReply.send(routing,
                         tools.list(parameter(routing, "server")).map(listed -> HttpReply.json(200, listed))));
         router.post(GatewayProtocol.TOOLS + ":server/:tool")
-                .handler(bodies.handler(LONGEST_ARGUMENTS, this::callTool));
+                .handler(bodies.handler(MAX_ARGUMENTS_LENGTH, this::callTool));
         router.route()
                 .handler(routing -> routing.fail(new SwarmException(ErrorCode.NOT_FOUND,
                         "nothing at " + routing.request().path() + "; the gateway has " + GatewayProtocol.MODELS

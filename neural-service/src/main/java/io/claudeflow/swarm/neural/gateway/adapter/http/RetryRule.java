@@ -15,11 +15,11 @@ final class RetryRule {
     /** Stands for a request without any response. */
     static final int NO_RESPONSE = 0;
     /** For rate limits, and for a local model that starts. It is less than the ten minutes that the SDKs wait. */
-    private static final Duration LONG = Duration.ofMinutes(8);
-    private static final Duration SHORT = Duration.ofSeconds(30);
+    private static final Duration RATE_LIMIT_TIMEOUT = Duration.ofMinutes(8);
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration BEFORE_FALLBACK = Duration.ofSeconds(2);
-    private static final Duration FIRST = Duration.ofMillis(500);
-    private static final Duration LONGEST = Duration.ofSeconds(8);
+    private static final Duration FIRST_BACKOFF = Duration.ofMillis(500);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(8);
     /** A model that fails on a prompt usually fails again, after working as long. */
     private static final int SERVER_ERRORS = 3;
     private static final int MAX_BUSY_WAITS = 20;
@@ -29,7 +29,7 @@ final class RetryRule {
 
     private final boolean local;
     private final boolean hasFallback;
-    private final Backoff backoff = new Backoff(FIRST, LONGEST);
+    private final Backoff backoff = new Backoff(FIRST_BACKOFF, MAX_BACKOFF);
     private int serverErrors;
     private int busyWaits;
 
@@ -59,7 +59,9 @@ final class RetryRule {
         }
         var pause = asked(headers, "retry-after-ms", 1).or(() -> asked(headers, HttpReply.RETRY_AFTER, 1_000))
                 .orElseGet(() -> Duration.ofMillis(backoff.nextJittered()));
-        var patience = hasFallback ? limited ? SHORT : BEFORE_FALLBACK : limited || starting ? LONG : SHORT;
+        var patience = hasFallback
+                ? limited ? RETRY_TIMEOUT : BEFORE_FALLBACK
+                : limited || starting ? RATE_LIMIT_TIMEOUT : RETRY_TIMEOUT;
         return Optional.of(pause).filter(_ -> failing.plus(pause).compareTo(patience) <= 0);
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Reads the usage from an answer, or from its server-sent events. It estimates what the provider does not report. */
 final class UsageMeter {
     private static final int BYTES_PER_TOKEN = 4;
-    private static final int LONGEST_LINE = 32 << 20;
+    private static final int MAX_LINE_LENGTH = 32 << 20;
     private static final String DATA = "data:";
     /** The fields of a stream's events with what the model has written. */
     private static final Pattern WRITTEN = Pattern.compile(
@@ -59,7 +59,7 @@ final class UsageMeter {
             }
         }
         partial.appendBuffer(chunk, from, chunk.length() - from);
-        return partial.length() > LONGEST_LINE ? passed.appendBuffer(rest()) : passed;
+        return partial.length() > MAX_LINE_LENGTH ? passed.appendBuffer(rest()) : passed;
     }
 
     /** Reads the line that has begun, and returns it unless the client does not expect it. */

@@ -67,7 +67,7 @@ public record SwarmRules(ObjectNode file, List<String> problems) {
     }
 
     private record Swarm(String namespace, String name) {
-        private static final Duration LONGEST = Duration.ofDays(365);
+        private static final Duration MAX_DURATION = Duration.ofDays(365);
 
         String group(String part) {
             return "swarm/" + namespace + "/" + name + "/" + part;
@@ -79,7 +79,7 @@ public record SwarmRules(ObjectNode file, List<String> problems) {
                 throw new IllegalArgumentException("Prometheus would read the {{ in its severity as a template");
             }
             var duration = Durations.parse(Objects.requireNonNullElse(rule.duration(), "0s"));
-            if (duration.compareTo(LONGEST) > 0) {
+            if (duration.compareTo(MAX_DURATION) > 0) {
                 throw new IllegalArgumentException("its duration is longer than a year");
             }
             return rule(rule.name(), rule.expression(), Durations.format(duration.truncatedTo(ChronoUnit.SECONDS)),

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class CrdReadiness {
     private static final Logger LOG = LoggerFactory.getLogger(CrdReadiness.class);
     private static final Duration FIRST = Duration.ofMillis(20);
-    private static final Duration LONGEST = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
 
     private CrdReadiness() {}
 
@@ -32,7 +32,7 @@ public final class CrdReadiness {
     public static void await(KubernetesClient client, @Nullable String namespace) throws InterruptedException {
         for (var kind : List.<Class<? extends HasMetadata>>of(SwarmCluster.class, SwarmAgent.class, SwarmTask.class,
                 SwarmMemory.class)) {
-            var backoff = new Backoff(FIRST, LONGEST);
+            var backoff = new Backoff(FIRST, MAX_BACKOFF);
             while (!served(client, kind, namespace)) {
                 LOG.atDebug().addKeyValue("kind", kind.getSimpleName()).log("not defined yet");
                 Thread.sleep(backoff.next());
