@@ -49,6 +49,12 @@
         <configuration>
           <!-- The builders of commons-compress extend its classes. -->
           <ignoredUsedUndeclaredDependencies><dependency>commons-io</dependency></ignoredUsedUndeclaredDependencies>
+          <!-- POI and ImageIO load these at run time. -->
+          <ignoredUnusedDeclaredDependencies combine.children="append">
+            <dependency>org.apache.poi:poi-ooxml-lite</dependency>
+            <dependency>org.apache.logging.log4j:log4j-to-slf4j</dependency>
+            <dependency>com.twelvemonkeys.imageio:imageio-webp</dependency>
+          </ignoredUnusedDeclaredDependencies>
         </configuration>
       </plugin>
     </plugins>
