@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.task.TaskStatus;
 import io.claudeflow.swarm.hivemind.codec.EntryCodec;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.kit.tls.Certificates;
@@ -22,6 +24,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -132,6 +135,30 @@ class SameTaskIT {
             }
         }
         assertTrue(refused > 0 && refused < RANDOM_TASKS, refused + " were refused");
+    }
+
+    @Test
+    void theCommandReadsTheSameStatusFromBothApis() throws IOException {
+        var specs = Map.of("Completed", "{task: 'echo done'}", "Failed",
+                "{task: 'echo no; exit 7', retries: {limit: 0}}");
+        for (var spec : specs.entrySet()) {
+            var name = "status-" + spec.getKey().toLowerCase(Locale.ROOT);
+            swarm.kubectlWithInput("---\n{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmTask, metadata: {name: "
+                    + name + "}, spec: " + spec.getValue() + "}", "create", "-n", "same", "-f", "-").ok();
+            var resource = Awaitility.await()
+                    .until(() -> new KubeObject(
+                            swarm.get("/apis/swarm.claudeflow.io/v1alpha1/namespaces/same/swarmtasks/" + name)),
+                            task -> TaskStatus.ofResource(task).hasEnded());
+            var curl = List.of("curl", "-fsS", "-H", "Authorization: Bearer " + token,
+                    hivemind + "/v1/tasks/" + resource.uid());
+            var answer = new Command(curl, Map.of(), LocalSwarm.REPOSITORY).run(Duration.ofMinutes(1), "").ok().out();
+
+            var status = TaskStatus.ofResource(resource);
+            assertEquals(status, TaskStatus.ofHttp(YAML.readTree(answer)));
+            assertEquals(spec.getKey(), status.phase());
+            assertEquals(spec.getKey().equals("Failed") ? 7 : 0, status.exitCode());
+            assertEquals(1, status.execution().agents().size());
+        }
     }
 
     @Test

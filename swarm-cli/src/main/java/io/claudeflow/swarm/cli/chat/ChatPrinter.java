@@ -2,10 +2,9 @@ package io.claudeflow.swarm.cli.chat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.agent.llm.Transcript;
+import io.claudeflow.swarm.cli.task.TokenUsage;
 import io.claudeflow.swarm.cli.terminal.Terminal;
-import java.math.BigDecimal;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -44,20 +43,7 @@ public final class ChatPrinter {
 
     /** Prints the usage of a task, if it has any. */
     public void usage(JsonNode usage) {
-        if (usage.isObject()) {
-            terminal.line("\n" + usageLine(usage));
-        }
-    }
-
-    /** It has the cost if the swarm knows the prices. */
-    public static String usageLine(JsonNode usage) {
-        return String.format(Locale.ROOT, "Calls: %,d. Tokens: %,d input (%,d cached), %,d output.",
-                usage.path("calls").asLong(), usage.path("inputTokens").asLong(), usage.path("cachedTokens").asLong(),
-                usage.path("outputTokens").asLong())
-                + (usage.has("cost")
-                        ? " Cost: " + new BigDecimal(usage.path("cost").asText()).stripTrailingZeros().toPlainString()
-                                + "."
-                        : "");
+        TokenUsage.of(usage).ifPresent(used -> terminal.line("\n" + used.line()));
     }
 
     /** A call that waits for approval, on one line. */

@@ -1,16 +1,16 @@
 package io.claudeflow.swarm.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.chat.Candidate;
 import io.claudeflow.swarm.cli.chat.LedgerTask;
 import io.claudeflow.swarm.cli.task.NamedTask;
-import io.claudeflow.swarm.cli.task.TaskEnd;
+import io.claudeflow.swarm.cli.task.TaskStatus;
+import io.claudeflow.swarm.cli.task.TaskView;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -23,15 +23,15 @@ final class CandidateProgress implements AutoCloseable {
     private final KubeApi api;
     private final NamedTask.Lookup task;
     private final Terminal terminal;
-    private final Consumer<JsonNode> warnings;
+    private final Consumer<List<String>> warnings;
     private final Map<String, String> printed = new HashMap<>();
     private final Thread poller = Thread.ofVirtual().unstarted(this::poll);
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile boolean closed;
     private boolean baselinePrinted;
 
-    /** @param warnings prints those of a status */
-    CandidateProgress(KubeApi api, NamedTask.Lookup task, Terminal terminal, Consumer<JsonNode> warnings) {
+    /** @param warnings prints the warnings of the task */
+    CandidateProgress(KubeApi api, NamedTask.Lookup task, Terminal terminal, Consumer<List<String>> warnings) {
         this.api = api;
         this.task = task;
         this.terminal = terminal;
@@ -39,8 +39,8 @@ final class CandidateProgress implements AutoCloseable {
     }
 
     /** Begins as soon as a state of the task shows that it has candidates. */
-    void observe(KubeObject state) {
-        if (TaskEnd.hasCandidates(state) && TaskEnd.of(state).isEmpty() && !started.getAndSet(true)) {
+    void observe(TaskView state) {
+        if (state.status().hasCandidates() && !state.status().hasEnded() && !started.getAndSet(true)) {
             poller.start();
         }
     }
@@ -82,7 +82,7 @@ final class CandidateProgress implements AutoCloseable {
                     .skip(Math.max(1, baseline.size() - BASELINE_LINES))
                     .forEach(line -> terminal.say("  " + line));
             if (!state.ended()) {
-                warnings.accept(state.task());
+                warnings.accept(TaskStatus.ofHttp(state.task()).warnings());
             }
         }
         var candidates = Candidate.all(state);

@@ -3,7 +3,6 @@ package io.claudeflow.swarm.cli.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.chat.ChatPrinter;
 import io.claudeflow.swarm.cli.files.TaskChanges;
 import io.claudeflow.swarm.cli.items.ItemCsv;
 import io.claudeflow.swarm.cli.items.ItemResults;
@@ -12,11 +11,13 @@ import io.claudeflow.swarm.cli.items.TableFile;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.repository.RepositoryRows;
 import io.claudeflow.swarm.cli.repository.RepositoryTable;
+import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.task.NamedTask;
 import io.claudeflow.swarm.cli.task.PullRequests;
-import io.claudeflow.swarm.cli.task.RecordedData;
 import io.claudeflow.swarm.cli.task.TaskEnd;
+import io.claudeflow.swarm.cli.task.TaskStatus;
+import io.claudeflow.swarm.cli.task.TaskView;
 import io.claudeflow.swarm.cli.task.TaskWait;
 import io.claudeflow.swarm.cli.task.Tasks;
 import io.claudeflow.swarm.cli.task.Templates;
@@ -26,7 +27,6 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
 import io.claudeflow.swarm.mesh.agent.ResultFlaws;
-import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -98,7 +98,7 @@ final class TaskOutput {
             Templates.refuseEndless(resource);
         }
         var progress = new CandidateProgress(api, task, terminal, this::warn);
-        KubeObject ended;
+        TaskView ended;
         try (progress) {
             var wait = new TaskWait(api, terminal).observedBy(progress::observe);
             if (resource == null) {
@@ -108,47 +108,46 @@ final class TaskOutput {
                 ended = wait.await(resource.namespace(), resource.name(), timeout);
             }
         }
-        if (Templates.hasRepositories(ended)) {
-            return printRepositories(ended);
+        var swarmTask = ended.resource();
+        if (swarmTask != null && Templates.hasRepositories(swarmTask)) {
+            return printRepositories(swarmTask, ended.status());
         }
-        var verdict = TaskEnd.hasCandidates(ended) ? verdict(task, ended, progress) : List.<String>of();
+        var status = ended.status();
+        var verdict = status.hasCandidates() ? verdict(task, ended, progress) : List.<String>of();
         var end = TaskEnd.of(ended).orElseThrow();
         var rows = printResult(task, ended);
-        var status = ended.json().path("status");
-        warn(status);
+        warn(status.warnings());
         terminal.say(end.sentence());
-        if (status.has("reuse")) {
-            terminal.say("Items: " + status.at("/reuse/reused").asInt() + " reused, " + status.at("/reuse/ran").asInt()
-                    + " run.");
+        var reuse = status.reuse();
+        if (reuse != null) {
+            terminal.say("Items: " + reuse.reused() + " reused, " + reuse.ran() + " run.");
         }
-        if (rows.isEmpty()
-                && ended.json().at("/spec/subtasks").valueStream().anyMatch(subtask -> subtask.has("items"))) {
+        if (rows.isEmpty() && ended.hasItems()) {
             terminal.say("For a table of its items: swarm task items " + ended.name() + " -o csv");
         }
         if (sample != null) {
             sample.projection(status, rows).forEach(terminal::say);
         }
         verdict.forEach(line -> terminal.say(line.replaceAll("[\\p{Cc}\\p{Cf}]", "?")));
-        var delivery = PullRequests.outcome(ended);
+        var delivery = swarmTask == null ? List.<String>of() : PullRequests.outcome(swarmTask);
         delivery.forEach(line -> terminal.say(line.replaceAll("[\\p{Cc}\\p{Cf}]", "?")));
-        if (delivery.isEmpty() && end.exitCode() == 0 && RecordedData.of(status, DataPiece.Kind.CHANGES).pieces() > 0) {
+        if (delivery.isEmpty() && end.exitCode() == 0 && status.result().hasChanges()) {
             terminal.say("To get its changes: swarm task diff " + ended.name() + " | git apply");
         }
         return end.exitCode();
     }
 
     /** The result of a template is the table of its repositories. */
-    private int printRepositories(KubeObject ended) {
+    private int printRepositories(KubeObject ended, TaskStatus status) {
         var end = TaskEnd.of(ended).orElseThrow();
         var table = RepositoryRows.read(api, ended);
         if (!table.rows().isEmpty()) {
             RepositoryTable.print(terminal, table, false);
         }
-        var status = ended.json().path("status");
-        warn(status);
+        warn(status.warnings());
         terminal.say(end.sentence());
-        if (status.path("usage").isObject()) {
-            terminal.say(ChatPrinter.usageLine(status.path("usage")));
+        if (status.usage() != null) {
+            terminal.say(status.usage().line());
         }
         terminal.say("For the whole results: swarm task items " + ended.name() + " -o csv");
         if (!ended.json().path("spec").has("pullRequest")) {
@@ -162,11 +161,11 @@ final class TaskOutput {
     }
 
     /** The result of a sample, and of a task with rows, is a table, unless a prompt has combined them. Returns the runs of a table. */
-    private List<JsonNode> printResult(NamedTask.Lookup task, KubeObject ended) throws InterruptedException {
-        boolean combines = !ended.text("spec.task").isEmpty();
+    private List<JsonNode> printResult(NamedTask.Lookup task, TaskView ended) throws InterruptedException {
+        boolean combines = ended.hasOwnStep();
         List<JsonNode> rows = List.of();
-        if ((file != null || sample != null || !combines && !ended.text("spec.each.data").isEmpty())
-                && ended.json().path("status").has("subtasks")) {
+        if ((file != null || sample != null || !combines && ended.hasUploadedItems())
+                && ended.status().result().hasSubtasks()) {
             var results = whole(task.get(), runs(api, task.get(), Map.of()));
             if (file != null) {
                 file.write(results, ended.name(), terminal);
@@ -178,7 +177,7 @@ final class TaskOutput {
                 rows = results.runs();
             }
         }
-        var result = rows.isEmpty() || combines ? result(task, ended).stripTrailing() : "";
+        var result = rows.isEmpty() || combines ? wholeResult(task, ended.status().result()).stripTrailing() : "";
         if (!result.isEmpty() && sample != null && file == null) {
             terminal.say("The combined answer: " + result);
         } else if (!result.isEmpty()) {
@@ -203,38 +202,54 @@ final class TaskOutput {
     static List<JsonNode> runs(KubeApi api, NamedTask task, Map<String, String> query) throws InterruptedException {
         var runs = new ArrayList<JsonNode>();
         try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
-            hivemind.each(task.path() + "/items", query, "items", runs::add);
-            return runs;
+            try {
+                hivemind.each(task.path() + "/items", query, "items", runs::add);
+            } catch (SwarmException e) {
+                // An unknown subtask has the same error code as an unknown task.
+                if (task.resource() == null || !e.code().equals(ErrorCode.NOT_FOUND) || isInLedger(hivemind, task)) {
+                    throw e;
+                }
+                throw new SwarmException(ErrorCode.NOT_FOUND, "the hive-mind does not have the steps of " + task.name()
+                        + ": it has not been submitted yet, or is not among the last 1,000 tasks that have ended; see: swarm describe swarmtask/"
+                        + task.name(), e);
+            }
+        }
+        return runs;
+    }
+
+    private static boolean isInLedger(HivemindClient hivemind, NamedTask task) throws InterruptedException {
+        try {
+            var _ = hivemind.get(task.path());
+            return true;
         } catch (SwarmException e) {
-            throw task.resource() != null && String.valueOf(e.getMessage()).startsWith("there is no task")
-                    ? new SwarmException(ErrorCode.NOT_FOUND, "the hive-mind does not have the steps of " + task.name()
-                            + ": it has not been submitted yet, or is not among the last 1,000 tasks that have ended; see: swarm describe swarmtask/"
-                            + task.name(), e)
-                    : e;
+            if (e.code().equals(ErrorCode.NOT_FOUND)) {
+                return false;
+            }
+            throw e;
         }
     }
 
     /** Shows the last state of the candidates. Returns who has won and why, the changed files, the cost, and after a failure what to do next. */
-    private List<String> verdict(NamedTask.Lookup task, KubeObject ended, CandidateProgress progress)
+    private List<String> verdict(NamedTask.Lookup task, TaskView ended, CandidateProgress progress)
             throws InterruptedException {
         var lines = new ArrayList<String>();
         try (var ledger = ServiceOptions.ledger(api, task.get())) {
             var state = ledger.read();
             progress.show(state, true);
+            var latest = TaskStatus.ofHttp(state.task());
             var vote = state.task().path("vote");
-            var winner = vote.path("winner").asText(ended.text("status.decision.winner"));
+            var winner = latest.winner().isEmpty() ? ended.status().winner() : latest.winner();
             if (!winner.isEmpty()) {
                 lines.add(winner + " has won" + (vote.has("reason") ? ", because " + vote.path("reason").asText() : "")
                         + ".");
             }
-            if (!winner.isEmpty() && RecordedData.of(state.task(), DataPiece.Kind.CHANGES).pieces() > 0) {
+            if (!winner.isEmpty() && latest.result().hasChanges()) {
                 lines.add(changedFiles(task.get(), winner));
             }
-            var usage = state.task().path("usage");
-            if (usage.isObject()) {
-                lines.add(ChatPrinter.usageLine(usage));
+            if (latest.usage() != null) {
+                lines.add(latest.usage().line());
             }
-            if (winner.isEmpty() && ended.text("status.phase").equals("Failed")) {
+            if (winner.isEmpty() && ended.status().phase().equals("Failed")) {
                 lines.add("To see why: swarm task logs " + ended.name());
                 lines.add("To go on: swarm task retry " + ended.name()
                         + ", with --check, --setup or --tokens to correct one of them, or with --all for new candidates");
@@ -254,20 +269,18 @@ final class TaskOutput {
         }
     }
 
-    private void warn(JsonNode status) {
-        status.path("warnings")
-                .valueStream()
-                .map(JsonNode::asText)
+    private void warn(List<String> warnings) {
+        warnings.stream()
                 // More steps may have the same warning by the end of the task.
                 .filter(warning -> warned.add(warning.replaceFirst("^(check|candidate)/[^:]*: ", "")))
                 .forEach(warning -> terminal.say("swarm: warning: " + warning.replaceAll("\\p{Cc}", " ")));
     }
 
     /** The status has only the beginning and the end of a long result, so that is read from the shared memory. */
-    private String result(NamedTask.Lookup named, KubeObject task)
+    private String wholeResult(NamedTask.Lookup named, TaskStatus.Result result)
             throws InterruptedException {
-        var shown = task.text("status.result");
-        if (!task.text("status.resultTruncated").equals("true")) {
+        var shown = result.text();
+        if (!result.truncated()) {
             return shown;
         }
         var reason = "a part of it was not kept";

@@ -15,54 +15,47 @@ import java.util.Optional;
 public record TaskEnd(int exitCode, String sentence) {
     private static final int LAST_EXIT_CODE = 255;
 
-    /** The result; empty if the task has not ended. */
+    /** The result of a SwarmTask; empty if it has not ended. */
     public static Optional<TaskEnd> of(KubeObject task) {
-        var name = label(task);
-        var message = task.text("status.message");
-        var failed = task.condition("Failed");
-        var reason = failed.map(KubeObject.Condition::reason).orElse(task.text("status.reason"));
-        var why = message.isEmpty() ? failed.map(KubeObject.Condition::message).orElse("") : message;
-        return switch (task.text("status.phase")) {
-            case "Completed" -> Optional.of(new TaskEnd(ExitCode.OK, name + " is complete" + details(task)));
-            case "Cancelled" -> Optional.of(new TaskEnd(ExitCode.FAILED, name + " was cancelled" + colon(why)));
-            case "Failed" -> Optional.of(new TaskEnd(failedCode(task, reason),
-                    name + " failed" + (reason.isEmpty() ? "" : " (" + reason + ")") + colon(why) + details(task)));
+        return of(TaskView.ofResource(task));
+    }
+
+    /** The result; empty if the task has not ended. */
+    public static Optional<TaskEnd> of(TaskView task) {
+        var name = task.label();
+        var status = task.status();
+        var why = colon(status.message());
+        return switch (status.phase()) {
+            case "Completed" ->
+                Optional.of(new TaskEnd(ExitCode.OK, name + " is complete" + details(status.execution())));
+            case "Cancelled" -> Optional.of(new TaskEnd(ExitCode.FAILED, name + " was cancelled" + why));
+            case "Failed" -> Optional.of(new TaskEnd(failedCode(status),
+                    name + " failed" + (status.reason().isEmpty() ? "" : " (" + status.reason() + ")") + why
+                            + details(status.execution())));
             default -> Optional.empty();
         };
     }
 
     /** The failure of a command that waits for a task which the operator refuses; empty if it is not refused. */
     public static Optional<SwarmException> refusal(KubeObject task) {
-        return task.refusal().map(why -> new SwarmException(ErrorCode.INVALID, label(task) + " was refused: " + why));
+        return task.refusal()
+                .map(why -> new SwarmException(ErrorCode.INVALID, "swarmtask/" + task.name() + " was refused: " + why));
     }
 
-    /** Names a task in messages. */
-    static String label(KubeObject task) {
-        return (task.json().path("status").has("uid") ? "task " : "swarmtask/") + task.name();
-    }
-
-    public static boolean hasCandidates(KubeObject task) {
-        var status = task.json().path("status");
-        return status.has("decisionId") || status.has("vote");
-    }
-
-    private static int failedCode(KubeObject task, String reason) {
-        if (reason.equals("TimedOut")) {
+    private static int failedCode(TaskStatus status) {
+        if (status.reason().equals("TimedOut")) {
             return ExitCode.TASK_TIMED_OUT;
         }
-        int own = task.number("status.exitCode", 0);
-        return own > 0 && own <= LAST_EXIT_CODE ? own : ExitCode.FAILED;
+        return status.exitCode() > 0 && status.exitCode() <= LAST_EXIT_CODE ? status.exitCode() : ExitCode.FAILED;
     }
 
     private static String colon(String text) {
         return text.isEmpty() ? "" : ": " + text;
     }
 
-    private static String details(KubeObject task) {
-        var agents = String.join(", ", task.texts("status.assignedAgents"));
-        var duration = task.text("status.duration");
-        int attempts = TaskStep.attempt(task);
-        return (agents.isEmpty() ? "" : ", by " + agents) + (duration.isEmpty() ? "" : ", in " + duration)
-                + (attempts > 1 ? ", at attempt " + attempts : "");
+    private static String details(TaskStatus.Execution execution) {
+        return (execution.agents().isEmpty() ? "" : ", by " + String.join(", ", execution.agents()))
+                + (execution.duration().isEmpty() ? "" : ", in " + execution.duration())
+                + (execution.attempt() > 1 ? ", at attempt " + execution.attempt() : "");
     }
 }

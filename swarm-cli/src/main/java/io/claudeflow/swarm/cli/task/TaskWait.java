@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.task;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.kube.KubeWatch;
@@ -14,6 +13,7 @@ import io.claudeflow.swarm.kit.time.AwakeClock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -30,8 +30,8 @@ public final class TaskWait {
 
     private final KubeApi api;
     private final Terminal terminal;
-    private Consumer<KubeObject> observer = _ -> {};
-    private String said = "";
+    private Consumer<TaskView> observer = _ -> {};
+    private String lastLine = "";
 
     public TaskWait(KubeApi api, Terminal terminal) {
         this.api = api;
@@ -39,7 +39,7 @@ public final class TaskWait {
     }
 
     /** The observer gets each state of the task, also the last one. */
-    public TaskWait observedBy(Consumer<KubeObject> other) {
+    public TaskWait observedBy(Consumer<TaskView> other) {
         observer = other;
         return this;
     }
@@ -49,8 +49,8 @@ public final class TaskWait {
      *
      * @param limit null: none
      */
-    public KubeObject await(String namespace, String name, @Nullable Duration limit) throws InterruptedException {
-        var ended = new CompletableFuture<KubeObject>();
+    public TaskView await(String namespace, String name, @Nullable Duration limit) throws InterruptedException {
+        var ended = new CompletableFuture<TaskView>();
         try (var watch = new KubeWatch(api, TaskPaths.all(namespace), Map.of("fieldSelector", "metadata.name=" + name),
                 "application/json")) {
             Thread.ofVirtual().start(() -> read(watch, name, ended));
@@ -58,10 +58,10 @@ public final class TaskWait {
         }
     }
 
-    /** The same for a task that is no SwarmTask. It is returned as an object with its UID as the name, and the status of the HTTP API. */
-    public KubeObject await(NamedTask task, Supplier<HivemindClient> hivemind, @Nullable Duration limit)
+    /** Blocks until a task that is not a SwarmTask has ended, and returns it.  */
+    public TaskView await(NamedTask task, Supplier<HivemindClient> hivemind, @Nullable Duration limit)
             throws InterruptedException {
-        var ended = new CompletableFuture<KubeObject>();
+        var ended = new CompletableFuture<TaskView>();
         var poller = Thread.ofVirtual().start(() -> {
             try {
                 poll(task, hivemind, ended);
@@ -78,15 +78,13 @@ public final class TaskWait {
     }
 
     /** It connects again after a change of the leader, a restart, or the end of its token. */
-    private void poll(NamedTask task, Supplier<HivemindClient> clients, CompletableFuture<KubeObject> ended)
+    private void poll(NamedTask task, Supplier<HivemindClient> clients, CompletableFuture<TaskView> ended)
             throws InterruptedException {
         long answered = AwakeClock.SYSTEM.nanos();
         while (!ended.isDone()) {
             try (var hivemind = clients.get()) {
                 while (!ended.isDone()) {
-                    var object = JsonNodeFactory.instance.objectNode();
-                    object.putObject("metadata").put("name", task.name());
-                    changed(new KubeObject(object.set("status", hivemind.get(task.path() + "?wait=1s"))), ended);
+                    changed(TaskView.ofHttp(task.name(), hivemind.get(task.path() + "?wait=1s")), ended);
                     answered = AwakeClock.SYSTEM.nanos();
                 }
             } catch (SwarmException e) {
@@ -99,7 +97,7 @@ public final class TaskWait {
         }
     }
 
-    private KubeObject await(CompletableFuture<KubeObject> ended, String kind, String namespace, String name,
+    private TaskView await(CompletableFuture<TaskView> ended, String kind, String namespace, String name,
             @Nullable Duration limit) throws InterruptedException {
         var interrupted = new Thread(() -> terminal.say(
                 "\nswarm: " + kind + name + " goes on, and so do its calls of models. To stop it: swarm task cancel "
@@ -111,7 +109,7 @@ public final class TaskWait {
             throw new SwarmException(NOT_ENDED,
                     kind + name + " has not ended within the --wait-timeout of "
                             + Durations.format(Objects.requireNonNull(limit))
-                            + (said.isEmpty() ? "" : " (" + said + ")") + "; it goes on, see: swarm task wait "
+                            + (lastLine.isEmpty() ? "" : " (" + lastLine + ")") + "; it goes on, see: swarm task wait "
                             + name,
                     e);
         } catch (ExecutionException e) {
@@ -121,7 +119,7 @@ public final class TaskWait {
         }
     }
 
-    private void read(KubeWatch watch, String name, CompletableFuture<KubeObject> ended) {
+    private void read(KubeWatch watch, String name, CompletableFuture<TaskView> ended) {
         try {
             watch.run(new KubeWatch.Listener() {
                 @Override
@@ -139,7 +137,7 @@ public final class TaskWait {
                                 "swarmtask/" + name + " was deleted before it ended"));
                         return false;
                     }
-                    changed(new KubeObject(json), ended);
+                    changed(TaskView.ofResource(new KubeObject(json)), ended);
                     return !ended.isDone();
                 }
             });
@@ -148,18 +146,20 @@ public final class TaskWait {
         }
     }
 
-    private void changed(KubeObject task, CompletableFuture<KubeObject> ended) {
+    private void changed(TaskView task, CompletableFuture<TaskView> ended) {
         observer.accept(task);
-        if (TaskEnd.of(task).isPresent()) {
+        if (task.status().hasEnded()) {
             ended.complete(task);
         } else {
-            TaskEnd.refusal(task).ifPresentOrElse(ended::completeExceptionally, () -> say(TaskStep.of(task)));
+            Optional.ofNullable(task.resource())
+                    .flatMap(TaskEnd::refusal)
+                    .ifPresentOrElse(ended::completeExceptionally, () -> say(TaskStep.of(task)));
         }
     }
 
     private void say(String step) {
-        if (!step.equals(said)) {
-            said = step;
+        if (!step.equals(lastLine)) {
+            lastLine = step;
             terminal.say(step);
         }
     }

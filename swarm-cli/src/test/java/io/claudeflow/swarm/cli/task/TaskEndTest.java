@@ -18,6 +18,10 @@ class TaskEndTest {
                 .readTree("{\"metadata\":{\"name\":\"t\"},\"status\":" + status.replace('\'', '"') + "}"));
     }
 
+    private static TaskView view(String status) throws JsonProcessingException {
+        return TaskView.ofResource(task(status));
+    }
+
     private static Optional<TaskEnd> end(String status) throws JsonProcessingException {
         return TaskEnd.of(task(status));
     }
@@ -68,11 +72,11 @@ class TaskEndTest {
 
     @Test
     void stepsSayWhereItStands() throws JsonProcessingException {
-        assertEquals("swarmtask/t: Pending", TaskStep.of(task("{}")));
+        assertEquals("swarmtask/t: Pending", TaskStep.of(view("{}")));
         assertEquals("swarmtask/t: Running on a, attempt 2, 40 %: reading",
-                TaskStep.of(task(
+                TaskStep.of(view(
                         "{'phase':'Running','assignedAgents':['a'],'attempts':2,'progress':40,'message':'reading'}")));
-        assertEquals("swarmtask/t: Pending: several could take it", TaskStep.of(task("{'phase':'Pending','conditions':"
+        assertEquals("swarmtask/t: Pending: several could take it", TaskStep.of(view("{'phase':'Pending','conditions':"
                 + "[{'type':'ClusterResolved','status':'False','reason':'Ambiguous','message':'several could take it'}]}")));
     }
 

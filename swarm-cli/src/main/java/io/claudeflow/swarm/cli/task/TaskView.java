@@ -1,0 +1,40 @@
+package io.claudeflow.swarm.cli.task;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A task as a command sees it at one moment.
+ *
+ * @param resource the SwarmTask, or null for a task that came over HTTP, gRPC or the bus, whose name is its UID
+ */
+public record TaskView(String name, @Nullable KubeObject resource, TaskStatus status) {
+    public static TaskView ofResource(KubeObject task) {
+        return new TaskView(task.name(), task, TaskStatus.ofResource(task));
+    }
+
+    public static TaskView ofHttp(String uid, JsonNode answer) {
+        return new TaskView(uid, null, TaskStatus.ofHttp(answer));
+    }
+
+    /** Names the task in messages. */
+    public String label() {
+        return (resource == null ? "task " : "swarmtask/") + name;
+    }
+
+    /** Whether the SwarmTask has a script or prompt of its own, which combines the results if it also has items. */
+    public boolean hasOwnStep() {
+        return resource != null && !resource.text("spec.task").isEmpty();
+    }
+
+    /** Whether the items of the SwarmTask are uploaded files or rows. */
+    public boolean hasUploadedItems() {
+        return resource != null && !resource.text("spec.each.data").isEmpty();
+    }
+
+    public boolean hasItems() {
+        return resource != null
+                && resource.json().at("/spec/subtasks").valueStream().anyMatch(subtask -> subtask.has("items"));
+    }
+}
