@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a task that the hive-mind passes on without reading them. Each is a component with the name that it has in SwarmTaskSpec, and
- * is null if the task does not set it.
+ * The fields of a task that are meant for its agents. The hive-mind passes them on as JSON, and reads only {@code each} and {@code reuse}, through
+ * {@link ItemSettings}. Each is a component with the name that it has in SwarmTaskSpec, and is null if the task does not set it.
  */
 public record AgentFields(@Nullable String setup, @Nullable String borrow, @Nullable List<String> protect,
         ItemSettings.@Nullable Each each, @Nullable String reuse) {
