@@ -249,7 +249,8 @@ class ConversationLoopTest {
         var stored = new Conversation(world, world.checkpoint);
 
         assertEquals(JsonValues.parse(world.checkpoint), JsonValues.parse(stored.json()));
-        assertEquals(Entry.class.getPermittedSubclasses().length,
+        // The one other kind of entry, Part, is in conversation-1-parts.json.
+        assertEquals(Entry.class.getPermittedSubclasses().length - 1,
                 stored.entries().stream().map(Object::getClass).distinct().count());
         assertEquals("7", world.run());
         assertEquals(List.of(), world.requests);

@@ -52,7 +52,7 @@ class DependenciesTest {
 
     /** A row names a group, or the group that it begins with. */
     private static boolean named(String row, String group) {
-        return Pattern.compile("^\\| `([a-z0-9.]+)`")
+        return Pattern.compile("^\\| `([a-z0-9.-]+)`")
                 .matcher(row)
                 .results()
                 .anyMatch(match -> group.equals(match.group(1)) || group.startsWith(match.group(1) + "."));

@@ -103,7 +103,7 @@ class LanguageModelsTest {
     @Test
     void anAgentConductsNoMoreConversationsThanItsModelServes() {
         var plain = SwarmAgentSpec.builder("coder").build();
-        assertEquals(List.of(16, 0, 2, 0),
+        assertEquals(List.of(512, 0, 2, 0),
                 List.of(MODELS.conversations(plain),
                         MODELS.conversations(plain.toBuilder().maxConcurrentTasks(3).build()),
                         models("topology: mesh\nagentTemplate: {llm: {}}").conversations(plain),
