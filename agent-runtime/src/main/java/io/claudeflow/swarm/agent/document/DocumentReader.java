@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class DocumentReader implements Closeable {
     private static final long MAX_FILE_BYTES = 256 << 20;
     private static final Pattern BINARY = Pattern.compile("[\\x00-\\x06]");
-    /** The mark that Windows writes before UTF-16. */
-    private static final Pattern UTF_16 = Pattern.compile("\\xFF\\xFE|\\xFE\\xFF");
+    /** The byte order mark that Windows writes at the start of a UTF-16 file. */
+    private static final Pattern UTF_16_BOM = Pattern.compile("\\xFF\\xFE|\\xFE\\xFF");
 
     private final BooleanSupplier wanted;
     private final Consumer<String> warnings;
@@ -67,14 +67,17 @@ public final class DocumentReader implements Closeable {
                 "attachment-" + file.digest(), result.reply().pages());
     }
 
-    /** Some pages of a PDF that {@link #read} has returned. They count from 0, and can be sent until the next call. */
+    /** Extracts a range of pages from a PDF that {@link #read} has returned. Pages count from 0. The result can be sent only until the next call. */
     public Document.Attachment pages(Document.Attachment pdf, int from, int to) throws IOException {
         return new Document.Attachment(pdf.name(), pdf.mediaType(),
                 convert(new Conversion.Request(Conversion.Job.PDF_PAGES, pdf.name(), from, to), pdf.file()).file(),
                 pdf.placeholder(), to - from);
     }
 
-    /** Waits until there is room for a prompt of that size. A prompt with an attachment must not call it, because each of its requests waits for room. */
+    /**
+     * Waits until the document memory has room for a prompt of that size. Do not call it for a prompt with an attachment, because each request with
+     * such a prompt waits for room itself.
+     */
     public void reserve(long bytes) {
         release();
         reservation = DocumentMemory.reserveText(bytes, wanted);
@@ -86,18 +89,18 @@ public final class DocumentReader implements Closeable {
     }
 
     private String plainText(String name, FileVersion file, Options options) throws IOException {
-        var unknown = name
+        var unknownFormatMessage = name
                 + " is neither text, a PDF, a picture, nor a file of an office program; convert it, or let the model read it with --tool shell";
         if (file.size() > Conversion.MAX_TEXT_CHARS) {
             var head = DocumentKind.head(file);
-            throw new IOException(BINARY.matcher(head).find() && !UTF_16.matcher(head).lookingAt()
-                    ? unknown
+            throw new IOException(BINARY.matcher(head).find() && !UTF_16_BOM.matcher(head).lookingAt()
+                    ? unknownFormatMessage
                     : name + " " + Conversion.TOO_MUCH_TEXT);
         }
         reserve(file.size() + options.otherBytes());
         var decoded = TextDecoder.readAny(file.bytes());
         if (BINARY.matcher(decoded.text()).find()) {
-            throw new IOException(unknown);
+            throw new IOException(unknownFormatMessage);
         }
         if (decoded.guessed()) {
             warnings.accept("the file is not Unicode, and was read as Windows-1252");
@@ -108,7 +111,7 @@ public final class DocumentReader implements Closeable {
     private Converted convert(Conversion.Request request, FileVersion file) throws IOException {
         var result = Converters.use(wanted, process -> {
             var reply = process.convert(request, file, wanted);
-            return new Converted(reply, Files.exists(process.output()) ? take(process.output()) : file);
+            return new Converted(reply, Files.exists(process.output()) ? openAndUnlink(process.output()) : file);
         });
         var error = result.reply().error();
         if (error != null) {
@@ -118,7 +121,7 @@ public final class DocumentReader implements Closeable {
         return result;
     }
 
-    private FileVersion take(Path output) throws IOException {
+    private FileVersion openAndUnlink(Path output) throws IOException {
         closeFile();
         var opened = new RandomAccessFile(output.toFile(), "r");
         converted = opened;

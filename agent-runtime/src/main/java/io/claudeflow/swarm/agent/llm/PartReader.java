@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
  * repeats it. Blocks.
  */
 public final class PartReader {
-    /** The rest of a request's room is for the instruction, for a repeated header, and for longer notes. */
+    /** The share of a request's room that one part fills. The rest is for the instruction, for a repeated header, and for longer notes. */
     private static final double PART_SHARE = 0.8;
     private static final int MIN_ROOM_BYTES = 1_000;
-    /** Data is read in parts only if it, and the room for it, are at least this share of the rest of the prompt. */
-    private static final double MIN_SHARE = 0.25;
-    private static final int MAX_FAILURES_IN_A_ROW = 8;
-    private static final int MAX_INCOMPLETE = 3;
-    /** Each level of notes has to be shorter than this share of the one before it, so that the levels end. */
+    /** Data is read in parts only if both the data and the room for it are at least this share of the length of the rest of the prompt. */
+    private static final double MIN_DATA_SHARE = 0.25;
+    private static final int MAX_REFUSALS_IN_A_ROW = 8;
+    private static final int MAX_INCOMPLETE_REPLIES = 3;
+    /** Each level of notes has to be shorter than this share of the previous level, so that the number of levels is finite. */
     private static final double MAX_NOTES_SHARE = 0.8;
 
     private final Conversation conversation;
     private final Host host;
     private final @Nullable Integer context;
-    /** The most characters of a text that the provider is likely to take. */
+    /** The length of the longest text that the provider is likely to accept, in characters. */
     private int textLimit = Integer.MAX_VALUE;
 
     /** What the step provides. The flag {@code notes} says whether the data is the notes on earlier parts. */
@@ -44,9 +44,9 @@ public final class PartReader {
         void warn(String warning);
     }
 
-    /** Leads the step's conversation. */
+    /** Runs the step's conversation. */
     public interface Converser<T> {
-        /** @param splits true: it throws PromptTooLongException instead of cutting the prompt */
+        /** @param splits whether to throw PromptTooLongException instead of truncating a prompt that is too long */
         T converse(Entry.Prompt prompt, Document.@Nullable Attachment attachment, boolean splits) throws IOException;
     }
 
@@ -65,12 +65,12 @@ public final class PartReader {
         var input = first;
         for (boolean notes = false;; notes = true) {
             var empty = host.prompt(new Document.Text(""), notes);
-            long rest = (long) empty.system().length() + empty.text().length();
+            long overhead = (long) empty.system().length() + empty.text().length();
             var room = context == null
                     ? OptionalLong.empty()
-                    : OptionalLong.of(Math.max(0, Turns.maxPromptChars(context) - rest));
-            if (!notes && (room.orElse(Long.MAX_VALUE) < Math.max(MIN_ROOM_BYTES, MIN_SHARE * rest)
-                    || input instanceof LongText && input.length() < MIN_SHARE * rest)) {
+                    : OptionalLong.of(Math.max(0, Turns.maxPromptChars(context) - overhead));
+            if (!notes && (room.orElse(Long.MAX_VALUE) < Math.max(MIN_ROOM_BYTES, MIN_DATA_SHARE * overhead)
+                    || input instanceof LongText && input.length() < MIN_DATA_SHARE * overhead)) {
                 // It is the rest of the prompt that may be too long, and parts would not help with that.
                 return converse(input, false, converser, false);
             }
@@ -80,7 +80,7 @@ public final class PartReader {
                 try {
                     return converse(input, notes, converser, !conversation.hasReply());
                 } catch (PromptTooLongException e) {
-                    units = shrunk(input, input.length(), e);
+                    units = shrinkPartSize(input, input.length(), e);
                 }
             }
             var parts = read(input, notes, units);
@@ -124,7 +124,7 @@ public final class PartReader {
         int refusals = 0;
         int incomplete = 0;
         while (from < input.length()) {
-            // After a reply that was cut off, a shorter part has shorter notes, whereas a request to be brief would lose some of them.
+            // After a truncated reply the part is halved, which shortens its notes. Asking the model to be brief would lose some of the notes.
             int to = input.end(from, Math.max(1, units >> incomplete));
             try {
                 var reply = ask(input, from, to, notes);
@@ -135,21 +135,21 @@ public final class PartReader {
                     from = to;
                     refusals = 0;
                     incomplete = 0;
-                } else if (++incomplete == MAX_INCOMPLETE) {
+                } else if (++incomplete == MAX_INCOMPLETE_REPLIES) {
                     throw new NoAnswerException(Replies.failure(reply, incomplete));
                 }
             } catch (PromptTooLongException e) {
-                if (to - from == 1 || ++refusals == MAX_FAILURES_IN_A_ROW) {
+                if (to - from == 1 || ++refusals == MAX_REFUSALS_IN_A_ROW) {
                     throw new NoAnswerException(
                             "even a small part of it does not fit into one request: " + e.getMessage());
                 }
-                units = shrunk(input, to - from, e);
+                units = shrinkPartSize(input, to - from, e);
             }
         }
         return conversation.parts(source);
     }
 
-    private int shrunk(LongInput input, int refusedUnits, PromptTooLongException refusal) {
+    private int shrinkPartSize(LongInput input, int refusedUnits, PromptTooLongException refusal) {
         int units = Math.max(1, (int) (refusedUnits * refusal.fittingShare()));
         if (input instanceof LongText) {
             textLimit = (int) (units / PART_SHARE);
@@ -159,11 +159,11 @@ public final class PartReader {
 
     private Entry.Reply ask(LongInput input, int from, int to, boolean notes) throws IOException {
         var data = input.part(from, to);
-        var own = Conversation.unstored(host.partPrompt(data, notes, input.label(from, to)));
-        // The context is left out, because the part must never be cut to fit it.
-        var turns = new Turns(own, host.model(attachment(data)), null, attachment(data), true);
+        var partConversation = Conversation.unstored(host.partPrompt(data, notes, input.label(from, to)));
+        // No context size is passed, because the part must never be truncated to fit the context.
+        var turns = new Turns(partConversation, host.model(attachment(data)), null, attachment(data), true);
         turns.next(List.of(), null);
         turns.warnings().forEach(host::warn);
-        return (Entry.Reply) own.entries().getLast();
+        return (Entry.Reply) partConversation.entries().getLast();
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Collects what the ledger records of one attempt besides its result. Any thread. */
+/** Collects what the ledger records about one attempt besides its result. It may be used from any thread. */
 public final class RunOutput {
     private final Output.Builder output = Output.newBuilder();
     private final Consumer<String> log;
@@ -66,7 +66,7 @@ public final class RunOutput {
         output.setChangedTest(mask.on(changedTest)).setPatch(mask.on(head)).setPatchSize(bytes);
     }
 
-    /** @param digest empty: the result is not kept after all */
+    /** @param digest the key under which the result is kept for reuse; an empty key withdraws an earlier one, so the result is not kept */
     public synchronized void keepForReuse(String digest) {
         output.setReuseKey(digest);
     }

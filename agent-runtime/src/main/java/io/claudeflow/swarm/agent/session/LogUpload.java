@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends the log of one attempt to its store, repeatedly while the attempt runs, so that a killed agent loses little of it. */
 final class LogUpload {
     private static final long MIN_INTERVAL_MILLIS = 1_000;
-    /** Each version replaces the whole log, so a long one is sent less often. */
+    /** Each upload replaces the whole log, so the interval grows by one millisecond for every this many bytes of the log. */
     private static final long BYTES_PER_MILLI = 32;
 
     private final Context context;
@@ -36,7 +36,7 @@ final class LogUpload {
         this.store = store;
     }
 
-    /** Any thread. */
+    /** Appends lines to the log and schedules an upload. It may be called from any thread. */
     void add(List<String> lines) {
         buffer.add(lines);
         schedule();
@@ -59,7 +59,7 @@ final class LogUpload {
         sending = target.update(attempt, buffer.snapshot(false).write()).onFailure(_ -> schedule());
     }
 
-    /** Sends the last version and records it. It never fails. Call it on the context. */
+    /** Uploads the final log and records it in the output. The returned future never fails. Call it on the Vert.x context. */
     Future<?> finish(boolean failed, RunOutput output) {
         ended = true;
         context.owner().cancelTimer(timer);

@@ -41,12 +41,12 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The files of one run. It begins with the inputs, the changes of earlier steps and their artifacts. Used on the run's virtual thread. */
+/** The files of one run, which starts with the inputs and with the changes and artifacts of earlier steps. Used on the run's virtual thread. */
 public final class RunFiles implements AutoCloseable {
-    /** Smaller changes are kept in the checkpoint itself. Without a shared memory, the larger limit applies. */
+    /** Changes up to this size are kept in the checkpoint itself. Without a shared memory, {@link #MAX_INLINE_BYTES} applies instead. */
     private static final int INLINE_BYTES = 1 << 10;
     private static final int MAX_INLINE_BYTES = 16 << 10;
-    /** Packing more after each command would slow a conversation down too much. */
+    /** Archiving more than this after each command would slow a conversation down too much. */
     private static final long MAX_CHECKPOINT_BYTES = 128 << 20;
     private static final int ZIP_ENTRY_BYTES = 128;
     /** No programming language or format of data accepts this text. */
@@ -58,7 +58,7 @@ public final class RunFiles implements AutoCloseable {
     private final Workspace workspace;
     private final List<String> earlierSubtasks;
     private final List<String> artifactPaths;
-    private final boolean conversation;
+    private final boolean isConversation;
     private final ArchiveClient memory;
     private final InputSources sources;
     private final RunArtifacts artifacts;
@@ -77,7 +77,7 @@ public final class RunFiles implements AutoCloseable {
         this.output = output;
         workspace = Workspace.of(assign.getWorkspace());
         earlierSubtasks = assign.getArtifactSourcesList();
-        conversation = assign.hasLlm();
+        isConversation = assign.hasLlm();
         items = new ItemRun(assign, sources, memory, output);
         artifactPaths = assign.getArtifactsList();
         artifacts = new RunArtifacts(memory, key, assign.getArtifactsList(), earlierSubtasks, output);
@@ -129,7 +129,7 @@ public final class RunFiles implements AutoCloseable {
                 invalidate();
             }
             if (!conflicts.isEmpty()) {
-                output.warn(conflict() + ", and it got only the last version");
+                output.warn(describeConflict() + ", and it got only the last version");
             }
             if (!earlier.isEmpty()) {
                 files = new TreeMap<>(files);
@@ -141,7 +141,10 @@ public final class RunFiles implements AutoCloseable {
         return base;
     }
 
-    /** An invalid test would fail the check whether or not the other files are tested. */
+    /**
+     * Replaces the changed files with invalid text. Tests are left intact unless only tests have changed, because an invalid test would fail the check
+     * whether or not the check covers the other files.
+     */
     private void invalidate() {
         if (earlier.after().isEmpty()) {
             // The files that were deleted come back as invalid ones.
@@ -151,7 +154,7 @@ public final class RunFiles implements AutoCloseable {
         earlier.after().replaceAll((path, file) -> onlyTests || !ChangedTests.isTest(path) ? INVALID : file);
     }
 
-    /** The path of its step. */
+    /** The path of the step that this run belongs to. */
     public String step() {
         return key.path();
     }
@@ -161,7 +164,7 @@ public final class RunFiles implements AutoCloseable {
         return sources.fromRepository() ? Optional.of(inputs) : Optional.empty();
     }
 
-    /** The files that earlier steps have changed, or for a check its candidate. Call it after {@link #base}. */
+    /** The files that earlier steps have changed, or, for a check, those that its candidate has changed. Call it after {@link #base}. */
     public NavigableSet<String> changedEarlier() {
         return earlier.paths();
     }
@@ -182,7 +185,7 @@ public final class RunFiles implements AutoCloseable {
                 .toList();
     }
 
-    private String conflict() {
+    private String describeConflict() {
         return "steps that ran side by side have each changed " + conflicts.getFirst();
     }
 
@@ -205,13 +208,13 @@ public final class RunFiles implements AutoCloseable {
             }
         }
         artifacts.fetch(work);
-        if (conversation || workspace.hasFiles()) {
+        if (isConversation || workspace.hasFiles()) {
             copy.begin(state(copy));
         }
         return copy;
     }
 
-    /** Takes a copy that has the inputs already. */
+    /** Reuses a working copy that already has the inputs, and fetches the artifacts into it. */
     WorkingCopy adopt(WorkingCopy copy) throws IOException {
         artifacts.fetch(copy.folder().root());
         return copy;
@@ -220,14 +223,17 @@ public final class RunFiles implements AutoCloseable {
     /** Writes the changes of earlier steps. */
     public void writePatch(Path file) throws IOException {
         if (!conflicts.isEmpty()) {
-            throw new IOException(conflict() + ", so $SWARM_PATCH would be incomplete; order them with dependsOn");
+            throw new IOException(describeConflict() + ", so $SWARM_PATCH would be incomplete; order them with dependsOn");
         }
         try (var out = new BufferedOutputStream(Files.newOutputStream(file))) {
             new PatchWriter(out, "").write(earlier);
         }
     }
 
-    /** Stores what a step has produced. Without inputs, only a task's own conversation has changes, and it does not depend on them. */
+    /**
+     * Stores the artifacts and changes of a step. If the task has no inputs, changes are stored only for the conversation of the task's own step, and
+     * a failure to store them is only a warning.
+     */
     public void store(WorkingCopy copy, @Nullable List<String> protect) throws IOException {
         if (!owner().equals(key.taskUid())) {
             droppedEdits = workspace.hasFiles()
@@ -244,7 +250,7 @@ public final class RunFiles implements AutoCloseable {
         boolean required = workspace.hasFiles() && !isCheck() && !key.path().equals(StepKey.EXIT);
         try {
             if (required
-                    || conversation && memory.available() && key.path().isEmpty()) {
+                    || isConversation && memory.available() && key.path().isEmpty()) {
                 var changes = copy.changesWithout(artifacts.find(copy.folder().root()));
                 var forbidden = changes.paths()
                         .stream()
@@ -271,7 +277,7 @@ public final class RunFiles implements AutoCloseable {
         }
     }
 
-    /** The first files that a delegated task has changed in its copy of the inputs, which nobody gets. Call it after {@link #store}. */
+    /** The first few files that a delegated task has changed in its copy of the inputs. These edits are discarded. Call it after {@link #store}. */
     public List<String> droppedEdits() {
         return droppedEdits;
     }
@@ -312,12 +318,12 @@ public final class RunFiles implements AutoCloseable {
         }
     }
 
-    /** What a checkpoint keeps of a folder, which includes the artifacts that git ignores. */
+    /** Returns the state of a folder that a checkpoint keeps. It includes artifacts even if git ignores them. */
     public WorkingCopy.State state(WorkingCopy copy) throws IOException {
         return copy.state(artifacts.find(copy.folder().root()));
     }
 
-    /** Stores the changes for a checkpoint, which needs no old versions. */
+    /** Stores the changes for a checkpoint. The old contents of the files are left out, because a checkpoint does not need them. */
     public SavedFolder save(Changes changes, List<String> emptyFolders, String missing) throws IOException {
         changes.before().replaceAll((_, _) -> FileVersion.of(new byte[0]));
         var files = changes.archive();
@@ -346,7 +352,7 @@ public final class RunFiles implements AutoCloseable {
                 : saved.inline() != null ? sources.inline(saved.inline()) : Map.of());
     }
 
-    /** Frees what no checkpoint refers to any more. */
+    /** Deletes the archive of a saved folder that no checkpoint refers to any more. */
     public void discard(SavedFolder saved) throws IOException {
         if (saved.archive() != null) {
             var _ = memory.upload(owner(), saved.archive().step(), 1, _ -> {}).complete();

@@ -16,11 +16,14 @@ import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the largest proposal, and applies each limit in turn. The service and the simulator both use it. One thread at a time. */
+/**
+ * Decides the swarm's size: it takes the largest proposal and applies each limit in turn. The service and the simulator both use it. Only one thread
+ * may use it at a time.
+ */
 public final class Evaluator {
     /** After this many seconds without a decision, the stabilization windows start again, because nothing is known of that time. */
-    private static final int GAP = 60;
-    private static final int HOURS_OF_A_DAY = 24;
+    private static final int MAX_GAP_SECONDS = 60;
+    private static final int HOURS_PER_DAY = 24;
 
     private final MetricStore metrics = new MetricStore();
     private @Nullable Forecaster forecaster;
@@ -61,36 +64,36 @@ public final class Evaluator {
             servable = types;
             metrics.restrict(types);
         }
-        var asked = new Proposals(metrics, now, policy, fleet);
+        var proposer = new Proposals(metrics, now, policy, fleet);
         var proposals = new ArrayList<ScalingDecision.Proposal>();
-        int useful = 0;
+        int usefulByMetrics = 0;
         for (var metric : policy.metrics()) {
-            proposals.add(asked.of(metric));
-            useful = Math.max(useful, Math.min(agents(proposals.getLast()), asked.mostWithWork(metric)));
+            proposals.add(proposer.of(metric));
+            usefulByMetrics = Math.max(usefulByMetrics, Math.min(agents(proposals.getLast()), proposer.mostWithWork(metric)));
         }
         var forecast = policy.prediction() == null ? null : forecaster().forecast(policy.prediction(), fleet);
         if (forecast != null) {
-            proposals.add(asked.forecast(forecaster(), forecast));
+            proposals.add(proposer.forecast(forecaster(), forecast));
         }
         if (policy.warm() > 0) {
-            proposals.add(asked.warm());
+            proposals.add(proposer.warm());
         }
-        asked.agentType().ifPresent(proposals::add);
-        int withWork = proposals.stream()
+        proposer.agentType().ifPresent(proposals::add);
+        int usefulAgents = proposals.stream()
                 .skip(policy.metrics().size())
                 .mapToInt(Evaluator::agents)
-                .reduce(useful, Math::max);
+                .reduce(usefulByMetrics, Math::max);
         var largest = Collections.max(proposals,
-                Comparator.comparingInt(one -> Objects.requireNonNullElse(one.agents(), -1)));
-        boolean missing = proposals.stream().anyMatch(one -> one.agents() == null);
-        var windows = stabilizer == null || now - stabilizer.time() > GAP
+                Comparator.comparingInt(proposal -> Objects.requireNonNullElse(proposal.agents(), -1)));
+        boolean missing = proposals.stream().anyMatch(proposal -> proposal.agents() == null);
+        var windows = stabilizer == null || now - stabilizer.time() > MAX_GAP_SECONDS
                 ? new Stabilizer(now, fleet.size())
                 : stabilizer;
         stabilizer = windows;
         boolean providerLimited = latest != null && latest.providerLimited();
 
         var result = new Limited(agents(largest), ScalingDecision.Limit.NONE)
-                .by(ScalingDecision.Limit.NO_WORK, _ -> withWork)
+                .by(ScalingDecision.Limit.NO_WORK, _ -> usefulAgents)
                 .by(ScalingDecision.Limit.PROVIDER, agents -> providerLimited ? Math.min(agents, fleet.size()) : agents)
                 .by(ScalingDecision.Limit.MIN_AGENTS, agents -> Math.max(agents, policy.min()))
                 .by(ScalingDecision.Limit.METRIC_MISSING, agents -> missing ? Math.max(agents, fleet.size()) : agents)
@@ -123,7 +126,7 @@ public final class Evaluator {
         }
         double spareHours = Math.max(0, budget.limit() - budget.spent() - budget.floor() * budget.hours())
                 / budget.price();
-        return (int) (min + spareHours / Math.clamp(budget.hours(), 1, HOURS_OF_A_DAY));
+        return (int) (min + spareHours / Math.clamp(budget.hours(), 1, HOURS_PER_DAY));
     }
 
     private static String message(ScalingDecision.Proposal largest, ScalingDecision.Limit limit, Fleet fleet) {

@@ -41,13 +41,12 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes and reads the ledger's image as a stream of records, each preceded by its length; the last one has their number and a checksum.
- */
+/** Writes and reads the ledger's image as a stream of length-prefixed records. The last record is a footer with the record count and a checksum. */
 public final class SnapshotCodec {
     /**
-     * The most bytes of steps or ballots that are written inside their task or decision, which is also the largest record that replicas of
-     * the previous release read. Beyond it each is a record of its own, because Protobuf can neither write nor read a message of 2 GiB.
+     * The maximum total size of the steps or ballots that are nested in the record of their task or decision. It is also the largest record that
+     * replicas of the previous release can read. Above it, each step or ballot gets its own record, because Protobuf can neither write nor read a
+     * message of 2 GiB.
      */
     public static final int MAX_NESTED_BYTES = 16 << 20;
 
@@ -67,8 +66,8 @@ public final class SnapshotCodec {
         for (var task : image.tasks()) {
             out.write(TaskRecords.write(task));
         }
-        for (var stone : image.tombstones()) {
-            out.write(SnapshotRecord.newBuilder().setTombstone(ClientRecords.write(stone)));
+        for (var tombstone : image.tombstones()) {
+            out.write(SnapshotRecord.newBuilder().setTombstone(ClientRecords.write(tombstone)));
         }
         for (var client : image.clients()) {
             out.write(SnapshotRecord.newBuilder().setClient(ClientRecords.write(client)));
@@ -97,7 +96,7 @@ public final class SnapshotCodec {
         target.flush();
     }
 
-    /** Writes records, and counts them and their checksum for the footer. */
+    /** Writes records, and keeps their count and checksum for the footer. */
     private static final class Writer {
         private final CRC32C checksum = new CRC32C();
         private final CodedOutputStream out;
@@ -111,7 +110,7 @@ public final class SnapshotCodec {
         }
 
         void write(TaskRecord task) throws IOException {
-            if (fit(task.getStepsList())) {
+            if (fitsNested(task.getStepsList())) {
                 write(SnapshotRecord.newBuilder().setTask(task));
                 return;
             }
@@ -122,7 +121,7 @@ public final class SnapshotCodec {
         }
 
         void write(VoteRecord vote) throws IOException {
-            if (fit(vote.getBallotsList())) {
+            if (fitsNested(vote.getBallotsList())) {
                 write(SnapshotRecord.newBuilder().setVote(vote));
                 return;
             }
@@ -132,7 +131,7 @@ public final class SnapshotCodec {
             write(SnapshotRecord.newBuilder().setVote(vote.toBuilder().clearBallots()));
         }
 
-        private boolean fit(List<? extends MessageLite> nested) {
+        private boolean fitsNested(List<? extends MessageLite> nested) {
             return nested.stream().mapToLong(MessageLite::getSerializedSize).sum() <= maxNestedBytes;
         }
 
@@ -173,7 +172,7 @@ public final class SnapshotCodec {
         var tasks = new ArrayList<Task>();
         var tombstones = new ArrayList<Tombstone>();
         var clients = new ArrayList<ClientSession>();
-        var queen = CouncilRecord.getDefaultInstance();
+        var council = CouncilRecord.getDefaultInstance();
         var decisions = new ArrayList<Decision>();
         var histories = new ArrayList<RunHistory>();
         var registers = new ArrayList<Register>();
@@ -184,7 +183,7 @@ public final class SnapshotCodec {
         var ballots = new ArrayList<BallotRecord>();
         try {
             for (long records = 0;; records++) {
-                int before = (int) checksum.getValue();
+                int expectedCrc = (int) checksum.getValue();
                 var record = next(in);
                 switch (record.getBodyCase()) {
                     case HEADER -> header = header(record.getHeader());
@@ -199,7 +198,7 @@ public final class SnapshotCodec {
                     }
                     case TOMBSTONE -> tombstones.add(ClientRecords.read(record.getTombstone()));
                     case CLIENT -> clients.add(ClientRecords.read(record.getClient()));
-                    case COUNCIL -> queen = record.getCouncil();
+                    case COUNCIL -> council = record.getCouncil();
                     case BALLOT -> ballots.add(record.getBallot());
                     case VOTE -> {
                         decisions
@@ -213,11 +212,11 @@ public final class SnapshotCodec {
                     case COUNTED_CALLS -> calls.addAll(record.getCountedCalls().getIdsList());
                     case FOOTER -> {
                         var footer = record.getFooter();
-                        if (header == null || footer.getRecords() != records || footer.getCrc32C() != before) {
+                        if (header == null || footer.getRecords() != records || footer.getCrc32C() != expectedCrc) {
                             throw new UnreadableException("the snapshot's checksum or count does not match", null);
                         }
                         return new LedgerImage(header, agents, tasks, tombstones, clients,
-                                DecisionRecords.read(queen, decisions), histories, registers,
+                                DecisionRecords.read(council, decisions), histories, registers,
                                 new LlmImage(accounts, pauses, calls));
                     }
                     case BODY_NOT_SET -> throw new UnreadableException(
@@ -238,7 +237,7 @@ public final class SnapshotCodec {
         if (size < 0) {
             throw new UnreadableException("the snapshot is damaged: a record of " + size + " bytes", null);
         }
-        // No length is refused: a damaged one costs no more memory than the rest of the file, because the bytes are allocated as they come.
+        // The length has no upper limit. A corrupt length costs no more memory than the rest of the file, because memory is allocated as bytes arrive.
         var bytes = in.readNBytes(size);
         if (bytes.length < size) {
             throw new UnreadableException("the snapshot is cut in the middle of a record", null);

@@ -7,25 +7,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a round, or what it would be if nobody else voted, and the rule of the quorum. Weights are in millionths.
+ * The result of a round, or what it would be if nobody else voted. This record also implements the quorum rules. Weights are in millionths.
  *
  * @param voters     number of voters
  * @param cast       number of them that cast a ballot
  * @param abstained  number of those that abstained
  * @param lost       number of voters that were lost before they voted
- * @param weight     of the electorate
+ * @param weight     total weight of the electorate
  * @param castWeight weight of those that cast a ballot
  * @param decisive   weight of those that did not abstain
  * @param votes      by option: the weight of the ballots that rank it first; for a ranked vote by points, its points
- * @param condorcet  the option that beats each other one in a pair; null: there is none, or the vote was not ranked
+ * @param condorcet  the option that beats every other option head to head; null: there is none, or the vote was not ranked
  * @param result     how the round ended
  * @param winner     the option that was approved or selected; null: none
- * @param reason     a stable word if the result needs one
+ * @param reason     a stable code that explains the result, if it needs an explanation
  */
 public record Tally(int round, int voters, int cast, int abstained, int lost, long weight, long castWeight,
         long decisive,
         List<Long> votes, @Nullable Integer condorcet, Result result, @Nullable Integer winner, String reason) {
-    private static final MathContext SHOWN = new MathContext(4, RoundingMode.HALF_UP);
+    private static final MathContext SHARE_PRECISION = new MathContext(4, RoundingMode.HALF_UP);
 
     /** How a round ended. */
     public enum Result {
@@ -42,12 +42,12 @@ public record Tally(int round, int voters, int cast, int abstained, int lost, lo
     }
 
     /**
-     * Whether the ballots of a round are a quorum. The queen alone needs none. A quorum of the reachable voters also needs more than half
-     * of the whole weight.
+     * Whether the ballots of a round are a quorum. If the queen decides alone, one ballot is enough. A quorum of the reachable voters also needs
+     * more than half of the whole weight.
      *
-     * @param ballots number of those that choose an option
+     * @param ballots number of ballots that choose an option
      * @param base    weight of which the quorum is a share
-     * @param weight  of the whole electorate
+     * @param weight  total weight of the electorate
      */
     static boolean quorate(VotingRules rules, int ballots, long castWeight, long base, long weight) {
         return rules.mode() == VotingRules.Mode.QUEEN
@@ -55,14 +55,14 @@ public record Tally(int round, int voters, int cast, int abstained, int lost, lo
                 : reachesQuorum(rules, ballots, castWeight, base) && (!rules.reachable() || 2 * castWeight > weight);
     }
 
-    /** Whether so many ballots or answers are at least {@code minBallots}, and their weight at least the share {@code quorum} of the base. */
+    /** Whether there are at least {@code minBallots} ballots or answers, and their weight is at least the share {@code quorum} of the base. */
     static boolean reachesQuorum(VotingRules rules, int ballots, long castWeight, long base) {
         return enoughBallots(rules, ballots) && reaches(castWeight, base, rules.quorum());
     }
 
     /**
-     * Whether a round can still get a quorum with these ballots and this weight at most. The base of a quorum of the reachable voters
-     * shrinks with each lost voter, so then only the number of ballots can rule it out.
+     * Whether a round can still reach a quorum, given the most ballots and the most weight that can be cast. If the quorum counts only reachable
+     * voters, its base shrinks with each lost voter, so only the number of ballots can rule it out.
      */
     static boolean quorumPossible(VotingRules rules, int ballots, long castWeight, long weight) {
         return rules.reachable() ? enoughBallots(rules, ballots) : reachesQuorum(rules, ballots, castWeight, weight);
@@ -91,6 +91,6 @@ public record Tally(int round, int voters, int cast, int abstained, int lost, lo
     }
 
     private static BigDecimal share(long part, long whole) {
-        return whole == 0 ? BigDecimal.ZERO : BigDecimal.valueOf(part).divide(BigDecimal.valueOf(whole), SHOWN);
+        return whole == 0 ? BigDecimal.ZERO : BigDecimal.valueOf(part).divide(BigDecimal.valueOf(whole), SHARE_PRECISION);
     }
 }

@@ -23,13 +23,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives events from the changes of entries. The result depends on the log alone, so an event has the same id on every replica. A release
- * that adds a type of event must put it after the others of its entry, or ids would differ during a rolling update.
+ * Derives events from the changes that log entries make. The result depends on the log alone, so an event has the same id on every replica. A release
+ * that adds a type of event must emit it after the other events of the same entry, or ids would differ during a rolling update.
  *
  * <p>Threads: confined to the thread that applies the log.
  */
 public final class LedgerEvents {
-    /** Longer texts are cut, because {@code EventLog.MOST} events are kept in memory. */
+    /** Longer texts are truncated, because up to {@code EventLog.MAX_EVENTS} events are kept in memory. */
     public static final int MAX_TEXT_LENGTH = 256;
 
     private final Map<String, Task> tasks = new HashMap<>();
@@ -56,11 +56,11 @@ public final class LedgerEvents {
         events = new ArrayList<>();
         index = entryIndex;
         millis = wallMillis;
-        changes.forEach(this::take);
+        changes.forEach(this::addEvents);
         return events;
     }
 
-    private void take(LedgerChange change) {
+    private void addEvents(LedgerChange change) {
         switch (change) {
             case LedgerChange.TaskChanged(var task) -> task(tasks.put(task.uid(), task), task);
             case LedgerChange.TaskGone(var tombstone) -> tasks.remove(tombstone.taskUid());
@@ -81,10 +81,10 @@ public final class LedgerEvents {
                 topology(EventType.TOPOLOGY_CROWNED);
             }
             case LedgerChange.ArrangementChanged(var next) -> {
-                boolean moved = next.topology() != settings.topology()
+                boolean topologyChanged = next.topology() != settings.topology()
                         || !next.ringOrder().equals(settings.ringOrder());
                 settings = next;
-                if (moved) {
+                if (topologyChanged) {
                     topology(EventType.TOPOLOGY_CHANGED);
                 }
             }
@@ -115,21 +115,21 @@ public final class LedgerEvents {
                 case FAILED, PENDING, RUNNING, SUSPENDED -> EventType.TASK_FAILED;
             };
             add(type, task, new EventData.OfTask(task.uid(), outcome.reason(), task.root().exitCode(),
-                    outcome.message() == null ? null : cut(outcome.message()), submittedBy(task)));
+                    outcome.message() == null ? null : truncate(outcome.message()), submittedBy(task)));
         }
     }
 
     private void step(Task task, @Nullable Step before, Step step) {
-        var was = before == null || before.begun() != step.begun() ? StepPhase.BLOCKED : before.phase();
-        var is = step.phase();
-        if (before != null && before.phase().underWay() && is != StepPhase.FINISHED
-                && !(is.underWay() && before.begun() == step.begun())) {
+        var oldPhase = before == null || before.begun() != step.begun() ? StepPhase.BLOCKED : before.phase();
+        var phase = step.phase();
+        if (before != null && before.phase().underWay() && phase != StepPhase.FINISHED
+                && !(phase.underWay() && before.begun() == step.begun())) {
             add(EventType.STEP_INTERRUPTED, task, before, task.transitions().getLast().message());
         }
-        if (is == StepPhase.ASSIGNED && was != StepPhase.ASSIGNED) {
+        if (phase == StepPhase.ASSIGNED && oldPhase != StepPhase.ASSIGNED) {
             add(EventType.STEP_ASSIGNED, task, step, null);
         }
-        if (is.running() && is != StepPhase.CANCELLING && !was.running()) {
+        if (phase.running() && phase != StepPhase.CANCELLING && !oldPhase.running()) {
             add(EventType.STEP_STARTED, task, step, null);
         }
         var end = step.end();
@@ -145,14 +145,14 @@ public final class LedgerEvents {
     }
 
     private void add(EventType type, Task task, Step step, @Nullable String message) {
-        var by = step.assignment();
+        var assignment = step.assignment();
         var totals = task.tree().totals();
         Integer remaining = task.spec().workflow().none()
                 ? null
                 : Math.max(0, totals.parts() - totals.done() - (task.spec().script().isEmpty() ? 1 : 0));
         add(type, task,
-                new EventData.OfStep(task.uid(), step.path().isEmpty() ? null : cut(new SubtaskGraph(task).shown(step)),
-                        step.begun(), by == null ? null : by.agentName(), message == null ? null : cut(message),
+                new EventData.OfStep(task.uid(), step.path().isEmpty() ? null : truncate(new SubtaskGraph(task).shown(step)),
+                        step.begun(), assignment == null ? null : assignment.agentName(), message == null ? null : truncate(message),
                         remaining));
     }
 
@@ -214,7 +214,7 @@ public final class LedgerEvents {
         var option = outcome == null ? null : outcome.option();
         var about = decision.about();
         add(type, decision.id(), about.isPrivate() ? about.creator() : SwarmEvent.EVERYBODY,
-                new EventData.OfDecision(decision.id(), cut(decision.question().text()),
+                new EventData.OfDecision(decision.id(), truncate(decision.question().text()),
                         ballot == null ? decision.round().number() : ballot.round(),
                         voter == null ? null : voter.name(), outcome == null ? null : EnumNames.pascal(outcome.kind()),
                         option == null ? null : decision.question().options().get(option).name()));
@@ -224,7 +224,7 @@ public final class LedgerEvents {
         events.add(new SwarmEvent(new EventId(index, events.size() + 1), millis, type, subject, audience, data));
     }
 
-    private static String cut(String text) {
+    private static String truncate(String text) {
         if (text.length() <= MAX_TEXT_LENGTH) {
             return text;
         }

@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a step requires of an agent. Steps with equal demands share one queue.
+ * What a step requires of an agent. Steps with equal requirements share one queue.
  *
- * @param type         null: any
- * @param capabilities the agent has all of them
+ * @param type         the agent's type; null: any type
+ * @param capabilities the capabilities that the agent must all have
  * @param selector     labels the agent carries; the key {@code name} selects by name
  * @param preferred    words that make an agent preferred
  * @param avoided      pods of agents that get the step only if no other agent matches
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record AgentRequirements(@Nullable String type, Set<String> capabilities, Map<String, String> selector,
         Set<String> preferred,
         boolean gathers, Set<String> avoided, boolean conversation) {
-    /** The name of steps that do not select an agent by name. */
+    /** The value of {@link #name} for steps that do not select an agent by name. */
     static final String NO_NAME = "";
     private static final String NAME = "name";
 
@@ -36,7 +36,7 @@ public record AgentRequirements(@Nullable String type, Set<String> capabilities,
         preferred = Set.copyOf(preferred);
     }
 
-    /** The demand of a step with that spec. */
+    /** The requirements of a step with that spec. */
     public static AgentRequirements of(TaskSpec spec, boolean gathers) {
         var matching = spec.matching();
         var preferred = new HashSet<>(matching.specialization());
@@ -45,11 +45,11 @@ public record AgentRequirements(@Nullable String type, Set<String> capabilities,
                 preferred, gathers, Set.of(), spec.onlyConverses(""));
     }
 
-    /** The same demand, restricted to one agent or team. */
-    AgentRequirements by(String who) {
-        var one = new HashMap<>(selector);
-        one.put(NAME, who);
-        return new AgentRequirements(type, capabilities, one, preferred, gathers, avoided, conversation);
+    /** The same requirements, restricted to one agent or team. */
+    AgentRequirements by(String agentOrTeam) {
+        var restricted = new HashMap<>(selector);
+        restricted.put(NAME, agentOrTeam);
+        return new AgentRequirements(type, capabilities, restricted, preferred, gathers, avoided, conversation);
     }
 
     AgentRequirements avoiding(Set<String> pods) {
@@ -58,12 +58,12 @@ public record AgentRequirements(@Nullable String type, Set<String> capabilities,
                 : new AgentRequirements(type, capabilities, selector, preferred, gathers, pods, conversation);
     }
 
-    /** The name that it selects; empty: none. */
+    /** The name of the agent or team that the selector asks for; empty if it asks for none. */
     public String name() {
         return selector.getOrDefault(NAME, NO_NAME);
     }
 
-    /** The labels that it selects. */
+    /** The labels that the selector asks for, without the name. */
     Map<String, String> labels() {
         return selector.entrySet()
                 .stream()
@@ -101,7 +101,7 @@ public record AgentRequirements(@Nullable String type, Set<String> capabilities,
         return names;
     }
 
-    /** How many of the preferred words the agent has. A warm agent fits worse than any other. */
+    /** How many of the preferred words are in the agent's specialization. A warm agent gets -1, so it ranks below all others. */
     int fitness(AgentDeclaration agent) {
         if (agent.warm()) {
             return -1;

@@ -20,27 +20,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which agent fails at what. A failure counts against an agent only when the step then succeeds elsewhere, so a broken script blames
- * nobody. Agents are named by their pods' UIDs, so a new pod starts without a past. Times are logged milliseconds.
+ * Tracks which agents fail at which scripts. A failure counts against an agent only when the step then succeeds on another agent, so a broken script
+ * counts against nobody. Agents are identified by their pods' UIDs, so a new pod starts without a history. Times are logged milliseconds.
  */
 public final class Experience {
-    /** In place of a script's kind: all scripts. */
+    /** The wildcard that stands for all kinds of scripts. */
     static final String ALL = "*";
 
-    /** So many steps of a script in a row, or so many different scripts in a row, have an agent avoided. */
-    private static final int STRIKES = 3;
-    private static final long FIRST_PAUSE = Duration.ofMinutes(1).toMillis();
+    /** An agent is avoided after it has failed this many steps of one script in a row, or this many different scripts in a row. */
+    private static final int STRIKES_TO_AVOID = 3;
+    private static final long FIRST_PAUSE_MILLIS = Duration.ofMinutes(1).toMillis();
     private static final long MAX_PAUSE_MILLIS = Duration.ofHours(1).toMillis();
     /** How long a retry waits for another agent, which may be busy for hours. */
     private static final long OTHER_AGENT_TIMEOUT_MILLIS = Duration.ofMinutes(5).toMillis();
     private static final int MAX_STREAKS = 10_000;
-    private static final int ERROR_SHOWN = 120;
-    private static final int ANNOUNCED = 16;
+    private static final int MAX_ERROR_LENGTH = 120;
+    private static final int MAX_ANNOUNCED_AGENTS = 16;
 
     private final Map<StepId, List<Failure>> failures = new HashMap<>();
-    /** The least recently failed first. */
+    /** The streaks, ordered by their last failure, the oldest first. */
     private final LinkedHashMap<Pair, Streak> streaks = new LinkedHashMap<>();
-    /** In the order in which they began. */
+    /** The streaks whose agents are avoided now, in the order in which their pauses began. */
     private final LinkedHashMap<Pair, Streak> avoided = new LinkedHashMap<>();
     private long revision;
     private long now;
@@ -53,7 +53,7 @@ public final class Experience {
 
     private record Pair(String pod, String kind) {}
 
-    /** @param streaks those of its script and of all scripts that it belongs to */
+    /** @param streaks the two streaks that the failure belongs to: the agent's streak for this script, and its streak for all scripts */
     private record Failure(Assignment by, String error, long time, List<Streak> streaks) {}
 
     /** The failures of an agent since its last success. */
@@ -73,10 +73,10 @@ public final class Experience {
 
     /** An attempt has failed on an agent that was not lost. */
     public void failed(StepKey step, String kind, Assignment by, String error) {
-        var its = Stream.of(kind, ALL).map(one -> streak(new Pair(by.podUid(), one), by.agentName())).toList();
-        var all = failures.computeIfAbsent(StepId.of(step), _ -> new ArrayList<>());
-        all.removeIf(earlier -> earlier.by().podUid().equals(by.podUid()));
-        all.add(new Failure(by, error.replace("\0", ""), now, its));
+        var agentStreaks = Stream.of(kind, ALL).map(one -> streak(new Pair(by.podUid(), one), by.agentName())).toList();
+        var stepFailures = failures.computeIfAbsent(StepId.of(step), _ -> new ArrayList<>());
+        stepFailures.removeIf(earlier -> earlier.by().podUid().equals(by.podUid()));
+        stepFailures.add(new Failure(by, error.replace("\0", ""), now, agentStreaks));
     }
 
     private Streak streak(Pair pair, String agent) {
@@ -114,27 +114,27 @@ public final class Experience {
         ended(step);
     }
 
-    private void strike(Streak streak, String what, Failure failure) {
-        streak.strikes.add(what);
-        if (streak.pause > 0 || streak.strikes.size() >= STRIKES) {
+    private void strike(Streak streak, String stepOrScript, Failure failure) {
+        streak.strikes.add(stepOrScript);
+        if (streak.pause > 0 || streak.strikes.size() >= STRIKES_TO_AVOID) {
             streak.strikes.clear();
-            streak.pause = Math.clamp(2 * streak.pause, FIRST_PAUSE, MAX_PAUSE_MILLIS);
+            streak.pause = Math.clamp(2 * streak.pause, FIRST_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
             streak.until = now + streak.pause;
-            streak.error = shown(failure.error());
+            streak.error = abbreviate(failure.error());
             avoided.put(streak.pair, streak);
             revision++;
         }
     }
 
-    private static String shown(String error) {
+    private static String abbreviate(String error) {
         return error.codePoints()
-                .limit(ERROR_SHOWN)
+                .limit(MAX_ERROR_LENGTH)
                 .map(character -> Character.isISOControl(character) ? ' ' : character)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
     }
 
-    /** A step will not run again. */
+    /** Forgets the failures of a step that will not run again. */
     public void ended(StepKey step) {
         failures.remove(StepId.of(step));
     }
@@ -154,16 +154,16 @@ public final class Experience {
 
     /** The error of a step's last attempt that failed; null: none is known. */
     public @Nullable String lastError(StepKey step) {
-        var all = failures.isEmpty() ? null : failures.get(StepId.of(step));
-        return all == null ? null : all.getLast().error();
+        var stepFailures = failures.isEmpty() ? null : failures.get(StepId.of(step));
+        return stepFailures == null ? null : stepFailures.getLast().error();
     }
 
     /** The pods that a retry should not go to. */
     Set<String> failedAt(StepKey step) {
-        var all = failures.isEmpty() ? null : failures.get(StepId.of(step));
-        return all == null || now - all.getLast().time() >= OTHER_AGENT_TIMEOUT_MILLIS
+        var stepFailures = failures.isEmpty() ? null : failures.get(StepId.of(step));
+        return stepFailures == null || now - stepFailures.getLast().time() >= OTHER_AGENT_TIMEOUT_MILLIS
                 ? Set.of()
-                : all.stream().map(failure -> failure.by().podUid()).collect(Collectors.toSet());
+                : stepFailures.stream().map(failure -> failure.by().podUid()).collect(Collectors.toSet());
     }
 
     /** The avoided pods, by the kind of script or {@link #ALL}. */
@@ -173,12 +173,12 @@ public final class Experience {
                 .collect(Collectors.groupingBy(Pair::kind, Collectors.mapping(Pair::pod, Collectors.toSet())));
     }
 
-    /** Why a step does not go to an agent that may be free, as the end of a sentence; empty: it goes to any. */
+    /** Explains why a step is kept from an agent that may be free, as the end of a sentence. Empty if the step may go to any agent. */
     public String reason(StepKey step, String kind) {
         var last = failedAt(step).isEmpty() ? null : Objects.requireNonNull(failures.get(StepId.of(step))).getLast();
         if (last != null) {
             return "; it waits for another agent than " + last.by().agentName() + ", where it has failed: "
-                    + shown(last.error());
+                    + abbreviate(last.error());
         }
         return avoided.values()
                 .stream()
@@ -194,7 +194,7 @@ public final class Experience {
         return avoided.sequencedValues()
                 .reversed()
                 .stream()
-                .limit(ANNOUNCED)
+                .limit(MAX_ANNOUNCED_AGENTS)
                 .map(streak -> new AvoidedAgent(Integer.toHexString(streak.pair.hashCode()) + "." + streak.until,
                         streak.agent + " has failed at "
                                 + (streak.pair.kind().equals(ALL) ? "several scripts" : "a script")
@@ -206,7 +206,10 @@ public final class Experience {
                 .toList();
     }
 
-    /** For the next leader: the agents that have been avoided since their last success, the worst first, in at most that many bytes. */
+    /**
+     * Serializes, for the next leader, the agents that have been avoided since their last success. The pause that ends last comes first, and the text
+     * has at most that many bytes.
+     */
     public String saved(int bytes) {
         var text = new StringBuilder();
         int used = 0;
@@ -225,14 +228,14 @@ public final class Experience {
         return text.toString();
     }
 
-    /** Takes what {@link #saved} has returned. Lines that a later release writes differently are skipped. */
+    /** Restores the state that {@link #saved} has returned. Lines that a later release writes in another format are skipped. */
     public void load(String saved) {
-        saved.lines().map(line -> line.split(" ", 6)).forEach(words -> {
-            if (words.length == 6 && words[3].matches("\\d{1,18}") && words[4].matches("\\d{1,18}")) {
-                var streak = streak(new Pair(words[0], words[1]), words[2]);
-                streak.pause = Long.parseLong(words[3]);
-                streak.until = Long.parseLong(words[4]);
-                streak.error = words[5];
+        saved.lines().map(line -> line.split(" ", 6)).forEach(fields -> {
+            if (fields.length == 6 && fields[3].matches("\\d{1,18}") && fields[4].matches("\\d{1,18}")) {
+                var streak = streak(new Pair(fields[0], fields[1]), fields[2]);
+                streak.pause = Long.parseLong(fields[3]);
+                streak.until = Long.parseLong(fields[4]);
+                streak.error = fields[5];
                 avoided.put(streak.pair, streak);
                 revision++;
             }

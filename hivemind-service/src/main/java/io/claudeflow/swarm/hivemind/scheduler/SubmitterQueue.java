@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** The waiting steps of one submitter in one queue. Remove it from every sorted set before you change what its order depends on. */
 final class SubmitterQueue {
     /**
-     * By whose turn it is. Fair queueing by passes (Waldspurger, Weihl: Stride Scheduling, 1995): each placement costs its submitter one
-     * pass, and fewer passes go first. One point of priority is worth one pass, so an urgent step overtakes those of others for a while; a
-     * submitter that marks all its steps as urgent is served earlier once, but does not get a larger share.
+     * Orders the queues by whose turn it is. This is fair queueing by passes (Waldspurger, Weihl: Stride Scheduling, 1995): each placement costs
+     * its submitter one pass, and fewer passes go first. One point of priority is worth one pass, so an urgent step overtakes those of others
+     * for a while; a submitter that marks all its steps as urgent is served earlier once, but does not get a larger share.
      */
     static final Comparator<SubmitterQueue> ORDER = Comparator.comparingLong(SubmitterQueue::turn)
             .thenComparing(SubmitterQueue::first, WaitingStep.ORDER);
@@ -41,20 +41,20 @@ final class SubmitterQueue {
 
     /** An account whose steps are placed. */
     static final class Submitter {
-        /** Most queues of a submitter that are re-sorted per placement, on average. */
+        /** The maximum number of a submitter's queues that are re-sorted per placement, on average. */
         private static final int QUEUES_PER_PASS = 16;
 
         final String name;
         final Set<SubmitterQueue> submitterQueues = new LinkedHashSet<>();
         long passes;
-        private int owed;
+        private int owedPasses;
 
         Submitter(String name, long passes) {
             this.name = name;
             this.passes = passes;
         }
 
-        /** Whose turns a task takes: those that its label names, else those of its person, else those of its account. */
+        /** The submitter that a task's placements are charged to: the one that its label names, or else the person who submitted it, or else its account. */
         static String nameOf(Task.About task) {
             return task.submittedBy().isEmpty() || task.submitter().startsWith(HivemindCommand.SubmitTask.LABELLED)
                     ? task.submitter()
@@ -66,13 +66,13 @@ final class SubmitterQueue {
          * that the cost per placement stays the same.
          */
         boolean due() {
-            return ++owed * QUEUES_PER_PASS >= submitterQueues.size();
+            return ++owedPasses * QUEUES_PER_PASS >= submitterQueues.size();
         }
 
-        /** Adds the owed passes; remove the submitter's queues from all sorted sets before. */
+        /** Adds the owed passes. Remove the submitter's queues from all sorted sets first. */
         void settle() {
-            passes += owed;
-            owed = 0;
+            passes += owedPasses;
+            owedPasses = 0;
         }
     }
 }

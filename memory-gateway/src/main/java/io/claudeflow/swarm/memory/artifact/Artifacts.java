@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores the archives of steps as entries of the namespace {@value #NAMESPACE}, in format 1:
  * <ul>
- * <li>{@code tasks/UID} has the bytes of all parts of a task that are in the memory. It is written first and deleted last.
+ * <li>{@code tasks/UID} has the total size in bytes of the task's parts that are in the memory. It is written first and deleted last.
  * <li>{@code parts/UID/STEP/ATTEMPT/NUMBER} has a part, and its length as the type. With the type {@value #IN_BUCKET} it is empty, and the
  * part is the object {@code UID/STEP/ATTEMPT/NUMBER}.
- * <li>{@code steps/UID/STEP} says that an archive is complete. Its type is {@code ATTEMPT.PARTS.BYTES}, so that a list has all facts.
+ * <li>{@code steps/UID/STEP} says that an archive is complete. Its type is {@code ATTEMPT.PARTS.BYTES}, so that a listing needs no further reads.
  * <li>{@code uploads/UID/STEP/ATTEMPT} exists while an archive is incomplete. Its type is {@value #REFUSED} once a part was refused.
  * <li>{@code pins/UID/NAME} has a value that all steps of a task share.
  * </ul>
@@ -109,8 +109,8 @@ public final class Artifacts implements DataKind {
     }
 
     /**
-     * Stores a part; it may be sent again. The first one replaces what earlier attempts have stored. Fails with TooLarge or MemoryFull, and
-     * then deletes the other parts of the upload.
+     * Stores a part; sending it again is safe. Part 0 replaces what earlier attempts have stored. If the write fails with TooLarge or MemoryFull, the
+     * other parts of the upload are deleted.
      */
     public Future<Void> put(Run run, int number, byte[] content) {
         var ready = number == 0 ? deleteEarlier(run) : Future.<Void>succeededFuture();
@@ -132,13 +132,13 @@ public final class Artifacts implements DataKind {
         Supplier<Future<Void>> begin = () -> number == 0
                 ? entries.write(UPLOADS + run.name(), "", _ -> NOTHING)
                 : Future.succeededFuture();
-        var elsewhere = bucket;
-        if (elsewhere != null) {
-            // The entry comes first, so that no object is left behind.
+        var s3 = bucket;
+        if (s3 != null) {
+            // The entry is written first, so that the bucket never has an object that no entry refers to.
             return requireOpen(run).compose(_ -> room.write(0, () -> begin.get()
                     .compose(_ -> count(run.taskUid(), 0))
                     .compose(_ -> entries.write(PARTS + name, IN_BUCKET, _ -> NOTHING))))
-                    .compose(_ -> elsewhere.put(name, content));
+                    .compose(_ -> s3.put(name, content));
         }
         return memory.find(WRITER, id(PARTS + name)).compose(known -> {
             var before = known.map(stored -> stored.entry().value().bytes()).orElse(NOTHING);
@@ -154,7 +154,7 @@ public final class Artifacts implements DataKind {
         });
     }
 
-    /** A complete archive changes only while its attempt runs, which happens again after a restore from an earlier ledger. */
+    /** A complete archive may change only while its attempt is running. An attempt can run again after an earlier ledger has been restored. */
     private Future<Void> requireOpen(Run run) {
         return isComplete(run).compose(complete -> complete ? isUnderWay(run) : Future.succeededFuture(true))
                 .compose(open -> open
@@ -233,12 +233,12 @@ public final class Artifacts implements DataKind {
     }
 
     private static StoredArchive archive(Listed step) {
-        var facts = type(step.stored()).split("\\.", -1);
-        return new StoredArchive(segment(step, 2), Integer.parseInt(facts[0]), Integer.parseInt(facts[1]),
-                Long.parseLong(facts[2]));
+        var fields = type(step.stored()).split("\\.", -1);
+        return new StoredArchive(segment(step, 2), Integer.parseInt(fields[0]), Integer.parseInt(fields[1]),
+                Long.parseLong(fields[2]));
     }
 
-    /** Whether the first so many parts of an archive are all there. */
+    /** Whether the first {@code count} parts of an archive all exist. */
     Future<Boolean> isWhole(Run run, int count) {
         return parts(run)
                 .map(parts -> parts.stream().filter(part -> Integer.parseInt(segment(part, 4)) < count).toList())
@@ -272,7 +272,7 @@ public final class Artifacts implements DataKind {
                 .compose(_ -> discard(run));
     }
 
-    /** Stores a value unless the task has one of that name, and returns the one that it has. Without a value it fails with NotFound. */
+    /** Stores a value unless the task has one of that name, and returns the task's value. Fails with NotFound if none is given or stored. */
     public Future<byte[]> pin(String taskUid, String name, byte @Nullable [] value) {
         var key = PINS + taskUid + "/" + name;
         var written = value == null
@@ -288,7 +288,7 @@ public final class Artifacts implements DataKind {
         return entries.list(TASKS).map(tasks -> tasks.stream().map(task -> segment(task, 1)).toList());
     }
 
-    /** Deletes all artifacts of a task, unless that is under way. If it fails, the task is still among the {@link #owners}. */
+    /** Deletes all artifacts of a task, or joins a deletion that is under way. After a failure, the task is still among the {@link #owners}. */
     public Future<Long> delete(String taskUid) {
         return deleting.computeIfAbsent(taskUid, _ -> deleteAll(STEPS + taskUid + "/")
                 .compose(_ -> deleteAll(UPLOADS + taskUid + "/"))
@@ -377,11 +377,11 @@ public final class Artifacts implements DataKind {
                 .compose(_ -> entries.delete(entry.id()));
     }
 
-    Future<Void> count(String taskUid, long more) {
+    Future<Void> count(String taskUid, long growth) {
         return entries.write(TASKS + taskUid, "", before -> {
-            long total = more
+            long total = growth
                     + (before == null ? 0 : Long.parseLong(new String(before.bytes(), StandardCharsets.US_ASCII)));
-            if (more > 0 && total > TASK_BYTES) {
+            if (growth > 0 && total > TASK_BYTES) {
                 throw new SwarmException(ErrorCode.TOO_LARGE,
                         (taskUid.startsWith(StoredArchive.UPLOAD)
                                 ? "an upload may have 64 MiB"

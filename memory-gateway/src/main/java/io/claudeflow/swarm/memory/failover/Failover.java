@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Decides the next action of one copy, and which copy is promoted to primary. Only the copy's own supervisor calls this and carries out the
- * actions, one at a time.
+ * Decides the next action of one copy of the shared memory, and which copy is promoted to primary. Only the copy's own supervisor calls this and
+ * carries out the actions, one at a time.
  */
 public final class Failover {
     /** The next action of a copy. */
@@ -36,13 +36,13 @@ public final class Failover {
     /**
      * Decides the next action.
      *
-     * @param leadership the current state in the ledger
-     * @param led        whether another copy is the primary and has answered recently
-     * @param copies     the total number of copies
+     * @param leadership   the current state in the ledger
+     * @param primaryAlive whether another copy is the primary and has answered recently
+     * @param copies       the total number of copies
      */
-    public static Action next(Leadership leadership, Copy copy, boolean led, int copies) {
+    public static Action next(Leadership leadership, Copy copy, boolean primaryAlive, int copies) {
         var primary = leadership.primary();
-        var voted = leadership.vote(copy.pod());
+        var ownVote = leadership.vote(copy.pod());
         if (primary != null && primary.pod().equals(copy.pod()) && primary.run().equals(copy.run())) {
             return copy.role() == Role.PRIMARY && copy.position().epoch() == leadership.epoch()
                     ? STAY
@@ -52,8 +52,8 @@ public final class Failover {
             // A release that did not use the ledger has made this copy the primary.
             return new Action.Propose(promoted(leadership, copy.vote()));
         }
-        if (primary != null && led) {
-            if (voted.isPresent()) {
+        if (primary != null && primaryAlive) {
+            if (ownVote.isPresent()) {
                 return new Action.Propose(leadership.without(copy.pod()));
             }
             return copy.role() == Role.REPLICA && copy.follows().equals(primary.address())
@@ -66,15 +66,15 @@ public final class Failover {
         if (copy.role() != Role.DETACHED) {
             return new Action.Detach();
         }
-        return voted.isPresent() && voted.get().run().equals(copy.run())
+        return ownVote.isPresent() && ownVote.get().run().equals(copy.run())
                 ? STAY
-                : new Action.Propose(counted(leadership, copy.vote(), copies));
+                : new Action.Propose(addVote(leadership, copy.vote(), copies));
     }
 
     /** Adds a vote. When there are enough votes, the copy with the highest position is promoted. */
-    private static Leadership counted(Leadership leadership, Vote vote, int copies) {
+    private static Leadership addVote(Leadership leadership, Vote vote, int copies) {
         var all = Stream.concat(leadership.without(vote.pod()).votes().stream(), Stream.of(vote)).toList();
-        return enough(leadership.epoch(), all, copies)
+        return hasEnoughVotes(leadership.epoch(), all, copies)
                 ? promoted(leadership, all.stream().max(Comparator.comparing(Vote::position)).orElse(vote))
                 : new Leadership(leadership.epoch(), leadership.primary(), all);
     }
@@ -85,15 +85,15 @@ public final class Failover {
     }
 
     /**
-     * Whether there are enough votes to choose a primary. An acknowledged write is on a majority of the copies. So at least one complete
-     * voter has it as soon as the complete voters overlap with every majority, and the voter with the highest position has all acknowledged
-     * writes. When all copies have voted, there is nothing left to wait for. When nothing was ever acknowledged, a majority of empty copies
-     * is enough.
+     * Whether there are enough votes to choose a primary. A voter is complete if it still has every write that it acknowledged. An acknowledged write
+     * is on a majority of the copies. So once the complete voters overlap with every majority, at least one of them has that write, and the voter with
+     * the highest position has all acknowledged writes. When all copies have voted, there is nothing left to wait for. When nothing was ever
+     * acknowledged, a majority of empty copies is enough.
      */
-    private static boolean enough(long epoch, List<Vote> all, int copies) {
+    private static boolean hasEnoughVotes(long epoch, List<Vote> all, int copies) {
         int majority = copies / 2 + 1;
-        long whole = all.stream().filter(vote -> vote.position().whole()).count();
-        return whole > copies - majority || all.size() == copies
-                || epoch == 0 && whole == 0 && all.size() >= majority;
+        long complete = all.stream().filter(vote -> vote.position().whole()).count();
+        return complete > copies - majority || all.size() == copies
+                || epoch == 0 && complete == 0 && all.size() >= majority;
     }
 }

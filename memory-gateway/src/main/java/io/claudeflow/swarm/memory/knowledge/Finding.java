@@ -15,21 +15,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Something that an agent or a person has found out. This record is the value of an entry, in JSON.
  *
- * @param failure   of a lesson: the error that it has overcome; null: none is known, or it is no lesson
- * @param script    of a lesson: the hash of the script that has learned it; null: it is no lesson
- * @param author    an account, as the owners of entries
- * @param task      null: a person wrote it outside of a task
+ * @param failure   the error that a lesson has overcome; null if none is known, or if the finding is not a lesson
+ * @param script    the hash of the script that has learned a lesson; null if the finding is not a lesson
+ * @param author    the author's account, in the same form as the owner of an entry
+ * @param task      the task that reported the finding; null if a person wrote it outside of a task
  * @param basedOn   the ids of the findings from which it follows
- * @param reviews   the last one of each reviewer, the oldest first
+ * @param reviews   the latest review of each reviewer, the oldest first
  * @param decision  the id of an open vote on it
  */
 public record Finding(String text, @Nullable String failure, @Nullable String script, String author,
         @Nullable String task, @Nullable Integer attempt, List<String> basedOn, List<Review> reviews,
         @Nullable String decision) {
-    /** The reviewer of a vote's outcome. */
+    /** The reviewer name under which the outcome of a vote is recorded. */
     static final String VOTE = "vote";
 
-    /** The reason of a confirmation that nobody has asked for: its author has reported the same text. */
+    /** The reason given in an automatic confirmation, which is added when the reviewer has reported the same text. */
     static final String FOUND_THE_SAME = "found the same";
     private static final int MAX_REVIEWS = 256;
 
@@ -38,7 +38,7 @@ public record Finding(String text, @Nullable String failure, @Nullable String sc
         reviews = List.copyOf(reviews);
     }
 
-    /** A claim has no review. The others are also the verdicts of reviews. */
+    /** A finding without a review is a claim. The other statuses also serve as the verdicts of reviews. */
     public enum Status {
         CLAIM, CONFIRMED, DISPUTED, RETRACTED;
 
@@ -68,7 +68,7 @@ public record Finding(String text, @Nullable String failure, @Nullable String sc
         return script != null;
     }
 
-    /** What a search compares. */
+    /** The text that a search compares with its query. */
     String subject() {
         return failure == null ? text : failure;
     }
@@ -87,7 +87,7 @@ public record Finding(String text, @Nullable String failure, @Nullable String sc
         return reviews.stream().anyMatch(review -> review.verdict() == Status.RETRACTED);
     }
 
-    /** The review that decides its status: a retraction, else the last word of a person or a vote, else a dispute, else a confirmation. */
+    /** The review that decides the status. In order of precedence: a retraction, the latest review by a person or a vote, a dispute, a confirmation. */
     Optional<Review> deciding() {
         return reviews.reversed()
                 .stream()
@@ -96,7 +96,7 @@ public record Finding(String text, @Nullable String failure, @Nullable String sc
                         .thenComparing(review -> review.ofAgent() && review.verdict() != Status.DISPUTED));
     }
 
-    /** Throws Invalid or Exhausted. */
+    /** Adds a review, which replaces the reviewer's earlier one. Throws Invalid if the finding is retracted, or Exhausted if it has too many reviews. */
     Finding with(Review review) {
         if (retracted() && review.verdict() != Status.RETRACTED) {
             throw new SwarmException(ErrorCode.INVALID, "the finding is retracted, and takes no more reviews");

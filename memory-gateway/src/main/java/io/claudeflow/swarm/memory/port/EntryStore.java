@@ -39,7 +39,7 @@ public interface EntryStore {
     /** Whether the backend can be reached. Any thread. */
     boolean connected();
 
-    /** Writes a small probe value; completes when a majority of the copies has it. Fails as any write. */
+    /** Writes a small probe value; completes when a majority of the copies has it. Fails in the same ways as any other write. */
     Future<Void> probe();
 
     /** How full the backend is, including its own overhead. */
@@ -75,7 +75,7 @@ public interface EntryStore {
     /**
      * Lists entries of a namespace, ordered by the UTF-8 bytes of their keys. Expired entries may be included.
      *
-     * @param prefix of the keys
+     * @param prefix list only keys that start with this text
      * @param after  list only keys after this one, which has the prefix too; empty: all
      * @param most   the maximum number; a shorter list does not mean that there are no more entries, but an empty one does
      */
@@ -97,8 +97,8 @@ public interface EntryStore {
     }
 
     /**
-     * Matches at least the entries with a change that was acknowledged before this call, by any gateway, and is not yet reported to
-     * {@link #follow}. The predicate may be used on any thread.
+     * Returns a predicate that matches at least every entry with an unreported change: one that any gateway acknowledged before this call, and that
+     * has not yet been reported to the listener of {@link #follow}. The predicate may be used on any thread.
      */
     default Future<Predicate<EntryId>> unreported() {
         return Future.succeededFuture(_ -> true);

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Orders entries by how close they are to a query. The score is the cosine of the vectors, moved towards 1 by the share of the query's words
- * that the entry has, because a vector hardly tells one name or number from another. Rare words count far more than common ones.
+ * Orders entries by how close they are to a query. The score is the cosine similarity of the vectors, raised towards 1 by the share of the query's
+ * words that the entry contains, because vectors hardly tell one name or number from another. Rare words count far more than common ones.
  */
 @SuppressWarnings("ArrayRecordComponent") // Its records are never compared, and a search has thousands of them.
 final class Ranking {
-    /** The part of the way to 1 for an entry with all the words. Below 1, so that meaning still orders such entries. */
+    /** How far the score moves towards 1 if an entry has all words of the query. It is below 1, so that similarity still orders such entries. */
     private static final double WORD_WEIGHT = 0.9;
-    /** Of a word's inverse document frequency. With a lower one, a common word outweighs a difference in meaning. */
+    /** The exponent of a word's inverse document frequency. With a lower exponent, a common word outweighs a difference in meaning. */
     private static final int RARITY_POWER = 3;
-    private static final double CLOSE = 0.1;
+    private static final double CLOSE_CALL_MARGIN = 0.1;
     private static final int MAX_CLOSE_CALLS = 8;
     private static final Comparator<Scored> CLOSEST_FIRST = Comparator.comparingDouble(Scored::score).reversed();
 
@@ -26,7 +26,7 @@ final class Ranking {
     private final int[] frequencies;
     private final List<Candidate> candidates = new ArrayList<>();
 
-    /** What is compared of a text: its vector of length 1, and its words. */
+    /** The features by which a text is compared: its unit vector and its words. */
     record Features(float[] vector, Words words) {}
 
     private record Candidate(Listed entry, float cosine, int[] sharedWords) {}
@@ -45,8 +45,8 @@ final class Ranking {
 
     void add(Listed entry, Features features) {
         float cosine = 0;
-        for (int at = 0; at < features.vector().length; at++) {
-            cosine += features.vector()[at] * query.vector()[at];
+        for (int index = 0; index < features.vector().length; index++) {
+            cosine += features.vector()[index] * query.vector()[index];
         }
         var shared = query.words().sharedWith(features.words());
         for (int word : shared) {
@@ -55,7 +55,7 @@ final class Ranking {
         candidates.add(new Candidate(entry, cosine, shared));
     }
 
-    /** The closest first; among equals by key. */
+    /** Returns the entries with the closest first. Entries with equal scores are ordered by key. */
     List<Scored> ranked() {
         var weights = weights();
         return candidates.stream()
@@ -66,13 +66,13 @@ final class Ranking {
     }
 
     /**
-     * The share of each word of the query. Words that no entry has count as one together: they tell no entries apart, and would hide a
-     * number among the other words of a question.
+     * Returns the normalized weight of each word of the query. All words that no entry contains count as one word together: they do not tell entries
+     * apart, and their weight would otherwise drown out a number in the question.
      */
     private double[] weights() {
-        double all = Arrays.stream(frequencies).filter(have -> have > 0).mapToDouble(this::weight).sum()
-                + (Arrays.stream(frequencies).anyMatch(have -> have == 0) ? weight(0) : 0);
-        return Arrays.stream(frequencies).mapToDouble(have -> weight(have) / all).toArray();
+        double total = Arrays.stream(frequencies).filter(count -> count > 0).mapToDouble(this::weight).sum()
+                + (Arrays.stream(frequencies).anyMatch(count -> count == 0) ? weight(0) : 0);
+        return Arrays.stream(frequencies).mapToDouble(count -> weight(count) / total).toArray();
     }
 
     private double weight(int entriesWithTheWord) {
@@ -80,23 +80,23 @@ final class Ranking {
                 RARITY_POWER);
     }
 
-    /** The first of a ranking, as far as their scores are too close to tell which one is best. */
+    /** Returns the top entries of a ranking whose scores are too close to tell which entry is best. */
     static List<Scored> closeCalls(List<Scored> ranked) {
         return ranked.stream()
                 .limit(MAX_CLOSE_CALLS)
-                .takeWhile(scored -> scored.score() >= ranked.getFirst().score() - CLOSE)
+                .takeWhile(scored -> scored.score() >= ranked.getFirst().score() - CLOSE_CALL_MARGIN)
                 .toList();
     }
 
-    /** Orders the first entries by more exact similarities, one for each. The scores stay in their places, so that they still descend. */
+    /** Reorders the top entries by more exact similarities, one for each entry. Each position keeps its old score, so that the scores still descend. */
     static List<SemanticSearch.Match> reranked(List<Scored> ranked, List<Float> similarities, int most) {
         var first = IntStream.range(0, similarities.size())
-                .mapToObj(at -> new Scored(ranked.get(at).entry(), similarities.get(at), ranked.get(at).wordShare()))
+                .mapToObj(index -> new Scored(ranked.get(index).entry(), similarities.get(index), ranked.get(index).wordShare()))
                 .sorted(CLOSEST_FIRST)
                 .toList();
         return IntStream.range(0, Math.min(most, ranked.size()))
-                .mapToObj(at -> new SemanticSearch.Match((at < first.size() ? first : ranked).get(at).entry(),
-                        ranked.get(at).score()))
+                .mapToObj(index -> new SemanticSearch.Match((index < first.size() ? first : ranked).get(index).entry(),
+                        ranked.get(index).score()))
                 .toList();
     }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The table of what differs between providers of the same API. The words are those of the vendors' SDKs and servers. */
+/** The differences between providers of the same API. The strings in this class are those that the vendors' SDKs and servers use. */
 public final class ProviderQuirks {
     public static final String BEARER = "Authorization";
     /** The JSON pointers to the usage in an answer or in an event. Groq and Moonshot have their own places in a stream. */
@@ -68,9 +68,9 @@ public final class ProviderQuirks {
         }
     }
 
-    /** Why a provider has not served a request. The first row whose words are in the error applies, or else the usual row for its status. */
+    /** Why a provider has not served a request. The first constant whose pattern is found in the error applies, or else the default for the HTTP status. */
     public enum Refusal {
-        /** The server could not parse what the model has written. This row is first, because such an error quotes the model. */
+        /** The server could not parse what the model has written. This constant is first, because such an error quotes the model. */
         MALFORMED(400,
                 "tool_use_failed|json_validate_failed|output_parse_failed|error parsing tool call|failed to parse (tool call|input at pos)",
                 "choose an llm.model that is better at calling tools"),
@@ -85,7 +85,7 @@ public final class ProviderQuirks {
                         + "|(spend|usage)_limit_(reached|exceeded)|reached your API usage limits"
                         + "|specified (workspace )?API usage limits|exceeded_current_quota|PerDayPerProject|free-models-per-day|key limit exceeded",
                 "the provider's quota or credit is spent; add to it or set llm.fallbacks, and then run: swarm task retry"),
-        /** The limit passes. */
+        /** A rate limit was reached, so waiting helps. */
         RATE(429, "rate_limit|RESOURCE_EXHAUSTED", "set spec.budget.requestsPerMinute of the SwarmCluster"),
         /** A key of Anthropic that belongs to a person or a service account has to name its workspace. */
         WORKSPACE(400, "anthropic-workspace-id",
@@ -109,7 +109,7 @@ public final class ProviderQuirks {
                 "choose an llm.model with tools, or turn them on in its server"),
         /** The server does not have the path. */
         PATH(404, "unknown_url", "check that llm.endpoint is the base URL of a server with this API"),
-        /** Anthropic's whole message is "model: NAME". */
+        /** The model is unknown. Anthropic's whole message for this is "model: NAME". */
         MODEL(404,
                 "model_(not_found|decommissioned)|DeploymentNotFound|not a valid model|(invalid|unknown)[_ ]model|provide a model"
                         + "|model.{0,120} (not found|not exist)|model identifier is invalid|no endpoints found for|(^|\")model: ",
@@ -119,7 +119,7 @@ public final class ProviderQuirks {
         /** No setting helps. */
         OTHER(500, "server_error|api_error", "");
 
-        private static final List<Refusal> USUAL = List.of(CONTEXT, QUOTA, RATE, PERMISSION, KEY, REQUEST, PATH,
+        private static final List<Refusal> DEFAULTS_BY_STATUS = List.of(CONTEXT, QUOTA, RATE, PERMISSION, KEY, REQUEST, PATH,
                 OVERLOAD);
 
         private final int status;
@@ -134,7 +134,7 @@ public final class ProviderQuirks {
 
         public static Refusal of(int status, String body) {
             return Stream.concat(Stream.of(values()).filter(row -> row.words.matcher(body).find()),
-                    USUAL.stream().filter(row -> row.status == status)).findFirst().orElse(OTHER);
+                    DEFAULTS_BY_STATUS.stream().filter(row -> row.status == status)).findFirst().orElse(OTHER);
         }
 
         /** Whether the cause is in the account or the settings, so that the other items of a task would be refused too. */
@@ -167,7 +167,7 @@ public final class ProviderQuirks {
         return !isAzure(host) && !host.startsWith("bedrock");
     }
 
-    /** Other servers may refuse a PDF, or leave it out without an error. */
+    /** Whether the host is known to accept PDFs. Other servers may refuse a PDF, or ignore it without an error. */
     public static boolean takesPdf(String host, ModelApi api) {
         return api == ModelApi.MESSAGES
                 ? host.equals("api.anthropic.com")
@@ -180,7 +180,7 @@ public final class ProviderQuirks {
         return api == ModelApi.MESSAGES || api == ModelApi.CHAT && model.matches("~?anthropic/.*");
     }
 
-    /** A path that checks the key, if {@code /models} needs none. */
+    /** The path to request for checking the key, for a host whose {@code /models} needs no key. */
     public static Optional<String> keyCheckPath(String host) {
         return host.equals("openrouter.ai") ? Optional.of("/key") : Optional.empty();
     }

@@ -6,23 +6,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The executors of this release. Another one is a constant here and its implementation in the agent's composition root
- * ({@code AgentVerticle}): operator, ledger and HTTP API accept these constants.
+ * The executors of this release. To add one, add a constant here and its implementation in the agent's composition root ({@code AgentVerticle}). The
+ * operator, the ledger and the HTTP API accept these constants.
  */
 public enum ExecutorType {
     SHELL, LLM;
 
-    /** As tasks name it. */
+    /** The name by which tasks select this executor. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Empty: this release has none of that name. */
+    /** Returns the executor with that name, or empty if this release has none. */
     public static Optional<ExecutorType> of(String word) {
         return Stream.of(values()).filter(one -> one.word().equals(word)).findFirst();
     }
 
-    /** All names, for people. */
+    /** The names of all executors, separated by commas, for use in messages. */
     public static String allowed() {
         return Stream.of(values()).map(ExecutorType::word).collect(Collectors.joining(", "));
     }

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a {@link TaskSpec}. A field that is not set has the default of every API. An API only reads its own format, and leaves the defaults
- * to this class and to {@link Matching#of}, {@link Timeouts#of}, {@link Retries#of} and {@link Resume#of}.
+ * Builds a {@link TaskSpec}. A field that is not set gets the default that all APIs share. Each API only parses its own format, and leaves the
+ * defaults to this class and to {@link Matching#of}, {@link Timeouts#of}, {@link Retries#of} and {@link Resume#of}.
  */
 public final class TaskSpecBuilder {
     private String executor = ExecutorType.SHELL.word();

@@ -18,7 +18,7 @@ import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
-/** Configures HTTP clients from a pod's variables. It changes nothing in the JVM, because the pods of a local swarm share one. */
+/** Configures HTTP clients from a pod's environment variables. It changes no JVM-wide setting, because the pods of a local swarm share one JVM. */
 public final class Outbound {
     public static final String HTTPS_PROXY = "HTTPS_PROXY";
     public static final String HTTP_PROXY = "HTTP_PROXY";
@@ -54,7 +54,7 @@ public final class Outbound {
         return settings.text(name, settings.text(name.toLowerCase(Locale.ROOT), ""));
     }
 
-    /** Reports a problem without the value, which may contain a password. */
+    /** Parses a proxy variable. An invalid value is reported without its text, which may contain a password. */
     private static @Nullable HttpProxy proxy(Settings settings, String name) {
         var url = eitherCase(settings, name);
         try {
@@ -76,7 +76,7 @@ public final class Outbound {
         return target.getHost() + (proxy == null ? "" : " (through the proxy " + proxy + ")");
     }
 
-    /** A connection that is not made yet. */
+    /** Returns a configured connection that is not connected yet. */
     public HttpURLConnection open(URI target) throws IOException {
         var proxy = proxy(target);
         var opened = proxy == null
@@ -89,7 +89,7 @@ public final class Outbound {
             if (connection instanceof HttpsURLConnection) {
                 connection.setAuthenticator(proxy.authenticator());
             } else {
-                // A streamed body cannot be sent again after the proxy has asked for the password.
+                // The password is sent in advance, because a streamed body cannot be sent again after the proxy has asked for it.
                 connection.setRequestProperty("Proxy-Authorization", proxy.authorization());
             }
         }
@@ -114,9 +114,9 @@ public final class Outbound {
         if (proxy == null) {
             return options;
         }
-        var through = new ProxyOptions().setHost(proxy.host()).setPort(proxy.port());
+        var proxyOptions = new ProxyOptions().setHost(proxy.host()).setPort(proxy.port());
         return options.setProxyOptions(
-                proxy.user().isEmpty() ? through : through.setUsername(proxy.user()).setPassword(proxy.password()));
+                proxy.user().isEmpty() ? proxyOptions : proxyOptions.setUsername(proxy.user()).setPassword(proxy.password()));
     }
 
     /** Prepares a client of the JDK for requests to one server. */

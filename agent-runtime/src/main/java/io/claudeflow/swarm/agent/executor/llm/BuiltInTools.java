@@ -32,11 +32,11 @@ import org.jspecify.annotations.Nullable;
 final class BuiltInTools {
     static final String SHELL = "shell";
     static final String FILES = "files";
-    /** The same tools for a task that has not asked for them. No MCP server can have this name. */
+    /** The group that gives the file tools to a task that has not asked for them. No MCP server can have this name. */
     static final String IMPLIED_FILES = "(files)";
     static final Set<String> GROUPS = Set.of(SHELL, FILES, IMPLIED_FILES, "memory", "findings", LlmSettings.AGENTS,
             LlmSettings.TASKS);
-    private static final int RECALLED = 5;
+    private static final int MAX_RECALLED_FINDINGS = 5;
     private static final int DEFAULT_TIMEOUT_SECONDS = 120;
     private static final int MAX_TIMEOUT_SECONDS = 3_600;
     private static final int MAX_TASKS = 16;
@@ -64,16 +64,16 @@ final class BuiltInTools {
             case LlmSettings.AGENTS ->
                 List.of(tool("ask_agent",
                         "Asks another agent, which does not see your edits, and returns its answer. The agents are: "
-                                + colleagues(),
+                                + describeColleagues(),
                         false, texts("agent", "question"),
                         arguments -> ask(arguments.path("agent").asText(), arguments.path("question").asText())));
             case FILES, IMPLIED_FILES -> files.all();
             case LlmSettings.TASKS -> List.of(runTasks());
             case "findings" -> {
-                var _ = memory(group);
-                yield findings();
+                var _ = requireMemory(group);
+                yield findingTools();
             }
-            default -> Stream.concat(entries(memory(group)).stream(), findings().stream()).toList();
+            default -> Stream.concat(memoryTools(requireMemory(group)).stream(), findingTools().stream()).toList();
         };
     }
 
@@ -90,7 +90,7 @@ final class BuiltInTools {
         });
     }
 
-    private SharedEntries memory(String group) {
+    private SharedEntries requireMemory(String group) {
         if (memory == null) {
             throw new NoAnswerException(
                     "tools: " + group + " needs a shared memory; give the SwarmCluster spec.memory");
@@ -98,37 +98,37 @@ final class BuiltInTools {
         return memory;
     }
 
-    private List<Tool> entries(SharedEntries entries) {
+    private List<Tool> memoryTools(SharedEntries entries) {
         return List.of(
                 tool("read_memory",
                         "Reads an entry of the memory that all agents share. A key has the form namespace/name.", true,
                         texts("key"),
-                        arguments -> text(() -> entries.read(arguments.path("key").asText()))),
+                        arguments -> awaitOutput(() -> entries.read(arguments.path("key").asText()))),
                 tool("list_memory", "Lists the entries in a namespace of the shared memory.", true, texts("namespace"),
-                        arguments -> text(() -> entries.list(arguments.path("namespace").asText()))),
+                        arguments -> awaitOutput(() -> entries.list(arguments.path("namespace").asText()))),
                 tool("write_memory", "Writes an entry of the shared memory. A key has the form namespace/name.", false,
                         texts("key", "text"),
-                        arguments -> text(
+                        arguments -> awaitOutput(
                                 () -> entries.write(arguments.path("key").asText(), arguments.path("text").asText())
                                         .map("Written."))));
     }
 
-    private List<Tool> findings() {
+    private List<Tool> findingTools() {
         var calls = step.calls();
         var review = texts("id", "verdict", "reason");
         review.withObject("/properties/verdict").putArray("enum").add("confirm").add("dispute");
         return List.of(
                 tool("recall_findings", "Searches what the agents of this swarm have found out.", true, texts("query"),
-                        arguments -> text(() -> calls
-                                .knowing(knowledge -> knowledge.recall(arguments.path("query").asText(), RECALLED))
+                        arguments -> awaitOutput(() -> calls
+                                .knowing(knowledge -> knowledge.recall(arguments.path("query").asText(), MAX_RECALLED_FINDINGS))
                                 .map(found -> Json.write(found.findings())))),
                 tool("share_finding", "Shares one fact that you have found out with all agents. Name its source.",
                         false, texts("text"),
-                        arguments -> text(() -> calls
+                        arguments -> awaitOutput(() -> calls
                                 .knowing(knowledge -> knowledge.learn(arguments.path("text").asText(), List.of()))
                                 .map(id -> "Shared with the id " + id + "."))),
                 tool("review_finding", "Confirms or disputes the finding of another agent.", false, review,
-                        arguments -> text(
+                        arguments -> awaitOutput(
                                 () -> calls.knowing(knowledge -> knowledge.review(arguments.path("id").asText(),
                                         arguments.path("verdict").asText(), arguments.path("reason").asText())))));
     }
@@ -146,7 +146,7 @@ final class BuiltInTools {
         return tool("run_tasks",
                 "Lets other agents do independent tasks in parallel, and returns their results. They see only the text of"
                         + " their task and the user's original files, and their edits are not kept. The agents are: "
-                        + colleagues(),
+                        + describeColleagues(),
                 false, schema, arguments -> submitAll(arguments.path("tasks")));
     }
 
@@ -174,11 +174,11 @@ final class BuiltInTools {
         var colleague = step.work()
                 .getColleaguesList()
                 .stream()
-                .filter(one -> one.getName().equals(name) || one.getName().endsWith("-" + name)
-                        || one.getType().equals(name))
+                .filter(other -> other.getName().equals(name) || other.getName().endsWith("-" + name)
+                        || other.getType().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND,
-                        "There is no such agent. The agents are: " + colleagues()));
+                        "There is no such agent. The agents are: " + describeColleagues()));
         return new Tool.Submitted(List.of(submit(question, "", colleague.getName())));
     }
 
@@ -188,18 +188,18 @@ final class BuiltInTools {
                         name)));
     }
 
-    private String colleagues() {
+    private String describeColleagues() {
         return step.work()
                 .getColleaguesList()
                 .stream()
-                .map(one -> one.getName() + " ("
+                .map(other -> other.getName() + " ("
                         + String.join(", ",
-                                Stream.concat(Stream.of(one.getType()), one.getSpecializationList().stream()).toList())
+                                Stream.concat(Stream.of(other.getType()), other.getSpecializationList().stream()).toList())
                         + ")")
                 .collect(Collectors.joining("; "));
     }
 
-    private Tool.Result text(Supplier<Future<String>> call) {
+    private Tool.Result awaitOutput(Supplier<Future<String>> call) {
         return new Tool.Output(agent.await(call), false);
     }
 
@@ -208,7 +208,7 @@ final class BuiltInTools {
         return new Tool(name, description, schema, repeatable, false, action);
     }
 
-    /** The schema of an object with these required texts. */
+    /** Returns the JSON schema of an object that has a required string property for each name. */
     static ObjectNode texts(String... names) {
         var schema = JsonNodeFactory.instance.objectNode().put("type", "object");
         for (var name : names) {

@@ -17,13 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The sandbox of one step in a pod, where no namespaces can be created. Its commands read the image, and write their own folders and the volumes of
- * tasks. Whatever else is mounted may be a secret, and is hidden.
+ * The sandbox of one step in a pod, where no Linux namespaces can be created. The step's commands can read the container image, and can write to their
+ * own folders and to the task volumes. Any other mount may hold a secret, so it is hidden.
  */
 record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation {
     private static final List<String> STANDARD_MOUNTS = List.of("/proc", "/sys", "/etc/hosts", "/etc/hostname",
             "/etc/resolv.conf", "/etc/passwd", "/etc/group");
-    /** Container runtimes mount the drivers of GPUs below these. */
+    /** Container runtimes mount GPU drivers below these folders. */
     private static final List<String> DRIVER_FOLDERS = List.of("/usr", "/lib", "/lib64", "/bin");
     private static final List<String> SHARED_FOLDERS = List.of("/tmp", "/var/tmp", "/run", "/var/run", "/dev");
     private static final Pattern OCTAL_ESCAPE = Pattern.compile("\\\\([0-7]{3})");
@@ -76,7 +76,7 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
         }
     }
 
-    /** A mount in a folder of drivers stays visible unless it is a tmpfs, which is how Kubernetes mounts Secrets. */
+    /** Returns the mount points to hide. A mount in a driver folder stays visible unless it is a tmpfs, which is how Kubernetes mounts Secrets. */
     static List<Path> hiddenMounts(List<String> mounts) {
         var hidden = new ArrayList<Path>();
         for (var line : mounts) {
@@ -92,7 +92,10 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
         return hidden;
     }
 
-    /** Landlock can only allow, so a folder that has something hidden is allowed entry by entry. The rule for a link would apply to its target. */
+    /**
+     * Returns the paths that cover everything under {@code path} except the hidden paths. Landlock has only allow rules, so a folder that contains a
+     * hidden path is allowed entry by entry. Symbolic links are skipped, because a rule for a link would apply to its target.
+     */
     private static Stream<Path> allBut(List<Path> hidden, Path path) {
         if (hidden.contains(path) || Files.isSymbolicLink(path)) {
             return Stream.empty();
@@ -102,16 +105,16 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
                 : Stream.of(path);
     }
 
-    /** Without -Xrs, the command would begin with SIGQUIT blocked. */
+    /** Builds the command line of the JVM that applies the Landlock rules. Without -Xrs, the step's command would start with SIGQUIT blocked. */
     private static List<String> launcher(Map<Path, Long> rights) {
         var jar = Path.of(URI.create(Landlock.class.getProtectionDomain().getCodeSource().getLocation().toString()));
-        var words = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xint", "-Xrs", "-Xmx32m",
+        var arguments = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xint", "-Xrs", "-Xmx32m",
                 "-XX:+UseSerialGC", "-XX:-UsePerfData",
                 "-XX:+DisableAttachMechanism", "-Xlog:disable", "--enable-native-access=ALL-UNNAMED", "-cp",
                 jar.toString(), Landlock.class.getName()));
-        rights.forEach((path, allowed) -> words.addAll(List.of(allowed.toString(), path.toString())));
-        words.addAll(List.of("--", "/usr/bin/env"));
-        return words;
+        rights.forEach((path, allowed) -> arguments.addAll(List.of(allowed.toString(), path.toString())));
+        arguments.addAll(List.of("--", "/usr/bin/env"));
+        return arguments;
     }
 
     @Override
@@ -120,10 +123,10 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
     }
 
     @Override
-    public Map<String, String> variables(Map<String, String> ofCommand) {
-        var all = new HashMap<>(ofCommand);
+    public Map<String, String> variables(Map<String, String> commandVariables) {
+        var all = new HashMap<>(commandVariables);
         // Java ignores $TMPDIR, and /tmp is hidden.
-        all.merge("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + folder.temporary(), (given, first) -> first + " " + given);
+        all.merge("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + folder.temporary(), (given, tmpdir) -> tmpdir + " " + given);
         return all.entrySet()
                 .stream()
                 .collect(Collectors.toMap(variable -> Landlock.PREFIX + variable.getKey(), Map.Entry::getValue));

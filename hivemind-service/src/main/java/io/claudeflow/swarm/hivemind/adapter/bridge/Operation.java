@@ -14,7 +14,7 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The addresses that take requests. Each stands for an endpoint of an HTTP API, as described in {@code asyncapi.yaml}. */
+/** The event bus addresses that accept requests. Each maps to an endpoint of an HTTP API, as described in {@code asyncapi.yaml}. */
 enum Operation {
     SUBMIT("swarm.tasks.submit", Service.HIVEMIND, "POST /v1/tasks"), //
     LIST("swarm.tasks.list", Service.HIVEMIND, "GET /v1/tasks"), //
@@ -31,7 +31,7 @@ enum Operation {
     ASSIGN("swarm.models.assign", Service.NEURAL, "POST /v1/assignments"), //
     EMBED("swarm.models.embed", Service.NEURAL, "POST /v1/embeddings");
 
-    private static final String AGENTS = "swarm.agents.";
+    private static final String AGENT_ADDRESS_PREFIX = "swarm.agents.";
     private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
 
     private final String address;
@@ -53,7 +53,7 @@ enum Operation {
      * message's body. The other fields are the request's body, or the query of a GET.
      */
     static ApiCalls.@Nullable Request request(String address, JsonNode body) {
-        boolean toAgent = address.startsWith(AGENTS);
+        boolean toAgent = address.startsWith(AGENT_ADDRESS_PREFIX);
         var operation = toAgent
                 ? MESSAGE
                 : Arrays.stream(values()).filter(one -> one.address.equals(address)).findFirst().orElse(null);
@@ -64,24 +64,24 @@ enum Operation {
             throw new UnreadableRequestException("body", "has to be a JSON object");
         }
         var fields = body instanceof ObjectNode given ? given : Json.MAPPER.createObjectNode();
-        return operation.request(toAgent ? fields.put("name", address.substring(AGENTS.length())) : fields);
+        return operation.request(toAgent ? fields.put("name", address.substring(AGENT_ADDRESS_PREFIX.length())) : fields);
     }
 
     private ApiCalls.Request request(ObjectNode fields) {
         var parts = endpoint.split(" ", 2);
         var method = HttpMethod.valueOf(parts[0]);
-        var path = PARAMETER.matcher(parts[1]).replaceAll(parameter -> take(fields, parameter.group(1)));
+        var path = PARAMETER.matcher(parts[1]).replaceAll(parameter -> removeAndEncode(fields, parameter.group(1)));
         var query = new StringJoiner("&", "?", "").setEmptyValue("");
         for (var name : fields.properties().stream().map(Map.Entry::getKey).toList()) {
             if (method.equals(HttpMethod.GET) || name.equals("wait")) {
-                query.add(encoded(name) + "=" + take(fields, name));
+                query.add(encoded(name) + "=" + removeAndEncode(fields, name));
             }
         }
         return new ApiCalls.Request(service, method, path + query,
                 method.equals(HttpMethod.GET) ? "" : fields.toString());
     }
 
-    private static String take(ObjectNode fields, String name) {
+    private static String removeAndEncode(ObjectNode fields, String name) {
         var value = fields.remove(name);
         if (value == null || value.isNull() || value.asText().isEmpty()) {
             throw new UnreadableRequestException(name, "has to be a field of the body, with a text or a number");

@@ -51,13 +51,13 @@ public final class HttpApiServer {
     private static final String ROUTE = "swarm.route";
     private static final String NO_ROUTE = "none";
     /** How often to check for a new leader while a forwarded request is pending, in milliseconds. */
-    private static final long PERIOD = 250;
+    private static final long LEADER_CHANGE_POLL_MILLIS = 250;
     /**
      * How many times a request checks for a leader before it is refused. Electing a new leader takes a second or two, and waiting for it
      * saves the client a retry.
      */
-    private static final int LOOKS = 40;
-    private static final long PAUSE = 50;
+    private static final int MAX_LEADER_CHECKS = 40;
+    private static final long LEADER_POLL_MILLIS = 50;
     /** Invalid means that the ledger's rules reject the request; a request that cannot be read has status 400. */
     private static final ProblemMapper PROBLEMS = new ProblemMapper("the hive-mind", Map.ofEntries(
             Map.entry(ErrorCode.INVALID, new Kind(422, "The task cannot be taken")),
@@ -88,7 +88,7 @@ public final class HttpApiServer {
     private Handler<RoutingContext> events = RoutingContext::next;
     private Predicate<HttpServerRequest> eventBus = _ -> false;
     private int requests;
-    /** Requests that the leader works on or waits for, also those whose clients have left. */
+    /** The number of requests that wait for a leader or for its reply, including those whose clients have disconnected. */
     private int unanswered;
 
     /** @param address returns the gateway address of the replica with that ordinal */
@@ -116,13 +116,13 @@ public final class HttpApiServer {
         for (var route : Route.values()) {
             var added = Routes.add(routes, route.toString())
                     .handler(routing -> routing.put(ROUTE, route.toString()).next());
-            int longest = route == Route.SUBMIT || route == Route.RETRY ? RequestLimits.TASK_BODY : RequestLimits.BODY;
+            int maxBodyBytes = route == Route.SUBMIT || route == Route.RETRY ? RequestLimits.TASK_BODY : RequestLimits.BODY;
             switch (route) {
                 case DESCRIPTION -> added.handler(new OpenApiDocument(HttpApiServer.class));
                 case BUS_DESCRIPTION -> added.handler(new OpenApiDocument(HttpApiServer.class, "asyncapi.yaml"));
                 case EVENTS -> added.handler(routing -> events.handle(routing));
                 default -> added.handler(token)
-                        .handler(bodies.handler(longest,
+                        .handler(bodies.handler(maxBodyBytes,
                                 (routing,
                                         body) -> answer(new ApiRequest(route, routing, token.caller(routing), body))));
             }
@@ -154,7 +154,7 @@ public final class HttpApiServer {
         this.eventBus = eventBus;
     }
 
-    /** A connection has become a WebSocket, to which the limits of HTTP connections do not apply. */
+    /** Call it when a connection has become a WebSocket, to which the limits of HTTP connections do not apply. */
     public void upgraded(HttpConnection connection) {
         connections.closed(connection);
     }
@@ -184,17 +184,17 @@ public final class HttpApiServer {
     /** Counts and measures a request, and refuses it if there are too many requests or connections. */
     private void admit(RoutingContext routing) {
         long begin = System.nanoTime();
-        boolean welcome = connections.begun(routing.request());
+        boolean withinConnectionLimit = connections.begun(routing.request());
         requests++;
         routing.addEndHandler(_ -> {
             requests--;
             connections.ended(routing.request());
             meters.answered(routing.get(ROUTE, NO_ROUTE), Routes.status(routing), System.nanoTime() - begin);
         });
-        if (!welcome) {
+        if (!withinConnectionLimit) {
             routing.response().putHeader("Connection", "close");
         }
-        if (!welcome || requests > bounds.requests() || unanswered >= bounds.requests()) {
+        if (!withinConnectionLimit || requests > bounds.requests() || unanswered >= bounds.requests()) {
             throw new SwarmException(ErrorCode.EXHAUSTED, "too many requests are on their way: ask again later");
         }
         routing.next();
@@ -211,12 +211,15 @@ public final class HttpApiServer {
         return HttpReply.problem(problem);
     }
 
-    /** Completes when the body is no longer needed: on the leader once it is parsed, although the response may wait for a task's end. */
+    /**
+     * Answers a request. The future completes when the request's body is no longer needed. On the leader, that is as soon as the body is parsed,
+     * although the response may wait for a task to end.
+     */
     private Future<Void> answer(ApiRequest request) {
         var routing = request.routing();
         unanswered++;
-        var begun = services(LOOKS).map(services -> services == null
-                ? new Begun(passOn(request), true)
+        var begun = services(MAX_LEADER_CHECKS).map(services -> services == null
+                ? new Begun(forward(request), true)
                 : new Begun(serve(services, request), false));
         HttpReply.send(routing, begun.compose(Begun::reply).andThen(_ -> unanswered--));
         return begun.compose(it -> it.holdsBody() ? it.reply() : Future.succeededFuture()).otherwiseEmpty().mapEmpty();
@@ -224,56 +227,56 @@ public final class HttpApiServer {
 
     private record Begun(Future<HttpReply> reply, boolean holdsBody) {}
 
-    /** This replica's services, or null if it is not the leader. Completes as soon as a leader is known, or after that many checks. */
-    private Future<@Nullable LeaderServices> services(int looks) {
-        var own = leads.get();
-        return own != null || looks == 0 || leader.getAsInt() >= 0
-                ? Future.succeededFuture(own)
-                : vertx.timer(PAUSE, TimeUnit.MILLISECONDS).compose(_ -> services(looks - 1));
+    /** Returns this replica's services, or null if it is not the leader. Completes as soon as a leader is known, or when no checks are left. */
+    private Future<@Nullable LeaderServices> services(int checksLeft) {
+        var localServices = leads.get();
+        return localServices != null || checksLeft == 0 || leader.getAsInt() >= 0
+                ? Future.succeededFuture(localServices)
+                : vertx.timer(LEADER_POLL_MILLIS, TimeUnit.MILLISECONDS).compose(_ -> services(checksLeft - 1));
     }
 
-    private Future<HttpReply> passOn(ApiRequest asked) {
-        var request = asked.routing().request();
-        var body = asked.body();
+    private Future<HttpReply> forward(ApiRequest apiRequest) {
+        var request = apiRequest.routing().request();
+        var body = apiRequest.body();
         int ordinal = leader.getAsInt();
         if (ordinal < 0 || request.getHeader(LeaderProxy.PASSED_ON) != null) {
             return Future.failedFuture(
                     new SwarmException(ErrorCode.UNAVAILABLE, "no leader is known at the moment: ask again"));
         }
         var id = UUID.randomUUID().toString();
-        long looks = vertx.setPeriodic(PERIOD, _ -> client.leads(leader.getAsInt()));
+        long leaderCheckTimer = vertx.setPeriodic(LEADER_CHANGE_POLL_MILLIS, _ -> client.leads(leader.getAsInt()));
         return client.ask(ordinal, address.apply(ordinal), request, id, body)
-                .onComplete(_ -> vertx.cancelTimer(looks))
+                .onComplete(_ -> vertx.cancelTimer(leaderCheckTimer))
                 .recover(cause -> Future.failedFuture(
-                        asked.route() == Route.SUBMIT ? TaskBody.unsure(cause, body, id) : again(cause)));
+                        apiRequest.route() == Route.SUBMIT ? TaskBody.unsure(cause, body, id) : asUnavailable(cause)));
     }
 
     /** Requests other than submissions can always be repeated, so they fail with Unavailable. */
-    private static Throwable again(Throwable cause) {
+    private static Throwable asUnavailable(Throwable cause) {
         return new SwarmException(ErrorCode.UNAVAILABLE, String.valueOf(cause.getMessage()), cause);
     }
 
     private static Future<HttpReply> serve(LeaderServices services, ApiRequest request) {
-        var said = QueryParameters.of(request.routing());
+        var query = QueryParameters.of(request.routing());
         return switch (request.route()) {
             case SUBMIT, READ, PLACEMENT, LIST, CANCEL, CHANGE, RETRY, ITEMS, LOGS, CONVERSATIONS, APPROVAL ->
-                TaskRoutes.serve(services.tasks(), request, said);
+                TaskRoutes.serve(services.tasks(), request, query);
             case PROPOSE, DECISION, DECISIONS, VOTE, BALLOTS, TALLY, VETO, CANCEL_DECISION, EXTEND ->
-                DecisionRoutes.serve(services.decisions(), request, said);
+                DecisionRoutes.serve(services.decisions(), request, query);
             case TOPOLOGY -> {
-                QueryParameters.none(said);
+                QueryParameters.none(query);
                 services.decisions().caller(request.token());
                 yield Future.succeededFuture(HttpReply.json(200, TopologyResponse.of(services.formation().get())));
             }
             case USAGE -> {
-                new QueryParameters(said, Set.of("by")).finish();
+                new QueryParameters(query, Set.of("by")).finish();
                 if (!services.tasks().caller(request.token()).person()) {
                     throw new SwarmException(ErrorCode.FORBIDDEN, "only people may read the usage of all tasks");
                 }
                 yield Future
-                        .succeededFuture(HttpReply.json(200, UsageResponse.of(services.usage().apply(said.get("by")))));
+                        .succeededFuture(HttpReply.json(200, UsageResponse.of(services.usage().apply(query.get("by")))));
             }
-            case MESSAGE -> MessageRoute.serve(services.messages(), request, said);
+            case MESSAGE -> MessageRoute.serve(services.messages(), request, query);
             case EVENTS, BUS_DESCRIPTION, DESCRIPTION -> throw new IllegalStateException("needs no leader");
         };
     }

@@ -35,7 +35,7 @@ enum Route {
         this.text = text;
     }
 
-    /** Its method and path. */
+    /** Returns the route's HTTP method and path. */
     @Override
     public String toString() {
         return text;

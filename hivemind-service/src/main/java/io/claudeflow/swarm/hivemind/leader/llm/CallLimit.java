@@ -5,20 +5,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How many calls one provider gets at once. The limit begins at its maximum, because a slow start would cost a table several rounds of answers.
- * It shrinks when the provider refuses calls for its load, and when a server lets them wait in a queue. Times are monotonic milliseconds. Pure.
+ * Limits the number of concurrent calls to one provider. The limit starts at its maximum, because a slow start would delay a task over the rows of a
+ * table by several rounds of answers. It shrinks when the provider refuses calls because it is overloaded, and when a server queues them. Times are
+ * monotonic milliseconds. The class does no I/O and reads no clock.
  */
 final class CallLimit {
-    /** A subtask with a higher parallelism raises it while it has calls. */
+    /** The default maximum. A subtask with a higher parallelism raises the maximum until no calls are in flight. */
     static final int DEFAULT_MAX = 256;
-    /** With these two steps the limit grows as long as fewer than a fifth of the calls are refused. */
+    /** An answer adds GROWTH to the limit and a refusal subtracts REFUSAL_COST, so the limit grows while fewer than a fifth of the calls are refused. */
     private static final double GROWTH = 0.5;
     private static final double REFUSAL_COST = 2;
-    /** A queue of this length does no harm, and keeps a server with several slots busy. */
-    private static final int MIN_FOR_QUEUE = 16;
+    /** Queueing never lowers the limit below this number of calls. Such a short queue does no harm, and keeps a server with several slots busy. */
+    private static final int MIN_QUEUED_CALLS = 16;
     /**
-     * A server queues if this many answers in a row are slow, and come about in the order of their calls. The slow answers of a provider that
-     * works on all calls at once are overtaken by quicker ones instead.
+     * A server is assumed to queue calls if this many answers in a row are slow and arrive roughly in the order of their calls. If a provider works on
+     * all calls at once, quicker answers overtake the slow ones instead.
      */
     private static final int QUEUED_IN_A_ROW = 16;
     private static final int SLOW_FACTOR = 8;
@@ -31,17 +32,17 @@ final class CallLimit {
     private final Map<Long, Call> calls = new HashMap<>();
     /** The same calls, in the order of their starts. */
     private final TreeMap<Long, Call> inOrder = new TreeMap<>();
-    /** The tasks differ in the length of their answers, so each is compared with itself. */
+    /** The shortest latency of each task. Tasks differ in the length of their answers, so a call is compared only with calls of the same task. */
     private final Map<String, Long> quickestByTask = new HashMap<>();
     private double limit = Double.POSITIVE_INFINITY;
     private int max = DEFAULT_MAX;
-    private long started;
+    private long nextCallNumber;
     private long lastUse;
     private int queuedInARow;
 
     private record Call(long number, String task, long start) {}
 
-    /** @param parallelism of the caller's subtask; 0: it has none */
+    /** @param parallelism the parallelism of the caller's subtask, or 0 if it has none */
     int allowed(int parallelism) {
         return (int) Math.min(limit, Math.max(max, parallelism));
     }
@@ -57,7 +58,7 @@ final class CallLimit {
 
     void started(long id, String task, int parallelism, long now) {
         max = Math.max(calls.isEmpty() ? DEFAULT_MAX : max, parallelism);
-        var call = new Call(started++, task, now);
+        var call = new Call(nextCallNumber++, task, now);
         calls.put(id, call);
         inOrder.put(call.number(), call);
         lastUse = now;
@@ -75,11 +76,11 @@ final class CallLimit {
         if (call == null) {
             return;
         }
-        boolean queued = isSlow(call, now) && calls.size() >= MIN_FOR_QUEUE && !isOutOfOrder(call);
+        boolean queued = isSlow(call, now) && calls.size() >= MIN_QUEUED_CALLS && !isOutOfOrder(call);
         queuedInARow = queued ? queuedInARow + 1 : 0;
         if (queuedInARow == QUEUED_IN_A_ROW) {
             queuedInARow = 0;
-            limit = Math.min(limit, Math.max(MIN_FOR_QUEUE, Math.min(capacity(), calls.size()) / 2));
+            limit = Math.min(limit, Math.max(MIN_QUEUED_CALLS, Math.min(capacity(), calls.size()) / 2));
         } else if (!queued) {
             limit = limit + GROWTH >= max ? Double.POSITIVE_INFINITY : limit + GROWTH;
         }
@@ -90,13 +91,13 @@ final class CallLimit {
         if (quickestByTask.size() > MAX_REMEMBERED_TASKS) {
             quickestByTask.clear();
         }
-        long took = now - call.start();
-        return took > Math.max(MIN_SLOW_MILLIS, SLOW_FACTOR * quickestByTask.merge(call.task(), took, Math::min));
+        long latency = now - call.start();
+        return latency > Math.max(MIN_SLOW_MILLIS, SLOW_FACTOR * quickestByTask.merge(call.task(), latency, Math::min));
     }
 
-    /** Whether it has overtaken more than a few calls, or was overtaken by them. */
+    /** Whether the call has overtaken more than a few earlier calls, or more than a few later calls have overtaken it. */
     private boolean isOutOfOrder(Call call) {
-        long laterEnded = started - call.number() - inOrder.tailMap(call.number()).size();
+        long laterEnded = nextCallNumber - call.number() - inOrder.tailMap(call.number()).size();
         return inOrder.headMap(call.number()).size() > MAX_OVERTAKEN || laterEnded > MAX_OVERTAKEN;
     }
 

@@ -34,13 +34,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the model gateway, whose replicas share no state: whether a call may be made, and when. */
+/** Tells the model gateway whether and when a call may be made. The leader decides this, because the gateway's replicas share no state. */
 public final class GatewayRequests {
-    /** A new leader waits this long for the gateways to name their calls, before it admits a call that has a budget or a rate. */
+    /** A new leader waits this long for the gateways to report their calls, before it admits a call that is subject to a budget or a rate limit. */
     private static final long TAKEOVER_MILLIS = 3_000;
-    /** A provider counts as the limit for this long after a call has waited for it. A rate per minute lets calls through in bursts. */
+    /** A provider counts as the bottleneck for this long after a call has waited for it, because a per-minute rate limit lets calls through in bursts. */
     private static final long LIMITED_MILLIS = 15_000;
-    private static final int LISTED_TASKS = 100;
+    private static final int MAX_LISTED_TASKS = 100;
 
     private final LedgerView view;
     private final TermProposer log;
@@ -52,7 +52,7 @@ public final class GatewayRequests {
     private final long callsKnownAt;
     private final long rateKnownAt;
     /** The gateways whose calls from before this term are counted. */
-    private final Set<Long> reported = new HashSet<>();
+    private final Set<Long> reportedGateways = new HashSet<>();
     private long limitedUntil = Long.MIN_VALUE;
     private long lastTick = Long.MIN_VALUE;
 
@@ -69,7 +69,7 @@ public final class GatewayRequests {
     }
 
     public Future<HivemindReply> admit(HivemindCommand.AdmitModelCall call, long now) {
-        return held(call.step(), call.agent()).compose(task -> {
+        return requireHeldTask(call.step(), call.agent()).compose(task -> {
             inFlight.asked(call.step());
             var spent = budgets.of(task, call.budget()).filter(budget -> budget.left() <= 0).findFirst();
             // The refusal may end the whole task, so it waits for the task's other calls.
@@ -79,18 +79,21 @@ public final class GatewayRequests {
             int parallelism = Optional.ofNullable(task.spec().workflow().of(call.step().path()))
                     .map(Subtask::parallelism)
                     .orElse(0);
-            var opened = task.birth().choice() == null || view.llm().account(task.uid()) != null
+            var accountOpened = task.birth().choice() == null || view.llm().account(task.uid()) != null
                     ? Future.succeededFuture()
                     // An account keeps a task of the strategy adaptive from being hedged, already during its first call.
                     : log.submit(new LedgerCommand.CountUsage(~call.id(), task.uid(), TokenUsage.NONE, 0));
-            return opened
+            return accountOpened
                     .compose(_ -> queues.computeIfAbsent(call.provider(), _ -> new CallQueue())
                             .ask(call, task.spec().priority(), time -> start(call, task, parallelism, time), now))
-                    .map(go -> go ? admitted(task, call.budget()) : new HivemindReply.CallQueued());
+                    .map(started -> started ? admitted(task, call.budget()) : new HivemindReply.CallQueued());
         });
     }
 
-    /** Counts the call as in flight, unless the others in flight may spend a budget, or fill the provider. */
+    /**
+     * Counts the call as in flight. Returns false instead if the calls already in flight may exhaust a budget or fill the provider's capacity, or if a
+     * new leader does not know them yet.
+     */
     private boolean start(HivemindCommand.AdmitModelCall call, Task task, int parallelism, long now) {
         var limit = limits.computeIfAbsent(call.provider(), _ -> new CallLimit());
         if (inFlight.count(call.provider()) >= limit.allowed(parallelism)
@@ -123,7 +126,7 @@ public final class GatewayRequests {
 
     public Future<HivemindReply> renew(HivemindCommand.ReportCalls report, long now) {
         report.inFlight().forEach(call -> reserve(call, now));
-        if (reported.add(report.gateway())) {
+        if (reportedGateways.add(report.gateway())) {
             for (var calls : report.recent()) {
                 long time = now - 1_000 * calls.secondsAgo();
                 if (time < rateKnownAt) {
@@ -137,7 +140,7 @@ public final class GatewayRequests {
                 : Future.succeededFuture(new HivemindReply.Committed(view.seq()));
     }
 
-    /** Ends a call. One that the provider has refused has no usage, and is not written. */
+    /** Ends a call and records its usage. A call that the provider has refused has no usage, so nothing is written to the log for it. */
     public Future<LedgerResult> record(HivemindCommand.RecordUsage call, long now) {
         var models = Optional.ofNullable(call.model())
                 .stream()
@@ -175,7 +178,7 @@ public final class GatewayRequests {
         return now < limitedUntil;
     }
 
-    /** @param person whose tasks count; null: those of all */
+    /** @param person the person whose tasks are included, or null for all tasks */
     public UsageView usage(@Nullable String person) {
         var tasks = view.llm()
                 .accounts()
@@ -189,12 +192,12 @@ public final class GatewayRequests {
         tasks.forEach(task -> people.put(task.submittedBy(),
                 people.getOrDefault(task.submittedBy(), Account.empty(task.submittedBy()))
                         .plus(task.account().usage(), task.account().models())));
-        return new UsageView(view.llm().account(Account.SWARM), tasks.stream().limit(LISTED_TASKS).toList(),
+        return new UsageView(view.llm().account(Account.SWARM), tasks.stream().limit(MAX_LISTED_TASKS).toList(),
                 List.copyOf(people.values()));
     }
 
     public Future<HivemindReply> admit(HivemindCommand.AdmitToolCall call) {
-        return held(call.step(), call.agent()).compose(task -> {
+        return requireHeldTask(call.step(), call.agent()).compose(task -> {
             var settings = task.spec().llm();
             var name = call.server() + "." + call.tool();
             if (!settings.tools().contains(call.server())) {
@@ -218,7 +221,7 @@ public final class GatewayRequests {
         });
     }
 
-    /** A misspelt name would let the real tool run without approval. */
+    /** Rejects an unknown tool name in the approve list, because a misspelt name would let the real tool run without approval. */
     private static void checkApprovals(LlmSettings settings, HivemindCommand.AdmitToolCall call) {
         var known = call.serverTools();
         var prefix = call.server() + ".";
@@ -230,8 +233,8 @@ public final class GatewayRequests {
         }
     }
 
-    /** The task of a step, if that agent holds that attempt. */
-    private Future<Task> held(StepKey key, String agent) {
+    /** Returns the task of a step. Fails with Forbidden unless the agent holds that attempt of the step. */
+    private Future<Task> requireHeldTask(StepKey key, String agent) {
         var step = view.held(key);
         var holder = step == null ? null : step.holder();
         var task = view.task(key.taskUid());

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the ledger has room for new work. Its limit follows from the leader's volume and heap, which stand for those of all
- * replicas. Reports of agents, cancellations and deletions are never refused.
+ * Decides whether the ledger has room for new work. The limit is derived from the leader's volume and heap, and all replicas are assumed to have the
+ * same. Reports of agents, cancellations and deletions are never refused.
  */
 public final class Admission {
     /** The rest of the heap is for results of running tasks, the log's cache, events, requests and the young generation. */
@@ -25,9 +25,9 @@ public final class Admission {
     private final Supplier<VolumeBudget> volume;
     private final PodHeap heap;
     /** The bytes that were admitted, and are not in the view yet. */
-    private long inFlight;
+    private long inFlightBytes;
 
-    /** What asks for room, and up to which share of a limit it gets it. */
+    /** The kinds of work that need room. Each kind is admitted up to its own percentage of a limit. */
     public enum Work {
         NEW(100),
         /** A change of a task, or a task that a running script or an open decision needs. */
@@ -54,8 +54,8 @@ public final class Admission {
                     new SwarmException(ErrorCode.EXHAUSTED, "the swarm takes no new work, because " + full.describe()));
         }
         var written = write.get();
-        inFlight += bytes;
-        return written.onComplete(_ -> inFlight -= bytes);
+        inFlightBytes += bytes;
+        return written.onComplete(_ -> inFlightBytes -= bytes);
     }
 
     private @Nullable Capacity exceeded(Work work) {
@@ -69,8 +69,8 @@ public final class Admission {
     }
 
     /**
-     * Whether no further step should start, because results of SwarmTasks pile up faster than the mesh operator takes them. The operator
-     * keeps a quarter of the limit, or one task, so this ends when it has caught up.
+     * Whether no further step should start, because the results of SwarmTasks pile up faster than the mesh operator collects them. The operator leaves
+     * at most a quarter of the limit, or one task, in the ledger, so this condition ends when the operator has caught up.
      */
     public boolean resultsPileUp() {
         return view.size().endedSwarmTasks() > 1 && view.size().endedSwarmTaskBytes() > ledgerUsage().limit() / 2;
@@ -86,7 +86,7 @@ public final class Admission {
     }
 
     ByteUsage ledgerUsage() {
-        return new ByteUsage(view.size().total() + inFlight, Math.min(volume.get().ledger(), heapLimit()));
+        return new ByteUsage(view.size().total() + inFlightBytes, Math.min(volume.get().ledger(), heapLimit()));
     }
 
     private long heapLimit() {

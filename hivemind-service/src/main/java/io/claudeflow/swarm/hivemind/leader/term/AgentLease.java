@@ -14,22 +14,22 @@ import java.time.Duration;
  * @param heartbeat interval of heartbeats
  */
 public record AgentLease(Duration duration, Duration heartbeat, Duration grace) {
-    private static final Duration DURATION = Duration.ofSeconds(5);
-    private static final Duration HEARTBEAT = Duration.ofSeconds(1);
-    /** Part of the duration that the grace period is, unless it is set. */
-    private static final int GRACE = 5;
+    private static final Duration DEFAULT_DURATION = Duration.ofSeconds(5);
+    private static final Duration DEFAULT_HEARTBEAT = Duration.ofSeconds(1);
+    /** The default grace period is the lease's duration divided by this number. */
+    private static final int GRACE_DIVISOR = 5;
 
-    /** With the default grace period. */
+    /** Creates a lease with the default grace period. */
     public AgentLease(Duration duration, Duration heartbeat) {
-        this(duration, heartbeat, duration.dividedBy(GRACE));
+        this(duration, heartbeat, duration.dividedBy(GRACE_DIVISOR));
     }
 
-    /** Reads the variables, and reports what is wrong with them as a problem of the settings. The defaults are scaled. */
+    /** Reads the lease from the environment variables, and reports invalid values to {@code settings}. The defaults are multiplied by the timeout scale. */
     public static AgentLease from(Settings settings, TimeoutScale timeoutScale) {
-        var duration = settings.duration(HivemindVariables.LEASE, DURATION.multipliedBy(timeoutScale.times()));
+        var duration = settings.duration(HivemindVariables.LEASE, DEFAULT_DURATION.multipliedBy(timeoutScale.times()));
         var lease = new AgentLease(duration,
-                settings.duration(HivemindVariables.HEARTBEAT, HEARTBEAT.multipliedBy(timeoutScale.times())),
-                settings.duration(HivemindVariables.LEASE_GRACE, duration.dividedBy(GRACE)));
+                settings.duration(HivemindVariables.HEARTBEAT, DEFAULT_HEARTBEAT.multipliedBy(timeoutScale.times())),
+                settings.duration(HivemindVariables.LEASE_GRACE, duration.dividedBy(GRACE_DIVISOR)));
         if (lease.heartbeat.multipliedBy(2).compareTo(duration) > 0) {
             settings.problem(HivemindVariables.HEARTBEAT + ": " + Durations.format(lease.heartbeat)
                     + " is more than half of " + HivemindVariables.LEASE + " " + Durations.format(duration));

@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The order of steps in a vote on patches of feature level 8. The check runs on the unchanged inputs first. Then the candidates run, each
- * followed by its check. If the first run has passed, the check runs once more with the winner's files made invalid. From level 9 on, {@link Repairs} may add rounds. The agents report what these
- * two further runs have shown.
+ * Orders the steps of a vote on patches, as of feature level 8. The check first runs on the unchanged inputs, which is the baseline. Then the
+ * candidates run, each followed by its check. If the baseline has passed, the check runs once more with the winner's files made invalid. The agents
+ * report what these two extra runs have shown. From level 9 on, {@link Repairs} may add rounds.
  */
 final class CheckRules {
-    private static final int TIME_FACTOR = 10;
+    private static final int TIME_LIMIT_FACTOR = 10;
     private static final Duration MIN_TIME_LIMIT = Duration.ofMinutes(2);
 
     private final LedgerState state;
@@ -38,7 +38,7 @@ final class CheckRules {
                 : candidates(task, rules);
     }
 
-    /** A candidate whose patch has outlived a retry goes straight to its check. */
+    /** Returns the first step of each candidate. A candidate whose patch was kept across a retry goes straight to its check. */
     private List<Step> candidates(Task task, VotingRules rules) {
         return PatchVote.electorate(rules)
                 .stream()
@@ -48,7 +48,7 @@ final class CheckRules {
                 .toList();
     }
 
-    /** Only a check that cannot start ends the task. Any other failure may be the bug that is to be fixed. */
+    /** A baseline ends the task only if its check could not start. Any other failure of the baseline may be the bug that the task has to fix. */
     void baselineEnded(Task task, VotingRules rules, StepLifecycle.Why why) {
         if ("NotStarted".equals(why.reason()) || "QueueTimeout".equals(why.reason())) {
             attempts.end(task, new Task.TerminationRequest(Task.TerminationRequest.Kind.UNDECIDED,
@@ -99,7 +99,10 @@ final class CheckRules {
         return withDeadline(next, onlyChecks && onePassed ? state.after(timeLimit(task)) : Step.NEVER);
     }
 
-    /** Call it at that deadline. A check that had to wait for an agent still gets the whole time. */
+    /**
+     * Stops the checks that have exceeded their time limit. Call it at the deadline that {@link #limit} has set. A check that had to wait for an agent
+     * still gets the whole time.
+     */
     Task stopOverdue(Task task) {
         var limit = timeLimit(task);
         long deadline = state.after(limit);
@@ -116,7 +119,7 @@ final class CheckRules {
         return withDeadline(next, deadline);
     }
 
-    /** The baseline counts too, because a patch that deletes tests passes quickly. */
+    /** The time limit is a multiple of the longest completed check. The baseline counts too, because a patch that deletes tests passes quickly. */
     private static Duration timeLimit(Task task) {
         long longest = task.steps()
                 .stream()
@@ -127,7 +130,7 @@ final class CheckRules {
                 .max()
                 .orElse(0);
         return Duration
-                .ofMillis(Math.max(MIN_TIME_LIMIT.toMillis(), TIME_FACTOR * Math.min(longest, Integer.MAX_VALUE)));
+                .ofMillis(Math.max(MIN_TIME_LIMIT.toMillis(), TIME_LIMIT_FACTOR * Math.min(longest, Integer.MAX_VALUE)));
     }
 
     private static List<Step> open(Task task) {

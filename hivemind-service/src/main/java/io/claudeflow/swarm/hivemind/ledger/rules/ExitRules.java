@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs a task's onExit between the end of its work and its outcome. */
 final class ExitRules {
-    /** It cannot be cancelled, so it has a deadline, which includes its wait for an agent. */
+    /** The onExit script cannot be cancelled, so it has a deadline. The time that it waits for an agent counts towards the deadline. */
     static final Duration DEADLINE = Duration.ofMinutes(15);
 
     private final LedgerState state;
@@ -23,7 +23,7 @@ final class ExitRules {
         this.attempts = attempts;
     }
 
-    /** The task's work has ended, or else its onExit was stopped. */
+    /** Starts onExit or records the task's outcome. Call it when the task's work has ended, or when its onExit was stopped. */
     void conclude(Task task, Step root, TaskPhase phase, StepLifecycle.Why why) {
         boolean forgotten = task.termination() != null
                 && task.termination().kind() == Task.TerminationRequest.Kind.FORGET;
@@ -52,11 +52,11 @@ final class ExitRules {
                 : next.with(attempts.ready(next, earlier.reset(false))));
     }
 
-    /** @param failure why onExit has failed; null: it has not */
+    /** @param failure why onExit has failed, or null if it has succeeded */
     void ended(Task task, @Nullable String failure) {
         var pending = Objects.requireNonNull(PendingOutcome.of(task));
-        var last = failure == null ? pending : pending.after(failure);
-        attempts.record(task, task.root().ended(null), last.phase(),
-                new StepLifecycle.Why(last.reason(), last.message(), last.result(), last.truncated()));
+        var outcome = failure == null ? pending : pending.after(failure);
+        attempts.record(task, task.root().ended(null), outcome.phase(),
+                new StepLifecycle.Why(outcome.reason(), outcome.message(), outcome.result(), outcome.truncated()));
     }
 }

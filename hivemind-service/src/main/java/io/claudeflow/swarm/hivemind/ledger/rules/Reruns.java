@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which steps of a task that has ended run again. Pure. */
+/** Decides which steps run again when an ended task is retried. All methods are pure functions. */
 final class Reruns {
     /** The steps of a vote keep the numbers of their attempts, and stay ended until the new vote needs them. */
     private static final Step.End NOT_RUN = new Step.End(Step.End.Kind.SKIPPED, null, false,
@@ -58,7 +58,7 @@ final class Reruns {
         return PendingOutcome.beforeFailure(task) != null && !rerun.all() && rerun.again().isEmpty();
     }
 
-    /** The ledger keeps the decision itself only for a day. */
+    /** Whether the task's vote was decided. This is inferred from the task, because the ledger keeps the decision itself only for a day. */
     private static boolean decided(Task task) {
         return task.phase() == TaskPhase.COMPLETED || PendingOutcome.beforeFailure(task) != null
                 || task.steps().stream().anyMatch(PatchVote::won)
@@ -68,9 +68,9 @@ final class Reruns {
     }
 
     /** Whether no step is left that would run the script with that key. */
-    private static boolean completed(Task task, String key, Set<String> again) {
+    private static boolean completed(Task task, String key, Set<String> repeatedPaths) {
         if (!key.startsWith(TaskScripts.SUBTASK)) {
-            return again.isEmpty() && PendingOutcome.beforeFailure(task) != null
+            return repeatedPaths.isEmpty() && PendingOutcome.beforeFailure(task) != null
                     && (key.equals(TaskScripts.TASK) || key.equals(TaskScripts.CHECK));
         }
         return task.spec()
@@ -78,13 +78,13 @@ final class Reruns {
                 .named(key.substring(TaskScripts.SUBTASK.length()))
                 .stream()
                 .flatMap(subtask -> new SubtaskGraph(task).steps(subtask).stream())
-                .allMatch(step -> completed(step) && !again.contains(step.path()));
+                .allMatch(step -> completed(step) && !repeatedPaths.contains(step.path()));
     }
 
     /**
-     * The task before it begins again. A subtask loses the items that it took from a result if that result is produced again.
+     * Returns the task, reset for the rerun. A subtask loses the items that it took from another subtask's result if that result is produced again.
      *
-     * @param time logged milliseconds, from which its deadline counts
+     * @param time logged milliseconds, from which the task's deadline counts
      */
     static Task reset(Task task, LedgerCommand.Rerun rerun, long time, boolean continuesConversations) {
         var graph = new SubtaskGraph(task);
@@ -92,23 +92,23 @@ final class Reruns {
         boolean resumes = !rerun.all() && (continuesConversations
                 && task.spec().parameters().entrySet().containsAll(rerun.parameters().entrySet())
                 || !task.spec().usesLlm());
-        var again = Set.copyOf(rerun.again());
-        Predicate<Step> stays = step -> !rerun.all() && completed(step) && !again.contains(step.path());
-        UnaryOperator<Step> reset = step -> step.reset(resumes && !again.contains(step.path()));
+        var repeatedPaths = Set.copyOf(rerun.again());
+        Predicate<Step> isKept = step -> !rerun.all() && completed(step) && !repeatedPaths.contains(step.path());
+        UnaryOperator<Step> reset = step -> step.reset(resumes && !repeatedPaths.contains(step.path()));
         var steps = new ArrayList<>(List.of(reset.apply(task.root())));
         for (var subtask : task.spec().workflow().subtasks()) {
             var source = subtask.itemsFrom();
-            if (source != null && listsAgain(task, source, stays)) {
-                var most = Collections.max(graph.steps(subtask), Comparator.comparingInt(Step::begun));
-                steps.add(Step.blocked(StepKey.SUB + subtask.name()).after(most).reset(false));
+            if (source != null && producesItemsAgain(task, source, isKept)) {
+                var mostAttempted = Collections.max(graph.steps(subtask), Comparator.comparingInt(Step::begun));
+                steps.add(Step.blocked(StepKey.SUB + subtask.name()).after(mostAttempted).reset(false));
                 workflow = workflow.with(subtask.from(source));
             } else {
                 graph.steps(subtask)
-                        .forEach(step -> steps.add(stays.test(step) ? step : reset.apply(step)));
+                        .forEach(step -> steps.add(isKept.test(step) ? step : reset.apply(step)));
             }
         }
         var paths = steps.stream().map(Step::path).collect(Collectors.toSet());
-        // The hedges stay, as ended, because a new one would repeat the number of an attempt.
+        // Ended hedge steps are kept, because a new hedge would reuse an attempt number.
         task.steps()
                 .stream()
                 .filter(step -> step.path().startsWith(StepKey.HEDGE) && step.end() != null
@@ -116,7 +116,7 @@ final class Reruns {
                 .forEach(steps::add);
         var spec = rerun.applyTo(task.spec().with(workflow)).withBudget(rerun.budget());
         if (rerun.reopensVote()) {
-            // With a new budget, a conversation that was told to finish goes on. One that has answered freely gives its answer again without a call.
+            // With a new budget, a conversation that was told to finish continues. One that finished by itself repeats its answer without a model call.
             boolean keepsPatches = spec.votesOnPatches() && spec.checked() && spec.script().equals(task.spec().script())
                     && spec.parameters().equals(task.spec().parameters()) && rerun.budget() == null;
             // The same answers would lead to the same vote.
@@ -131,7 +131,7 @@ final class Reruns {
                     .map(step -> step.with(step.work().with(List.of())))
                     .map(step -> !step.path().startsWith(StepKey.CANDIDATE) || needsNewAnswers
                             ? step.reset(false).ended(NOT_RUN)
-                            : keepsPatches && stays.test(step) ? step : reset.apply(step).ended(NOT_RUN))
+                            : keepsPatches && isKept.test(step) ? step : reset.apply(step).ended(NOT_RUN))
                     .forEach(steps::add);
         } else {
             Stream.ofNullable(task.step(StepKey.EXIT)).forEach(exit -> steps.add(exit.reset(false)));
@@ -144,10 +144,10 @@ final class Reruns {
                 task.seq(), steps, false, null, null, List.of());
     }
 
-    private static boolean listsAgain(Task task, String name, Predicate<Step> stays) {
+    private static boolean producesItemsAgain(Task task, String name, Predicate<Step> isKept) {
         var source = task.spec().workflow().named(name).orElseThrow();
-        return !new SubtaskGraph(task).steps(source).stream().allMatch(stays)
-                || source.itemsFrom() != null && !source.awaitsItems() && listsAgain(task, source.itemsFrom(), stays);
+        return !new SubtaskGraph(task).steps(source).stream().allMatch(isKept)
+                || source.itemsFrom() != null && !source.awaitsItems() && producesItemsAgain(task, source.itemsFrom(), isKept);
     }
 
     private static boolean completed(Step step) {

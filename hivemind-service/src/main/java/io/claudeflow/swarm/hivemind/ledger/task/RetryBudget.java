@@ -3,35 +3,35 @@ package io.claudeflow.swarm.hivemind.ledger.task;
 import io.claudeflow.swarm.mesh.hivemind.Retries;
 
 /**
- * Decides how long a failed step waits before its retry, and limits the swarm's rate of retries, so that they do not become most of its work
- * when everything fails at once: ten a second and one for every five submissions, at most a hundred saved up. A retry beyond the budget
- * waits its longest backoff instead of the usual one. The budget never makes a task fail.
+ * Decides how long a failed step waits before its retry, and limits the swarm's rate of retries, so that retries do not become most of its work when
+ * everything fails at once. The budget is a token bucket: it gains ten retries a second and one for every five submissions, and holds at most a
+ * hundred. A retry beyond the budget waits its longest backoff instead of the usual one. The budget never makes a task fail.
  *
- * @param stock thousandths of a retry
- * @param time  logged milliseconds up to which the stock was filled
+ * @param stock the balance, in thousandths of a retry
+ * @param time  the time of the last refill, in logged milliseconds
  */
 public record RetryBudget(long stock, long time) {
-    private static final long ONE = 1_000;
-    private static final long MAX_BALANCE = 100 * ONE;
-    private static final long PER_SUBMISSION = ONE / 5;
-    /** Thousandths per logged millisecond. */
-    private static final long PER_MILLI = 10;
+    private static final long ONE_RETRY = 1_000;
+    private static final long MAX_BALANCE = 100 * ONE_RETRY;
+    private static final long REFILL_PER_SUBMISSION = ONE_RETRY / 5;
+    /** The refill rate, in thousandths of a retry per logged millisecond. */
+    private static final long REFILL_PER_MILLI = 10;
 
     public static final RetryBudget FULL = new RetryBudget(MAX_BALANCE, 0);
 
     public RetryBudget at(long now) {
-        long passed = Math.min(MAX_BALANCE, Math.max(0, now - time));
-        return new RetryBudget(Math.min(MAX_BALANCE, stock + passed * PER_MILLI), Math.max(time, now));
+        long elapsed = Math.min(MAX_BALANCE, Math.max(0, now - time));
+        return new RetryBudget(Math.min(MAX_BALANCE, stock + elapsed * REFILL_PER_MILLI), Math.max(time, now));
     }
 
     public RetryBudget submitted() {
-        return new RetryBudget(Math.min(MAX_BALANCE, stock + PER_SUBMISSION), time);
+        return new RetryBudget(Math.min(MAX_BALANCE, stock + REFILL_PER_SUBMISSION), time);
     }
 
     /**
      * The wait before a retry.
      *
-     * @param left the budget after it
+     * @param left the budget that is left after this retry
      */
     public record Backoff(long millis, RetryBudget left) {}
 
@@ -39,8 +39,8 @@ public record RetryBudget(long stock, long time) {
      * Doubles the first backoff with each failure, up to the longest one, and adds a jitter of up to 20 % in either direction. A retry that
      * waits the longest backoff anyway takes nothing from the budget.
      *
-     * @param failures earlier ones that count towards the step's limit
-     * @param seed     of the jitter; the same on every replica
+     * @param failures the number of earlier failures that count towards the step's limit
+     * @param seed     the seed of the jitter, which is the same on every replica
      */
     public Backoff backoff(Retries retries, int failures, long seed, long now) {
         long first = Math.max(1, retries.backoff().toMillis());
@@ -50,9 +50,9 @@ public record RetryBudget(long stock, long time) {
             return new Backoff(jittered(longest, seed), this);
         }
         var filled = at(now);
-        return filled.stock < ONE
+        return filled.stock < ONE_RETRY
                 ? new Backoff(jittered(longest, seed), filled)
-                : new Backoff(jittered(first << doublings, seed), new RetryBudget(filled.stock - ONE, filled.time));
+                : new Backoff(jittered(first << doublings, seed), new RetryBudget(filled.stock - ONE_RETRY, filled.time));
     }
 
     private static long jittered(long millis, long seed) {

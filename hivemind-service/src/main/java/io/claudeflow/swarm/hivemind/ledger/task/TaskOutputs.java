@@ -32,7 +32,7 @@ public final class TaskOutputs {
         this.task = task;
     }
 
-    /** Names a step for people. */
+    /** Returns the name of a step for use in messages. */
     public String label(Step step) {
         return step.path().isEmpty() ? "the task" : new SubtaskGraph(task).label(step);
     }
@@ -51,7 +51,7 @@ public final class TaskOutputs {
         return step.end() != null && step.end().kind() == Step.End.Kind.COMPLETED;
     }
 
-    /** The output that belongs to a step's result, which a hedge may have produced. Null: there is no record, or it is the hedge itself. */
+    /** The output that belongs to a step's result, which the step's hedge may have produced. Null if no output was recorded, or if the step is a hedge. */
     public @Nullable StepOutput of(Step step) {
         var own = step.path().startsWith(StepKey.HEDGE) ? null : step.finalOutput();
         var hedge = own == null && step.path().startsWith(StepKey.SUB) && completed(step)
@@ -77,7 +77,7 @@ public final class TaskOutputs {
                 && (task.phase() == TaskPhase.COMPLETED || task.steps().stream().anyMatch(PatchVote::won));
     }
 
-    /** How a step's result differs from what the step has produced; it continues the words "the result". Empty: it does not. */
+    /** Describes how a step's result differs from what the step has produced, as a phrase that follows the words "the result". Empty if it does not differ. */
     public String flaw(Step step) {
         var output = of(step);
         if (output != null || step.path().startsWith(StepKey.HEDGE)) {
@@ -104,12 +104,12 @@ public final class TaskOutputs {
                 .map(step -> "the result of " + label(step) + " " + flaw(step));
     }
 
-    /** Its artifacts and its changes. */
+    /** The archives of a step's artifacts and of its changes. */
     public Stream<DataPiece> archives(Step step) {
         return Stream.concat(pieces(step, DataPiece.Kind.ARTIFACTS), pieces(step, DataPiece.Kind.CHANGES));
     }
 
-    /** @param subtasks empty: all steps */
+    /** @param subtasks the names of the subtasks whose archives are listed; an empty set selects all steps */
     public HivemindReply.Artifacts artifacts(Set<String> subtasks) {
         var steps = subtasks.isEmpty()
                 ? task.steps()
@@ -132,7 +132,7 @@ public final class TaskOutputs {
                         .toList());
     }
 
-    /** In a task with artifacts: whether an older release has completed the step. */
+    /** Whether the step has completed without a record of its output. In a task with artifacts, this means that an older release ran the step. */
     boolean unrecorded(Step step) {
         return completed(step) && step.finalOutput() == null;
     }
@@ -143,7 +143,7 @@ public final class TaskOutputs {
         return output == null ? 0 : output.seq();
     }
 
-    /** It looks at each step only once the task has ended. */
+    /** Summarizes the task's output. The totals and the reuse counts need a pass over all steps, so they are computed only once the task has ended. */
     TaskOutput summary() {
         return new TaskOutput(TaskWarnings.of(task), task.terminal() ? totals() : List.of(),
                 task.terminal() && ItemSettings.of(task.spec().agentFields()).reuse() != null ? reuse() : null);
