@@ -11,13 +11,13 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Decides what a task means, for every way to submit one. Pure. The hive-mind adds only the checks that need its state: room in the ledger,
- * the topology, the swarm's rules for votes, and the releases of its replicas.
+ * Validates a task and applies its defaults, for every way of submitting a task. This class has no side effects. The hive-mind adds only the checks that
+ * need its state: room in the ledger, the topology, the swarm's rules for votes, and the releases of its replicas.
  */
 public final class TaskPlanner {
     private TaskPlanner() {}
 
-    /** @param fields those of a SwarmTask's spec, as a record, a map or JSON. Their types were checked by a schema or a protocol. */
+    /** @param fields the fields of a SwarmTask's spec, as a record, a map or JSON. A schema or a protocol has already checked their types. */
     public static TaskPlan plan(Object fields, TaskContext context) {
         var task = tree(fields);
         try {
@@ -34,7 +34,7 @@ public final class TaskPlanner {
         }
     }
 
-    /** The same for a task that has its defaults already: one from a member of the bus, or a changed one. Planning twice changes nothing. */
+    /** Plans a task that already has its defaults, such as a task from a member of the bus or a changed task. Planning a task twice changes nothing. */
     public static TaskPlan plan(TaskSpec spec, TaskSource source) {
         var refused = TaskRefusals.of(spec, source);
         if (refused != null) {
@@ -48,7 +48,7 @@ public final class TaskPlanner {
                         .build());
     }
 
-    /** Only applies the defaults. It is for a task that was accepted before, and goes on even if it would be refused now. */
+    /** Only applies the defaults. This is for a task that was accepted earlier, and that must continue even if it would be refused now. */
     public static TaskSpec resolve(Object fields, TaskContext context) {
         var task = tree(fields);
         var spec = new TaskReader(JsonFields.ofTree(task)).read(context.place());
@@ -67,22 +67,25 @@ public final class TaskPlanner {
         return fields instanceof JsonNode json ? json : JsonFields.ofValue(fields).json();
     }
 
-    /** Several agents would repeat the effects of subtasks and Jobs. They work on copies of files only if the task itself asks for it. */
-    private static Strategy strategy(TaskSpec spec, boolean own, Strategy ofSwarm) {
-        var wanted = own ? spec.strategy() : ofSwarm;
+    /**
+     * Chooses the strategy. Consensus runs the task on several agents, which would repeat the effects of subtasks and Jobs, or work on copies of its
+     * files. So a Job never uses consensus, and a task with subtasks, artifacts or files uses it only if the task itself asks for it.
+     */
+    private static Strategy strategy(TaskSpec spec, boolean setByTask, Strategy swarmDefault) {
+        var wanted = setByTask ? spec.strategy() : swarmDefault;
         boolean repeatable = !spec.place().job()
-                && (own || spec.workflow().none() && spec.artifacts().isEmpty() && !spec.workspace().hasFiles());
+                && (setByTask || spec.workflow().none() && spec.artifacts().isEmpty() && !spec.workspace().hasFiles());
         return wanted == Strategy.CONSENSUS && !repeatable ? Strategy.PARALLEL : wanted;
     }
 
-    private static TaskSpec inherit(JsonNode task, TaskSpec spec, TaskContext context, boolean inputs) {
+    private static TaskSpec inherit(JsonNode task, TaskSpec spec, TaskContext context, boolean inheritInputs) {
         var parent = Objects.requireNonNull(context.parent());
-        // Without the set-up, it would borrow the dependencies that the set-up has replaced.
-        var borrowed = TaskReader.agentFields(parent).retain(inputs ? List.of("borrow", "setup") : List.of("borrow"));
+        // The set-up is inherited with the inputs. Without it, the new task would borrow the dependencies that the parent's set-up has replaced.
+        var borrowed = TaskReader.agentFields(parent).retain(inheritInputs ? List.of("borrow", "setup") : List.of("borrow"));
         return spec.toBuilder()
                 .priority(task.hasNonNull("priority") ? spec.priority() : parent.priority())
                 .llm(parent.llm().inherited(spec.usesLlm()))
-                .workspace(new Workspace(inputs ? parent.workspace().inputs() : List.of(),
+                .workspace(new Workspace(inheritInputs ? parent.workspace().inputs() : List.of(),
                         parent.sandboxed(context.parentStep()) ? Boolean.TRUE : parent.workspace().sandbox(), null))
                 .agentFields(borrowed.isEmpty() ? "" : borrowed.toString())
                 .build();

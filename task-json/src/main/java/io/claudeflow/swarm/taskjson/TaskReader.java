@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * it. A field that this class does not read goes to the agent, in {@link TaskSpec#agentFields}.
  */
 public final class TaskReader {
-    /** Far enough from the end of a long's milliseconds that deadlines can be added up. */
+    /** This limit is far enough below the largest number of milliseconds in a long that durations can be added up to deadlines without overflow. */
     static final Duration MAX_DURATION = Duration.ofDays(5_000_000_000L);
 
     private final JsonFields fields;
@@ -52,7 +52,7 @@ public final class TaskReader {
         return withoutLearnedWeights(new TaskReader(JsonFields.ofValue(Map.of("consensus", consensus))).consensus());
     }
 
-    /** The CRDs allow them, but this release learns no weights. */
+    /** Removes the setting for learned weights. The CRDs allow it, but this release does not learn weights. */
     static DecisionSettings withoutLearnedWeights(DecisionSettings settings) {
         var known = new HashMap<>(settings.fields());
         known.remove("weights.by", "learned");
@@ -66,12 +66,12 @@ public final class TaskReader {
                 : Json.read(spec.agentFields(), ObjectNode.class);
     }
 
-    /** The number of a priority that the schema allows; the default for a missing one. */
+    /** Converts a priority that the schema allows, a word or a number, to its number. A missing priority gives the default. */
     public static int priority(JsonNode wordOrNumber) {
         return TaskPriority.WORDS.getOrDefault(wordOrNumber.asText(), wordOrNumber.asInt(TaskPriority.DEFAULT));
     }
 
-    /** The same for the field of a SwarmTask. */
+    /** Like {@link #priority}, for the priority field of a SwarmTask. */
     public static int priorityOfSwarmTask(@Nullable Object priority) {
         return priority(Json.MAPPER.valueToTree(priority));
     }
@@ -122,7 +122,7 @@ public final class TaskReader {
         unread.stream()
                 .filter(field -> fields.has(field) && !TaskSource.SWARMTASK_ONLY.containsKey(field))
                 .forEach(field -> rest.set(field, fields.value(field)));
-        // Equal tasks have equal text here, whatever the order of their fields was.
+        // The fields are sorted, so that equal tasks give equal text whatever the original order of their fields was.
         if (rest.path("each") instanceof ObjectNode each) {
             var sorted = rest.putObject("each");
             each.propertyStream()
@@ -169,15 +169,15 @@ public final class TaskReader {
     }
 
     private Resume resume(boolean byDefault) {
-        var volume = take("persistentVolumes").valueStream()
-                .filter(one -> one.path("name").asText().equals("checkpoint"))
+        var checkpointMountPath = take("persistentVolumes").valueStream()
+                .filter(declaredVolume -> declaredVolume.path("name").asText().equals("checkpoint"))
                 .findFirst()
-                .map(one -> one.path("mountPath").asText())
+                .map(declaredVolume -> declaredVolume.path("mountPath").asText())
                 .orElse(null);
         boolean enabled = take("resume").asBoolean(byDefault);
         var checkpoint = take("checkpoint");
         return Resume.of(enabled, duration("checkpoint.interval", checkpoint.path("interval")),
-                checkpoint.path("path").asText(enabled ? volume : null));
+                checkpoint.path("path").asText(enabled ? checkpointMountPath : null));
     }
 
     private Subtask subtask(JsonNode json) {
@@ -187,9 +187,9 @@ public final class TaskReader {
                 json.path("optional").booleanValue(), json.path("executor").textValue(), schema(json.path("answer")));
         if (json.hasNonNull("itemsFrom")) {
             var source = json.path("itemsFrom").asText();
-            // Each prompt would pay for the whole list.
-            boolean prompt = ExecutorType.LLM.word().equals(json.path("executor").asText(take("executor").asText()));
-            return (prompt && !subtask.dependsOn().contains(source) ? subtask.withItemOnly() : subtask).from(source);
+            // A prompt gets only its own item, unless it also depends on the source. Otherwise each prompt would pay for the tokens of the whole list.
+            boolean isPrompt = ExecutorType.LLM.word().equals(json.path("executor").asText(take("executor").asText()));
+            return (isPrompt && !subtask.dependsOn().contains(source) ? subtask.withItemOnly() : subtask).from(source);
         }
         return json.hasNonNull("items") ? subtask.each(list(json.path("items"))) : subtask;
     }
@@ -217,7 +217,7 @@ public final class TaskReader {
                 return duration;
             }
         } catch (IllegalArgumentException e) {
-            // The schema has checked its form, so it is too long as well.
+            // The schema has checked the format, so parsing can only fail because the duration is too long.
         }
         return fields.wrong(path, "is " + text + ", which is too long; shorten it or leave it out");
     }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The table of who submits a task, what they may not use, and which defaults apply. In all other respects a task means the same for each of
- * them. docs/tasks.md shows this table to users.
+ * Lists who can submit a task, which features each submitter may not use, and which defaults apply. In all other respects a task means the same for
+ * every submitter. docs/tasks.md shows this table to users.
  */
 public enum TaskSource {
     /** A SwarmTask. */
@@ -14,25 +14,25 @@ public enum TaskSource {
     PERSON(Defaults.NONE, Limit.NO_KUBERNETES),
     /** A program with an agent's token. */
     AGENT(Defaults.NONE, Limit.NO_KUBERNETES, Limit.NO_TOOLS_OR_REUSE),
-    /** {@code swarm-agent submit}. Like a model, it has a frame with only a few fields. */
+    /** A script that calls {@code swarm-agent submit}. Like a model, it submits through a protocol frame that has only a few fields. */
     SCRIPT(Defaults.PARENT),
     /** A model that delegates. */
     MODEL(Defaults.PARENT_AND_INPUTS);
 
-    private static final String JOB = "needs a Job: submit a SwarmTask instead";
-    private static final String RIGHTS = "needs the rights of Kubernetes: submit a SwarmTask instead";
-    private static final String RESOURCE = "is a field of SwarmTasks alone";
+    private static final String NEEDS_JOB = "needs a Job: submit a SwarmTask instead";
+    private static final String NEEDS_KUBERNETES_RIGHTS = "needs the rights of Kubernetes: submit a SwarmTask instead";
+    private static final String NEEDS_SWARMTASK = "is a field of SwarmTasks alone";
 
-    /** The fields that {@link Limit#NO_KUBERNETES} excludes, with their refusals. The schema for clients is generated without them. */
-    static final Map<String, String> SWARMTASK_ONLY = Map.ofEntries(Map.entry("execution", JOB),
-            Map.entry("executorImage", JOB), Map.entry("executorRuntime", JOB), Map.entry("nodeSelector", JOB),
-            Map.entry("persistentVolumes", JOB), Map.entry("resources", JOB), Map.entry("secrets", JOB),
-            Map.entry("tolerations", JOB), Map.entry("inputs[].git", RIGHTS), Map.entry("inputs[].configMap", RIGHTS),
-            Map.entry("environment[].valueFrom", RIGHTS), Map.entry("clusterRef", RESOURCE),
-            Map.entry("result", RESOURCE), Map.entry("schedule", RESOURCE), Map.entry("repositories", RIGHTS),
-            Map.entry("pullRequest", RIGHTS),
-            Map.entry("ttlSecondsAfterFinished", RESOURCE), Map.entry("unmasked", RESOURCE),
-            Map.entry("subtasks[].strategy", RESOURCE),
+    /** The fields that {@link Limit#NO_KUBERNETES} excludes, each with the message that refuses it. The schema for clients is generated without them. */
+    static final Map<String, String> SWARMTASK_ONLY = Map.ofEntries(Map.entry("execution", NEEDS_JOB),
+            Map.entry("executorImage", NEEDS_JOB), Map.entry("executorRuntime", NEEDS_JOB), Map.entry("nodeSelector", NEEDS_JOB),
+            Map.entry("persistentVolumes", NEEDS_JOB), Map.entry("resources", NEEDS_JOB), Map.entry("secrets", NEEDS_JOB),
+            Map.entry("tolerations", NEEDS_JOB), Map.entry("inputs[].git", NEEDS_KUBERNETES_RIGHTS), Map.entry("inputs[].configMap", NEEDS_KUBERNETES_RIGHTS),
+            Map.entry("environment[].valueFrom", NEEDS_KUBERNETES_RIGHTS), Map.entry("clusterRef", NEEDS_SWARMTASK),
+            Map.entry("result", NEEDS_SWARMTASK), Map.entry("schedule", NEEDS_SWARMTASK), Map.entry("repositories", NEEDS_KUBERNETES_RIGHTS),
+            Map.entry("pullRequest", NEEDS_KUBERNETES_RIGHTS),
+            Map.entry("ttlSecondsAfterFinished", NEEDS_SWARMTASK), Map.entry("unmasked", NEEDS_SWARMTASK),
+            Map.entry("subtasks[].strategy", NEEDS_SWARMTASK),
             Map.entry("cancel", "is a request of its own: POST /v1/tasks/{uid}/cancel"),
             Map.entry("rerun", "is a request of its own: POST /v1/tasks/{uid}/retry"),
             Map.entry("suspend", "is a request of its own: PATCH /v1/tasks/{uid}"));
@@ -41,20 +41,23 @@ public enum TaskSource {
     final boolean usesKubernetes;
     final boolean trusted;
 
-    /** Where the fields come from that a task leaves out. */
+    /** Where the defaults come from for the fields that a task leaves out. */
     enum Defaults {
         NONE,
         /** The strategy and the Jobs of the SwarmCluster. */
         SWARM,
         /** The priority, tools, approvals, budget, sandbox and borrowed dependencies of the task that submits it. */
         PARENT,
-        /** The same, and its inputs. */
+        /** Everything in {@link #PARENT}, and also the inputs of the task that submits it. */
         PARENT_AND_INPUTS
     }
 
     private enum Limit {
         NO_KUBERNETES,
-        /** A shell has its agent's token, and could leave the approvals of its task behind, or plant results for reuse. */
+        /**
+         * A shell has its agent's token. Without this limit, it could submit a task to bypass the approvals of its own task, or plant false results for
+         * reuse.
+         */
         NO_TOOLS_OR_REUSE
     }
 

@@ -34,9 +34,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * An HTTP/1.1 client for a service with several pods. They take turns in random order, and a new pod gets its share as soon as it is found. A pod that
- * is silent gets no new requests after 4 s, and its open ones fail after 15 s. It gets requests again when it answers a ping.
- * Used on one Vert.x context.
+ * An HTTP/1.1 client for a service with several pods. The pods take turns in random order, and a new pod gets its share of the requests as soon as it is
+ * found. A pod that does not respond gets no new requests after 4 s, and its open requests fail after 15 s. It gets requests again when it answers a
+ * ping. The client must be used on one Vert.x context.
  */
 public final class ReplicaClient {
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
@@ -44,9 +44,12 @@ public final class ReplicaClient {
     private static final int IDLE_TIMEOUT_SECONDS = 30;
     private static final int CLEANER_PERIOD_MILLIS = 10_000;
     private static final int MAX_WAITING_REQUESTS = 4_096;
-    /** The labels of a memory entry are headers. */
+    /** The limit is this high because the labels of a memory entry are sent as headers. */
     private static final int MAX_HEADER_BYTES = 64 << 10;
-    /** For idle connections, and for those whose address has gone to a new pod, which answers the pings. */
+    /**
+     * TCP probes detect broken idle connections, and connections whose address now belongs to a new pod. Pings miss the latter, because the new pod
+     * answers them.
+     */
     private static final TcpKeepAlive KEEP_ALIVE = new TcpKeepAlive(Duration.ofSeconds(5), 3);
 
     private final Function<SocketAddress, Replica> newReplica;
@@ -59,7 +62,7 @@ public final class ReplicaClient {
     /** Finds the pods of a service. */
     @FunctionalInterface
     public interface Pods {
-        /** At least one address. It is called for each request. */
+        /** Returns at least one address. The client calls this method for each request. */
         Future<List<SocketAddress>> addresses();
 
         /** Whether the first available pod gets all requests, as a leader should. */
@@ -67,11 +70,11 @@ public final class ReplicaClient {
             return false;
         }
 
-        /** None of the addresses has accepted a connection. */
+        /** Called when none of the addresses has accepted a connection. */
         default void unreachable() {}
     }
 
-    /** @param connections the most for each pod */
+    /** @param connections the maximum number of connections to each pod */
     public ReplicaClient(Vertx vertx, Pods pods, Certificates certificates, int connections) {
         this(vertx, pods, certificates, connections, Duration.ofSeconds(1));
     }
@@ -101,7 +104,7 @@ public final class ReplicaClient {
         return behind(vertx, server.getHost(), server.getPort());
     }
 
-    /** The name of a headless Service has an address for each of its ready pods. */
+    /** Finds the pods by a DNS lookup of the host. The name of a headless Service resolves to one address for each of its ready pods. */
     public static Pods behind(Vertx vertx, String host, int port) {
         return new RecentLookup<>(vertx,
                 () -> Stream.of(InetAddress.getAllByName(host))
@@ -125,11 +128,11 @@ public final class ReplicaClient {
     }
 
     /**
-     * Sends a request, at most once to each pod. It goes on to another available pod after the status 503, with which our services say that they
-     * have done nothing. Fails with Unavailable if it had no effect, and with Indeterminate if the answer was lost.
+     * Sends a request, at most once to each pod. After the status 503, with which our services say that they have done nothing, the request is sent to
+     * another available pod. Fails with Unavailable if the request had no effect, and with Indeterminate if the response was lost.
      *
-     * @param repeatable whether it also goes on after a lost answer, or after the status 504
-     * @param reader gets the response, and fails only if that breaks off
+     * @param repeatable whether the request is also sent to another pod after a lost response or after the status 504
+     * @param reader reads the response; it must fail only if the response is cut off
      */
     public <T> Future<T> send(RequestOptions options, Buffer body, boolean repeatable,
             Function<HttpClientResponse, Future<T>> reader) {
@@ -140,15 +143,15 @@ public final class ReplicaClient {
     private <T> Future<T> send(RequestOptions options, Buffer body, boolean repeatable,
             Function<HttpClientResponse, Future<T>> reader,
             Deque<Replica> untried) {
-        Supplier<Future<T>> elsewhere = () -> send(options, body, repeatable, reader, untried);
-        BooleanSupplier another = () -> untried.stream().anyMatch(Replica::available);
-        Function<Throwable, Future<T>> lost = cause -> repeatable && another.getAsBoolean()
-                ? elsewhere.get()
+        Supplier<Future<T>> sendToNextPod = () -> send(options, body, repeatable, reader, untried);
+        BooleanSupplier hasAvailablePod = () -> untried.stream().anyMatch(Replica::available);
+        Function<Throwable, Future<T>> onLostResponse = cause -> repeatable && hasAvailablePod.getAsBoolean()
+                ? sendToNextPod.get()
                 : failed(ErrorCode.INDETERMINATE, cause);
         return open(options, untried).compose(request -> request.send(body).compose(response -> {
             boolean refused = response.statusCode() == 503 || repeatable && response.statusCode() == 504;
-            return refused && another.getAsBoolean() ? elsewhere.get() : reader.apply(response).recover(lost);
-        }, lost), cause -> failed(ErrorCode.UNAVAILABLE, cause));
+            return refused && hasAvailablePod.getAsBoolean() ? sendToNextPod.get() : reader.apply(response).recover(onLostResponse);
+        }, onLostResponse), cause -> failed(ErrorCode.UNAVAILABLE, cause));
     }
 
     private static <T> Future<T> failed(ErrorCode code, Throwable cause) {
@@ -170,7 +173,7 @@ public final class ReplicaClient {
                 avoided.forEach(Replica::ping);
             }
             if (!pods.ordered() && !available.isEmpty()) {
-                takeTurn(available);
+                moveNextPodToFront(available);
             }
             Collections.shuffle(avoided, ThreadLocalRandom.current());
             available.addAll(avoided);
@@ -178,8 +181,11 @@ public final class ReplicaClient {
         });
     }
 
-    /** With a fixed order, a client that alternates between cheap and costly requests would send all costly ones to the same pod. */
-    private void takeTurn(List<Replica> available) {
+    /**
+     * Moves a random pod that has not had its turn in this round to the front. With a fixed order, a client that alternates between cheap and costly
+     * requests would send all costly ones to the same pod.
+     */
+    private void moveNextPodToFront(List<Replica> available) {
         if (usedInRound.containsAll(available)) {
             usedInRound.clear();
         }

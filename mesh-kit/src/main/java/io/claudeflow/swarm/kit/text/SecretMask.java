@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces secrets in a text by {@value #STARS}. It also knows the forms in which programs often print them: quoted by a shell, escaped for
- * JSON or a URL, and in Base64, also with line breaks. A secret of several lines is masked line by line. Any thread.
+ * Replaces secrets in a text by {@value #STARS}. It also masks the forms in which programs often print them: quoted by a shell, escaped for JSON or a
+ * URL, and in Base64, with or without line breaks. A secret of several lines is masked line by line. This class is thread-safe.
  */
 public final class SecretMask {
     public static final SecretMask NONE = new SecretMask(Map.of());
@@ -33,22 +33,22 @@ public final class SecretMask {
     private static final List<Integer> BASE64_WIDTHS = List.of(76, 64, 60);
     /** Inside other Base64 text, a shorter secret would be found by chance. */
     private static final int MIN_EMBEDDED_LENGTH = 8;
-    private static final int WINDOW = 8;
-    /** They cover a secret of 384 bytes. Each one makes the search slower. */
+    private static final int WINDOW_LENGTH = 8;
+    /** This many windows cover the Base64 text of a secret of 384 bytes. Each window makes the search slower. */
     private static final int MAX_WINDOWS = 64;
 
-    /** Matches bytes of UTF-8, each as one character; null: there is nothing to mask. */
+    /** Matches all forms of the secrets in UTF-8 text that has one character for each byte. It is null if there is nothing to mask. */
     private final @Nullable Pattern forms;
-    private final int longest;
-    /** The name of the variable for each form. */
+    private final int maxFormLength;
+    /** Maps each form of a secret to the name of its variable. */
     private final Map<String, String> variables = new HashMap<>();
 
     /** @param secrets values by the names of their variables */
     public SecretMask(Map<String, String> secrets) {
         secrets.forEach((name, secret) -> forms(secret).filter(form -> !form.isBlank())
-                .forEach(form -> variables.put(bytewise(form), name)));
+                .forEach(form -> variables.put(oneCharPerByte(form), name)));
         var all = variables.keySet().stream().sorted(Comparator.comparingInt(String::length).reversed()).toList();
-        longest = all.isEmpty() ? 0 : all.getFirst().length();
+        maxFormLength = all.isEmpty() ? 0 : all.getFirst().length();
         forms = all.isEmpty()
                 ? null
                 : Pattern.compile(all.stream().map(Pattern::quote).collect(Collectors.joining("|")));
@@ -69,11 +69,11 @@ public final class SecretMask {
                 .flatMap(form -> Stream.of(form, form.replace('+', '-').replace('/', '_')));
     }
 
-    /** The text itself, and short parts of it, of which a line break at any place spoils only one. */
+    /** Returns the text itself and short substrings of it (windows). A line break in the text prevents only the windows that it falls into from matching. */
     private static Stream<String> windows(String text) {
-        return Stream.concat(Stream.of(text, text.substring(text.length() - WINDOW)),
-                IntStream.range(0, Math.min(MAX_WINDOWS, text.length() / WINDOW))
-                        .mapToObj(at -> text.substring(at * WINDOW, (at + 1) * WINDOW)));
+        return Stream.concat(Stream.of(text, text.substring(text.length() - WINDOW_LENGTH)),
+                IntStream.range(0, Math.min(MAX_WINDOWS, text.length() / WINDOW_LENGTH))
+                        .mapToObj(at -> text.substring(at * WINDOW_LENGTH, (at + 1) * WINDOW_LENGTH)));
     }
 
     /** The text itself, and the lines into which programs break it. */
@@ -84,14 +84,17 @@ public final class SecretMask {
         return Stream.concat(Stream.of(text), lines.filter(line -> line.length() >= MIN_LINE_LENGTH));
     }
 
-    /** The characters that depend only on the secret when it is encoded with other text, as in HTTP's basic authentication. */
+    /**
+     * Returns the Base64 characters that depend only on the secret when it is encoded together with other text, as in HTTP basic authentication. There
+     * is one result for each of the three possible byte alignments.
+     */
     private static Stream<String> embedded(String secret) {
-        int bytes = bytewise(secret).length();
+        int bytes = oneCharPerByte(secret).length();
         return bytes < MIN_EMBEDDED_LENGTH
                 ? Stream.empty()
                 : IntStream.range(0, 3)
-                        .mapToObj(before -> base64(" ".repeat(before) + secret).substring(Math.ceilDiv(before * 4, 3),
-                                (before + bytes) * 4 / 3));
+                        .mapToObj(prefixLength -> base64(" ".repeat(prefixLength) + secret).substring(Math.ceilDiv(prefixLength * 4, 3),
+                                (prefixLength + bytes) * 4 / 3));
     }
 
     private static Stream<String> escaped(String line) {
@@ -101,11 +104,14 @@ public final class SecretMask {
                 json.substring(1, json.length() - 1), url, url.replace("+", "%20"));
     }
 
-    /** As bash traces a word with control characters, between {@code $'} and {@code '}. Without a UTF-8 locale, it escapes all but ASCII. */
-    private static String dollarQuoted(String line, boolean ascii) {
+    /**
+     * Escapes the line as bash does when it traces a word with control characters, between {@code $'} and {@code '}. Without a UTF-8 locale, bash also
+     * escapes all bytes that are not ASCII.
+     */
+    private static String dollarQuoted(String line, boolean escapeNonAscii) {
         var quoted = line.replace("\\", "\\\\").replace("'", "\\'").replace("\t", "\\t");
-        return ascii
-                ? bytewise(quoted).chars()
+        return escapeNonAscii
+                ? oneCharPerByte(quoted).chars()
                         .mapToObj(c -> c > Byte.MAX_VALUE ? "\\" + Integer.toOctalString(c) : Character.toString(c))
                         .collect(Collectors.joining())
                 : quoted;
@@ -115,7 +121,7 @@ public final class SecretMask {
         return Base64.getEncoder().withoutPadding().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String bytewise(String text) {
+    private static String oneCharPerByte(String text) {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
@@ -123,11 +129,11 @@ public final class SecretMask {
     public String on(String text) {
         return forms == null
                 ? text
-                : new String(forms.matcher(bytewise(text)).replaceAll(STARS).getBytes(StandardCharsets.ISO_8859_1),
+                : new String(forms.matcher(oneCharPerByte(text)).replaceAll(STARS).getBytes(StandardCharsets.ISO_8859_1),
                         StandardCharsets.UTF_8);
     }
 
-    /** The names of all its variables. */
+    /** Returns the names of all variables whose values this mask replaces. */
     public Set<String> variables() {
         return new TreeSet<>(variables.values());
     }
@@ -136,7 +142,7 @@ public final class SecretMask {
     public Set<String> variablesIn(String text) {
         return forms == null
                 ? Set.of()
-                : forms.matcher(bytewise(text))
+                : forms.matcher(oneCharPerByte(text))
                         .results()
                         .map(this::variable)
                         .collect(Collectors.toCollection(TreeSet::new));
@@ -151,12 +157,12 @@ public final class SecretMask {
         return new Filter();
     }
 
-    /** Masks a stream. It holds back the end of an unfinished line, where a secret may have begun. One thread. */
+    /** Masks a stream. It holds back the end of an unfinished line, where a secret may have begun. Only one thread may pass bytes to it. */
     public final class Filter {
         private final Set<String> found = new ConcurrentSkipListSet<>();
-        private String held = "";
+        private String heldBack = "";
 
-        /** The names of the variables whose values it has masked so far. Any thread. */
+        /** Returns the names of the variables whose values the filter has masked so far. Any thread may call this method. */
         public Set<String> found() {
             return Collections.unmodifiableSet(found);
         }
@@ -166,26 +172,30 @@ public final class SecretMask {
             if (forms == null) {
                 return Arrays.copyOf(bytes, count);
             }
-            var text = held + new String(bytes, 0, count, StandardCharsets.ISO_8859_1);
-            return pass(forms, text, Math.max(text.lastIndexOf('\n') + 1, text.length() - longest + 1));
+            var text = heldBack + new String(bytes, 0, count, StandardCharsets.ISO_8859_1);
+            return maskUpTo(forms, text, Math.max(text.lastIndexOf('\n') + 1, text.length() - maxFormLength + 1));
         }
 
         /** Returns the rest at the end of the stream. */
         public byte[] end() {
-            return forms == null ? new byte[0] : pass(forms, held, held.length());
+            return forms == null ? new byte[0] : maskUpTo(forms, heldBack, heldBack.length());
         }
 
-        /** @param certain every secret that begins before this index is in the text completely */
-        private byte[] pass(Pattern pattern, String text, int certain) {
-            var passed = new StringBuilder();
-            int done = 0;
-            for (var match = pattern.matcher(text); match.find() && match.start() < certain; done = match.end()) {
-                passed.append(text, done, match.start()).append(STARS);
+        /**
+         * Returns the masked text up to {@code safeEnd}, or to the end of a secret that crosses it, and holds back the rest.
+         *
+         * @param safeEnd every secret that begins before this index is completely contained in the text
+         */
+        private byte[] maskUpTo(Pattern pattern, String text, int safeEnd) {
+            var masked = new StringBuilder();
+            int position = 0;
+            for (var match = pattern.matcher(text); match.find() && match.start() < safeEnd; position = match.end()) {
+                masked.append(text, position, match.start()).append(STARS);
                 found.add(variable(match));
             }
-            int end = Math.max(done, certain);
-            held = text.substring(end);
-            return passed.append(text, done, end).toString().getBytes(StandardCharsets.ISO_8859_1);
+            int end = Math.max(position, safeEnd);
+            heldBack = text.substring(end);
+            return masked.append(text, position, end).toString().getBytes(StandardCharsets.ISO_8859_1);
         }
     }
 }

@@ -7,11 +7,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
- * A monotonic clock that leaves out the time in which this process could not run. A suspended laptop stops {@link System#nanoTime} and not
- * the wall clock, whereas SIGSTOP and a paused virtual machine stop neither. A thread reads both every second, so a longer gap in one of them
- * is a pause. Any thread.
+ * A monotonic clock that leaves out the time in which this process could not run. Suspending a laptop stops {@link System#nanoTime} but not the wall
+ * clock, whereas SIGSTOP and pausing a virtual machine stop neither. A background thread reads both clocks every second, so a gap of more than two
+ * seconds in either of them is a pause. This class is thread-safe.
  *
- * <p>Use it to decide when to give up on others. Do not use it for a lease that this process holds, unless its grantor is in the same process:
+ * <p>Use it for timeouts while waiting for others. Do not use it for a lease that this process holds, unless the lease was granted by the same process:
  * another process may have run during the pause.
  */
 public final class AwakeClock {
@@ -27,9 +27,9 @@ public final class AwakeClock {
     private final LongSupplier wallMillis;
     private long lastMonotonic;
     private long lastWall;
-    private long awake;
-    private long slept;
-    private long wakingUntil;
+    private long awakeNanos;
+    private long sleptNanos;
+    private long wakeUpEndNanos;
 
     /** A clock without a thread, for tests. It has to be read at least every two seconds. */
     public AwakeClock(LongSupplier monotonicNanos, LongSupplier wallMillis) {
@@ -37,13 +37,14 @@ public final class AwakeClock {
         this.wallMillis = wallMillis;
         lastMonotonic = monotonicNanos.getAsLong();
         lastWall = wallMillis.getAsLong();
-        awake = lastMonotonic;
-        wakingUntil = awake;
+        awakeNanos = lastMonotonic;
+        wakeUpEndNanos = awakeNanos;
     }
 
     private static AwakeClock started() {
         var clock = new AwakeClock(System::nanoTime, System::currentTimeMillis);
-        // A virtual thread would wait for others that are computing. The thread outlives the local pod that happens to start it.
+        // This is a platform thread, because a virtual thread would have to wait for other virtual threads that are computing. It inherits no thread
+        // locals and no class loader, because it outlives the local pod that happens to start it.
         var reader = Thread.ofPlatform()
                 .daemon()
                 .name("awake-clock")
@@ -63,7 +64,7 @@ public final class AwakeClock {
     /** As with {@link System#nanoTime}, only differences have a meaning. */
     public synchronized long nanos() {
         advance();
-        return awake;
+        return awakeNanos;
     }
 
     public long millis() {
@@ -73,12 +74,12 @@ public final class AwakeClock {
     /** The length of all pauses so far. */
     public synchronized Duration slept() {
         advance();
-        return Duration.ofNanos(slept);
+        return Duration.ofNanos(sleptNanos);
     }
 
     /** Whether a pause has ended within the last ten seconds. */
     public synchronized boolean wakingUp() {
-        return nanos() - wakingUntil < 0;
+        return nanos() - wakeUpEndNanos < 0;
     }
 
     private synchronized void advance() {
@@ -89,11 +90,11 @@ public final class AwakeClock {
         lastMonotonic = monotonic;
         lastWall = wall;
         if (elapsed <= MIN_PAUSE.toNanos()) {
-            awake += elapsed;
+            awakeNanos += elapsed;
         }
         if (gap > MIN_PAUSE.toNanos()) {
-            slept += gap;
-            wakingUntil = awake + WAKE_UP_PERIOD.toNanos();
+            sleptNanos += gap;
+            wakeUpEndNanos = awakeNanos + WAKE_UP_PERIOD.toNanos();
         }
     }
 }

@@ -30,12 +30,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The declared, built-in and pushed models with their versions. A version is added only after it has loaded, so a failure leaves the
- * previous one serving. An {@code agent} of null is a person or a member of the bus, who may use every model.
+ * The declared, built-in and pushed models with their versions. A version is added only after it has loaded, so the previous version keeps serving after
+ * a failure. An {@code agent} parameter of null stands for a person or a member of the bus, who may use every model.
  */
 public final class ModelRegistry {
-    private static final int SHORT_IMPORT_SECONDS = 5;
-    private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
+    private static final int IMPORT_WAIT_SECONDS = 5;
+    private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(5);
     private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(10);
 
     private final StoredVersions versions;
@@ -47,13 +47,13 @@ public final class ModelRegistry {
     private final Map<String, VersionHistory> histories;
     private final Map<DeclaredModel, Failure> failures = new ConcurrentHashMap<>();
     private final Map<String, Future<?>> imports = new HashMap<>();
-    /** In the order of preference; empty until the mesh operator has declared them. */
+    /** The declared models by name, in the order of preference. The map is empty until the mesh operator has declared them. */
     private volatile Map<String, DeclaredModel> declared = Map.of();
 
     private record Failure(String message, int count, Instant retry) {}
 
     /**
-     * @param primary copies a model from the primary replica; null: this is the primary, which reads its path
+     * @param primary copies a model from the primary replica; null if this replica is the primary, which imports a model from its path
      * @param changed called when the status of a model has changed
      */
     public ModelRegistry(StoredVersions versions, ModelImporter importer, @Nullable Consumer<DeclaredModel> primary,
@@ -77,37 +77,40 @@ public final class ModelRegistry {
         var states = new HashMap<String, ModelStatus>();
         var all = new LinkedHashMap<String, DeclaredModel>();
         for (var model : models) {
-            taken(model).ifPresentOrElse(
+            nameConflict(model).ifPresentOrElse(
                     why -> states.put(model.name(),
                             new ModelStatus(ModelState.FAILED, "model " + model.name() + ": " + why)),
-                    () -> all.put(model.name(), completed(model)));
+                    () -> all.put(model.name(), withDefaultSource(model)));
         }
-        var named = Set.copyOf(all.keySet());
+        var declaredNames = Set.copyOf(all.keySet());
         BuiltInModels.ALL.forEach(builtIn -> all.putIfAbsent(builtIn.name(), builtIn));
         declared = all;
         failures.keySet().retainAll(Set.copyOf(all.values()));
         all.values()
                 .stream()
-                .filter(model -> named.contains(model.name()) || histories.containsKey(model.name()))
-                .forEach(model -> imported(model).onFailure(_ -> {}));
+                .filter(model -> declaredNames.contains(model.name()) || histories.containsKey(model.name()))
+                .forEach(model -> importIfDue(model).onFailure(_ -> {}));
         all.values().forEach(this::recordAgents);
         list(null).forEach(model -> states.putIfAbsent(model.name(), status(model)));
         return states;
     }
 
-    /** Records the new agents of a model whose path is the same, so that it stays theirs when the path changes. A failed write is repeated later. */
+    /**
+     * Stores the current agents of a model whose source has not changed, so that the model still belongs to them when its path changes later. A failed
+     * write is repeated by the next call of {@link #declare}.
+     */
     private void recordAgents(DeclaredModel model) {
-        UnaryOperator<VersionHistory> moved = history -> history.source().equals(source(model))
+        UnaryOperator<VersionHistory> withCurrentAgents = history -> history.source().equals(source(model))
                 && !model.path().isEmpty()
                         ? history.from(history.source(), model.agents())
                         : history;
         var stored = history(model.name());
-        if (!moved.apply(stored).equals(stored)) {
-            loaders.run(() -> versions.update(model.name(), moved)).onFailure(_ -> {});
+        if (!withCurrentAgents.apply(stored).equals(stored)) {
+            loaders.run(() -> versions.update(model.name(), withCurrentAgents)).onFailure(_ -> {});
         }
     }
 
-    /** What {@link #declare} has accepted, with the built-in models. Throws Unavailable before that. */
+    /** Returns the models that {@link #declare} has accepted, and the built-in models. Throws Unavailable if no models have been declared yet. */
     public List<DeclaredModel> declarations() {
         requireDeclared();
         return List.copyOf(declared.values());
@@ -120,27 +123,27 @@ public final class ModelRegistry {
         declared = all;
     }
 
-    /** Explains why a declaration is refused: its name belongs to a model of other agents, or to their stored versions. */
-    private Optional<String> taken(DeclaredModel model) {
+    /** Returns the reason to refuse a declaration, if its name belongs to a built-in model or to the stored versions of other agents. */
+    private Optional<String> nameConflict(DeclaredModel model) {
         if (!model.agents().isEmpty() && BuiltInModels.named(model.name()).isPresent()) {
             return Optional.of("a built-in model has this name; choose another one");
         }
         return Optional.ofNullable(histories.get(model.name()))
                 .filter(stored -> !stored.source().equals(source(model)) && !stored.agents().equals(model.agents())
                         && Collections.disjoint(stored.agents(), model.agents()))
-                .map(_ -> stored(model.name()));
+                .map(_ -> nameTakenMessage(model.name()));
     }
 
-    private static String stored(String name) {
+    private static String nameTakenMessage(String name) {
         return "a stored model of others has this name; choose another one, or: swarm model delete " + name;
     }
 
-    /** A declaration without a path has the type and path of the built-in or pushed model of its name. */
-    private DeclaredModel completed(DeclaredModel model) {
+    /** Fills in a declaration without a path with the type, path and checksum of the built-in or pushed model of the same name. */
+    private DeclaredModel withDefaultSource(DeclaredModel model) {
         return BuiltInModels.named(model.name())
                 .or(() -> pushed(model.name()))
                 .filter(_ -> model.path().isEmpty())
-                .map(like -> new DeclaredModel(like.name(), like.type(), like.path(), like.sha256(), model.maxBatch(),
+                .map(sameName -> new DeclaredModel(sameName.name(), sameName.type(), sameName.path(), sameName.sha256(), model.maxBatch(),
                         model.agents()))
                 .orElse(model);
     }
@@ -184,7 +187,7 @@ public final class ModelRegistry {
                         + list(agent).stream().map(DeclaredModel::name).collect(Collectors.joining(", "))));
     }
 
-    /** The agent's own model of that type, else the first one that all may use. */
+    /** Returns the agent's own model of that type, or else the first model of that type that all agents may use. */
     public DeclaredModel preferred(ModelType type, @Nullable String agent) {
         return list(agent).stream()
                 .filter(model -> ModelType.of(model.type()) == type && (agent != null || model.agents().isEmpty()))
@@ -197,7 +200,7 @@ public final class ModelRegistry {
     }
 
     public synchronized ModelStatus status(DeclaredModel model) {
-        if (current(model)) {
+        if (isUpToDate(model)) {
             return new ModelStatus(ModelState.READY, "");
         }
         if (model.path().isEmpty()) {
@@ -212,9 +215,9 @@ public final class ModelRegistry {
     }
 
     /**
-     * The version for one request, after the import if there is none yet.
+     * Returns the version that serves one request. If the model has no version yet, it is imported first.
      *
-     * @param version null: chosen by the shares
+     * @param version the requested version; if null, a version is chosen at random according to its share of the requests
      */
     public Future<ServedModel> serve(DeclaredModel model, @Nullable String version) {
         var history = histories.get(model.name());
@@ -224,7 +227,7 @@ public final class ModelRegistry {
                             ? history.choose(ThreadLocalRandom.current().nextInt(VersionHistory.ALL))
                             : history.version(version)));
         }
-        return imported(model).compose(_ -> histories.containsKey(model.name())
+        return importIfDue(model).compose(_ -> histories.containsKey(model.name())
                 ? serve(model, version)
                 : Future.failedFuture(new SwarmException(NeuralCodes.MODEL_NOT_LOADED, status(model).problem())));
     }
@@ -232,30 +235,30 @@ public final class ModelRegistry {
     /** Like {@link #serve} for callers that send tensors: a newer version with another signature gets no share of their requests. */
     public Future<ServedModel> serveTensors(DeclaredModel model, @Nullable String version) {
         return serve(model, version).map(chosen -> {
-            var usual = serving(model.name()).version();
-            return version != null || chosen.version().signature().equals(usual.signature())
+            var mainVersion = serving(model.name()).version();
+            return version != null || chosen.version().signature().equals(mainVersion.signature())
                     ? chosen
-                    : ServedModel.of(model, usual);
+                    : ServedModel.of(model, mainVersion);
         });
     }
 
-    /** Blocks for as long as the import of a small model takes. Throws Unavailable if the import is not over then. */
+    /** Waits for the import, but only for as long as the import of a small model takes. Throws Unavailable if the import has not finished by then. */
     public void awaitImport(DeclaredModel model) {
         try {
-            imported(model).await(SHORT_IMPORT_SECONDS, TimeUnit.SECONDS);
+            importIfDue(model).await(IMPORT_WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw new SwarmException(ErrorCode.UNAVAILABLE, "model " + model.name() + " is being fetched; try again",
                     e);
         }
     }
 
-    /** The main version, which gets all requests except the share of a newer one on trial. Throws NotFound. */
+    /** Returns the main version, which gets all requests except the share of a newer canary version. Throws NotFound. */
     public ServedModel serving(String name) {
         var history = history(name);
         return new ServedModel(name, history.version(String.valueOf(history.serving())), 1);
     }
 
-    private boolean current(DeclaredModel model) {
+    private boolean isUpToDate(DeclaredModel model) {
         var history = histories.get(model.name());
         return history != null && (model.path().isEmpty() || history.source().equals(source(model)));
     }
@@ -264,17 +267,17 @@ public final class ModelRegistry {
         return String.join(" ", model.type(), model.path(), model.sha256()).strip();
     }
 
-    /** Completes when no import is under way or due, whatever its outcome. */
-    private synchronized Future<?> imported(DeclaredModel model) {
+    /** Starts an import if one is due. The future completes when the import has ended, even if it has failed, or at once if no import is due. */
+    private synchronized Future<?> importIfDue(DeclaredModel model) {
         var failure = failures.get(model);
-        if (current(model) || model.path().isEmpty() || failure != null && clock.instant().isBefore(failure.retry())) {
+        if (isUpToDate(model) || model.path().isEmpty() || failure != null && clock.instant().isBefore(failure.retry())) {
             return Future.succeededFuture();
         }
         return imports.computeIfAbsent(model.name(),
                 _ -> loaders.run(() -> fetch(model, failure == null ? 0 : failure.count())));
     }
 
-    private void fetch(DeclaredModel model, int failed) {
+    private void fetch(DeclaredModel model, int failureCount) {
         try {
             if (primary == null) {
                 versions.update(model.name(),
@@ -285,8 +288,8 @@ public final class ModelRegistry {
             }
             failures.remove(model);
         } catch (RuntimeException e) {
-            failures.put(model, new Failure(String.valueOf(e.getMessage()), failed + 1,
-                    clock.instant().plus(Backoff.delay(FIRST_RETRY, MAX_RETRY_DELAY, failed))));
+            failures.put(model, new Failure(String.valueOf(e.getMessage()), failureCount + 1,
+                    clock.instant().plus(Backoff.delay(FIRST_RETRY_DELAY, MAX_RETRY_DELAY, failureCount))));
         } finally {
             synchronized (this) {
                 imports.keySet().remove(model.name());
@@ -296,26 +299,26 @@ public final class ModelRegistry {
     }
 
     /**
-     * Adds a version, and the model if there is none of that name.
+     * Adds a version, and creates the model if there is none of that name.
      *
-     * @param type null: as it is
-     * @param percent its share of the requests
+     * @param type the model's type; if null, an existing model keeps its type and a new one gets {@link ModelType#OTHER}
+     * @param percent the new version's share of the requests
      */
     public void push(String name, @Nullable ModelType type, byte[] file, int percent) {
         var known = visible(name, null);
         if (known.isEmpty() && histories.containsKey(name)) {
-            // Its versions may be an agent's own.
-            throw new SwarmException(NeuralCodes.CONFLICT, "model " + name + ": " + stored(name));
+            // The model is no longer declared, but its stored versions may be private to an agent.
+            throw new SwarmException(NeuralCodes.CONFLICT, "model " + name + ": " + nameTakenMessage(name));
         }
-        var its = known.map(model -> ModelType.of(model.type())).orElse(type == null ? ModelType.OTHER : type);
-        if (type != null && type != its) {
-            throw Limits.invalid("type", "is " + type.word() + ", but " + name + " is of type " + its.word());
+        var modelType = known.map(model -> ModelType.of(model.type())).orElse(type == null ? ModelType.OTHER : type);
+        if (type != null && type != modelType) {
+            throw Limits.invalid("type", "is " + type.word() + ", but " + name + " is of type " + modelType.word());
         }
         // Otherwise a later first import would replace the pushed version.
         known.ifPresent(this::awaitImport);
         var source = known.filter(model -> !model.path().isEmpty()).map(ModelRegistry::source).orElse("");
         versions.update(name, history -> {
-            var next = history.with(importer.accept(name, its, file, history.nextNumber(), null), percent);
+            var next = history.with(importer.accept(name, modelType, file, history.nextNumber(), null), percent);
             // A failed download stops counting as a problem only if the pushed version gets all requests.
             return known.isPresent() && percent < VersionHistory.ALL && !history.versions().isEmpty()
                     ? next
@@ -324,7 +327,7 @@ public final class ModelRegistry {
         changed.run();
     }
 
-    /** Lets a trained version serve. Throws Conflict if the version that it was compared with no longer serves. */
+    /** Makes a trained version the serving one. Throws Conflict if the version that it was compared with is no longer serving. */
     public void promote(String name, byte[] file, Comparison comparison) {
         versions.update(name, history -> {
             if (history.serving() != comparison.servingVersion()) {
@@ -337,12 +340,12 @@ public final class ModelRegistry {
         changed.run();
     }
 
-    /** @param to the version that gets all requests; null: the previous one */
+    /** @param to the version that gets all requests; null selects the previous version */
     public void rollBack(String name, @Nullable String to) {
         versions.update(find(name, null).name(), history -> history.rolledBack(to));
     }
 
-    /** Deletes all versions, also of a model that is declared no longer. A declared one is imported anew. */
+    /** Deletes all versions of a model, even if it is no longer declared. A model that is still declared is imported again. */
     public void delete(String name) {
         versions.delete(name);
         failures.keySet().removeIf(model -> model.name().equals(name));

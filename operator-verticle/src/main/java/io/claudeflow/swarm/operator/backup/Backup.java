@@ -16,35 +16,35 @@ import java.util.function.Consumer;
 
 /** Makes one backup. */
 final class Backup {
-    private static final Duration PAUSE = Duration.ofSeconds(2);
-    /** Each part refers to data of the later ones, so in this order whatever a finished task names is saved too. */
-    private static final List<BackupPart> ORDER = List.of(BackupPart.SWARMTASKS, BackupPart.LEDGER, BackupPart.MEMORY,
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+    /** The order in which the parts are saved. Each part refers to data in the later parts, so everything that a finished task refers to is saved too. */
+    private static final List<BackupPart> SAVE_ORDER = List.of(BackupPart.SWARMTASKS, BackupPart.LEDGER, BackupPart.MEMORY,
             BackupPart.MODELS);
 
     private final BackupStore store;
     private final Services services;
     private final Consumer<String> progress;
-    private final Duration patience;
+    private final Duration retryTimeout;
     private final Map<BackupPart, String> gaps = new EnumMap<>(BackupPart.class);
 
-    /** @param gaps a sentence for each part that is not current */
+    /** @param gaps an explanation for each part that could not be read, and is therefore missing or copied from an earlier backup */
     record Stored(BackupId id, Map<BackupPart, String> gaps) {}
 
-    /** @param patience how long a service that fails is asked again */
+    /** @param patience how long the export from a failing service is retried */
     Backup(BackupStore store, Services services, Consumer<String> progress, Duration patience) {
         this.store = store;
         this.services = services;
         this.progress = progress;
-        this.patience = patience;
+        this.retryTimeout = patience;
     }
 
-    /** Throws if there is no backup. */
-    Stored make(BackupId begun, ClusterNames swarm, BackupOrder order) throws IOException, InterruptedException {
+    /** Makes the backup and stores it. Throws if no backup could be stored, for example because no service has answered. */
+    Stored make(BackupId initialId, ClusterNames swarm, BackupOrder order) throws IOException, InterruptedException {
         var file = store.scratch("partial");
         try {
             BackupId id;
             try (var out = new BackupFile.Writer(file)) {
-                for (var part : ORDER) {
+                for (var part : SAVE_ORDER) {
                     if (part == BackupPart.SWARMTASKS ? order.swarmTasks() : order.parts().contains(part)) {
                         save(part, order.clusterUid(), out);
                     }
@@ -52,7 +52,7 @@ final class Backup {
                 if (gaps.keySet().containsAll(order.parts())) {
                     throw new IOException("no service has answered: " + String.join(" ", gaps.values()));
                 }
-                id = gaps.isEmpty() ? begun : begun.incomplete();
+                id = gaps.isEmpty() ? initialId : initialId.incomplete();
                 var source = store.restoredFrom(order.clusterUid());
                 out.finish(id, swarm, BackupOrder.NOTHING.equals(source) ? null : source);
             }
@@ -66,19 +66,19 @@ final class Backup {
 
     private void save(BackupPart part, String clusterUid, BackupFile.Writer out)
             throws IOException, InterruptedException {
-        Long firstFailure = null;
+        Long firstFailureNanos = null;
         while (true) {
             try {
                 export(part, out);
                 return;
             } catch (SwarmException e) {
-                firstFailure = firstFailure == null ? System.nanoTime() : firstFailure;
-                if (System.nanoTime() - firstFailure >= patience.toNanos()) {
+                firstFailureNanos = firstFailureNanos == null ? System.nanoTime() : firstFailureNanos;
+                if (System.nanoTime() - firstFailureNanos >= retryTimeout.toNanos()) {
                     gaps.put(part, "The " + part.word() + " could not be read (" + e.getMessage() + "), and "
-                            + copy(part, clusterUid, out));
+                            + copyFromEarlierBackup(part, clusterUid, out));
                     return;
                 }
-                Thread.sleep(PAUSE);
+                Thread.sleep(RETRY_DELAY);
             }
         }
     }
@@ -102,10 +102,10 @@ final class Backup {
     }
 
     /**
-     * Takes the part from this SwarmCluster's previous backup, or else from the one that it was restored from, so that the newest one is
-     * always the best. Says what it did.
+     * Copies the part from this SwarmCluster's previous backup, or else from the backup that the SwarmCluster was restored from, so that the newest
+     * backup is always the best one to restore. Returns the end of a sentence that tells the user what was done.
      */
-    private String copy(BackupPart part, String clusterUid, BackupFile.Writer out) throws IOException {
+    private String copyFromEarlierBackup(BackupPart part, String clusterUid, BackupFile.Writer out) throws IOException {
         var origin = store.restoredFrom(clusterUid);
         var previous = store.list()
                 .keySet()

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The table of the ignored files and folders that tools write into a project. All others may be private, and stay hidden. */
+/** Lists the ignored files and folders that tools write into a project. All other ignored paths may be private, so they stay hidden from the task. */
 final class ProjectFolders {
     private static final Pattern DEPENDENCIES = Pattern.compile(
             "node_modules|bower_components|vendor|deps|__pypackages__|Pods|elm-stuff|vcpkg_installed|\\.(yarn|pnp|pnpm-store|bundle|eggs)");
@@ -26,13 +26,16 @@ final class ProjectFolders {
             "\\.(tool-versions|(python|node|ruby)-version|nvmrc)", "_*version_*\\.pyi?",
             ".*(\\.d\\.ts|_pb2(_grpc)?\\.pyi?|[._](pb|gen|generated)\\.\\w+)",
             "configure|Makefile\\.in|(aclocal|libtool|lt.*)\\.m4|config\\.(h\\.in|guess|sub)|install-sh|ltmain\\.sh|missing|compile|depcomp|test-driver|stamp-h1"));
-    /** What no check needs and no user misses. */
+    /** Matches files and folders that no check needs and that no user would miss, such as caches, logs and editor settings. */
     private static final Pattern LITTER = Pattern.compile(
             "__pycache__|\\.(git|DS_Store|idea|vscode|coverage|hypothesis|eslintcache|nyc_output|(pytest|mypy|ruff)_cache)|coverage|htmlcov|.*\\.(pyc|log|o|lo|d|class|swp|iml)");
 
     private ProjectFolders() {}
 
-    /** How an ignored path is borrowed; empty if it is not. A link counts only if it leads to a folder of the same kind. */
+    /**
+     * Returns how an ignored path is borrowed, or empty if it is not borrowed. A symbolic link is borrowed only if it leads to a folder of the same
+     * kind.
+     */
     static Optional<Kind> kind(Path path) {
         var real = UserShell.real(path);
         var name = FileTrees.name(path);
@@ -41,7 +44,7 @@ final class ProjectFolders {
         }
         if (!Files.isDirectory(real)) {
             if (name.endsWith(".d.ts") && Files.exists(path.resolveSibling(name.replace(".d.ts", ".ts")))) {
-                // It would describe the source as it was before a patch.
+                // This declaration file would describe its TypeScript source as it was before a patch.
                 return Optional.empty();
             }
             return Optional.of(COMPILED.matcher(name).matches() ? Kind.BUILD_OUTPUT : Kind.COPY)

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The table of the folders that tools keep in the user's home folder. It names no settings of a package manager, because these hold credentials. */
+/** Lists the folders that tools keep in the user's home folder. The settings of package managers are left out, because they hold credentials. */
 final class ToolFolders {
     private static final String ANY = ".*";
     private static final String NODE = "package\\.json";
@@ -28,16 +28,19 @@ final class ToolFolders {
     private static final String PNPM = "pnpm-lock\\.yaml";
     private static final String YARN = "yarn\\.lock";
 
-    /** What a step without overlays gets instead. A set-up replaces all but the toolchains. */
+    /**
+     * What a step gets instead of an overlay of the folder when overlays are not available. If the task has a set-up, it replaces everything except the
+     * toolchains.
+     */
     private enum Fallback {
         TOOLCHAIN, LINK, PACKAGE_LINKS, NOTHING
     }
 
     /**
-     * @param projects a pattern for the names of the files by which such a project is known
-     * @param base the usual place of the tool's folder, below the home folder
-     * @param variable moves that folder
-     * @param folders what is borrowed below it
+     * @param projects a pattern for the file names that identify a project which uses the tool
+     * @param variable the environment variable that overrides the location of the tool's folder
+     * @param base the default location of the tool's folder, relative to the home folder
+     * @param folders the folders to borrow, relative to the tool's folder
      */
     private record Tool(String projects, Fallback fallback, String variable, String base, String... folders) {}
 
@@ -74,7 +77,7 @@ final class ToolFolders {
             new Tool("Gemfile", Fallback.LINK, "", "", ".gem/ruby", ".local/share/gem/ruby"),
             new Tool(".*\\.[cf]sproj", Fallback.LINK, "NUGET_PACKAGES", ".nuget/packages", ""));
 
-    /** Each names a file with the certificates that a company's network needs. */
+    /** Each of these variables names a file with the certificates that a company's network needs. */
     private static final List<String> CERTIFICATE_VARIABLES = List.of("SSL_CERT_FILE", "CURL_CA_BUNDLE",
             "REQUESTS_CA_BUNDLE", "PIP_CERT",
             "NODE_EXTRA_CA_CERTS", "GIT_SSL_CAINFO", "CARGO_HTTP_CAINFO");
@@ -84,18 +87,21 @@ final class ToolFolders {
     private static final List<String> MISE_FILES = List.of("mise.toml", ".mise.toml", ".config/mise/config.toml");
     private static final Pattern MISE_VERSIONS = Pattern.compile("(?ms)^\\[tools]\\s*$.*?(?=^\\[|\\z)");
     private static final Pattern YARN_ARCHIVE = Pattern.compile("/cache/([\\w@.+-]+\\.zip)");
-    /** Maven asks the repositories of the settings first. A local repository has no checksums for what the user has built. */
+    /**
+     * Maven asks the repositories in its settings first. Checksums are ignored, because a local repository has none for the artifacts that the user has
+     * built.
+     */
     private static final String MAVEN_REPOSITORY = "<id>borrowed</id><url>%s</url><releases><checksumPolicy>ignore</checksumPolicy></releases>"
             + "<snapshots><checksumPolicy>ignore</checksumPolicy><updatePolicy>always</updatePolicy></snapshots>";
     private static final String MAVEN_SETTINGS = "<settings><profiles><profile><id>borrowed</id><repositories><repository>%1$s</repository></repositories>"
             + "<pluginRepositories><pluginRepository>%1$s</pluginRepository></pluginRepositories></profile></profiles>"
             + "<activeProfiles><activeProfile>borrowed</activeProfile></activeProfiles></settings>";
-    /** Otherwise Maven refuses the artifacts that came from a mirror which only the user's settings name. */
+    /** Without these options, Maven refuses the artifacts that came from a mirror which only the user's settings name. */
     private static final String MAVEN_ANY_ORIGIN = "-Daether.enhancedLocalRepository.trackingFilename=_swarm -Daether.lrm.enhanced.trackingFilename=_swarm";
 
     private final Borrowing borrowing;
     private final UserShell shell;
-    private final Set<Path> seen = new HashSet<>();
+    private final Set<Path> addedFolders = new HashSet<>();
 
     ToolFolders(Borrowing borrowing) {
         this.borrowing = borrowing;
@@ -143,7 +149,7 @@ final class ToolFolders {
 
     private void add(Fallback fallback, Path folder, Path belowHome) {
         var real = UserShell.real(folder);
-        if (!Files.isDirectory(real) || shell.home().startsWith(real) || !seen.add(real)) {
+        if (!Files.isDirectory(real) || shell.home().startsWith(real) || !addedFolders.add(real)) {
             return;
         }
         var item = new Item(Kind.TOOL, real.toString(), Path.of(Layout.HOME).resolve(belowHome).toString());
@@ -162,11 +168,14 @@ final class ToolFolders {
                         : shell.display(real));
     }
 
-    /** The rest of mise's settings may hold secrets. It trusts a project by its path, which a step may not have. */
+    /**
+     * Borrows the files that select tool versions. Only the {@code [tools]} section of mise's settings is taken, because the rest may hold secrets. mise
+     * is told to trust all paths, because it trusts a project by its path, and a step may see the project at another path.
+     */
     private void addVersionFiles() throws IOException {
-        var above = Stream.iterate(borrowing.scope.root().getParent(), Objects::nonNull, Path::getParent)
+        var parentFolders = Stream.iterate(borrowing.scope.root().getParent(), Objects::nonNull, Path::getParent)
                 .filter(folder -> folder.startsWith(shell.home()));
-        for (var folder : Stream.concat(above, Stream.of(shell.home())).distinct().toList()) {
+        for (var folder : Stream.concat(parentFolders, Stream.of(shell.home())).distinct().toList()) {
             for (var name : Stream.concat(VERSION_FILES.stream(), MISE_FILES.stream()).toList()) {
                 var text = UserShell.text(folder.resolve(name));
                 var versions = VERSION_FILES.contains(name)
@@ -181,29 +190,32 @@ final class ToolFolders {
                 }
             }
         }
-        if (seen.contains(shell.folder("MISE_DATA_DIR", ".local/share/mise"))) {
+        if (addedFolders.contains(shell.folder("MISE_DATA_DIR", ".local/share/mise"))) {
             borrowing.toolchains.variables().put("MISE_TRUSTED_CONFIG_PATHS", "/");
         }
     }
 
-    /** pnpm takes another store if its own is on another mount than the project, and then refuses to add a package. */
+    /**
+     * Sets pnpm's store explicitly. If its default store is on another mount than the project, pnpm chooses another store, and then refuses to add a
+     * package.
+     */
     private void addPnpmStore() {
-        var usual = Files.exists(shell.home().resolve("Library/pnpm")) ? "Library/pnpm" : ".local/share/pnpm";
-        var store = UserShell.real(shell.folder("PNPM_HOME", usual).resolve("store")).toString();
-        borrowing.withoutOverlays.items().add(new Item(Kind.REPLACED, store, Layout.HOME + "/" + usual + "/store"));
+        var defaultFolder = Files.exists(shell.home().resolve("Library/pnpm")) ? "Library/pnpm" : ".local/share/pnpm";
+        var store = UserShell.real(shell.folder("PNPM_HOME", defaultFolder).resolve("store")).toString();
+        borrowing.withoutOverlays.items().add(new Item(Kind.REPLACED, store, Layout.HOME + "/" + defaultFolder + "/store"));
         Stream.of("npm", "pnpm")
                 .forEach(prefix -> borrowing.dependencies.variables().put(prefix + "_config_store_dir", store));
         borrowing.dependencies.variables().put("pnpm_config_verify_deps_before_run", "false");
     }
 
-    /** Plug'n'Play refuses an archive behind a link, so a step without overlays gets copies of those that the project uses. */
-    private void addYarnArchives(Path map) throws IOException {
+    /** Yarn's Plug'n'Play refuses an archive behind a link, so a step without overlays gets copies of the archives that the project uses. */
+    private void addYarnArchives(Path pnpFile) throws IOException {
         var cache = UserShell.real(shell.folder("YARN_GLOBAL_FOLDER", ".yarn/berry").resolve("cache"));
-        if (!Files.isRegularFile(map) || !Files.isDirectory(cache)) {
+        if (!Files.isRegularFile(pnpFile) || !Files.isDirectory(cache)) {
             return;
         }
         borrowing.withoutOverlays.readable().add(cache.toString());
-        YARN_ARCHIVE.matcher(Files.readString(map, StandardCharsets.ISO_8859_1))
+        YARN_ARCHIVE.matcher(Files.readString(pnpFile, StandardCharsets.ISO_8859_1))
                 .results()
                 .map(found -> cache.resolve(found.group(1)))
                 .distinct()
@@ -218,24 +230,24 @@ final class ToolFolders {
             borrowing.toolchains.readable().add(jdk.toString());
             borrowing.toolchains.variables().put("JAVA_HOME", jdk.toString());
         }
-        var other = borrowing.withoutOverlays;
+        var withoutOverlays = borrowing.withoutOverlays;
         var caches = shell.folder("GRADLE_USER_HOME", ".gradle").resolve("caches");
         if (borrowing.has(GRADLE) && Files.isDirectory(caches.resolve("modules-2"))) {
-            other.readable().add(caches.resolve("modules-2").toString());
-            other.variables().put("GRADLE_RO_DEP_CACHE", caches.toString());
+            withoutOverlays.readable().add(caches.resolve("modules-2").toString());
+            withoutOverlays.variables().put("GRADLE_RO_DEP_CACHE", caches.toString());
         }
         var home = shell.home();
-        var chosen = Pattern.compile("<localRepository>\\s*(.+?)\\s*<")
+        var configuredRepository = Pattern.compile("<localRepository>\\s*(.+?)\\s*<")
                 .matcher(UserShell.text(home.resolve(".m2/settings.xml")).replaceAll("(?s)<!--.*?-->", ""));
         var repository = UserShell.real(
                 home.resolve(
-                        chosen.find() ? chosen.group(1).replace("${user.home}", home.toString()) : ".m2/repository"));
+                        configuredRepository.find() ? configuredRepository.group(1).replace("${user.home}", home.toString()) : ".m2/repository"));
         if (borrowing.has(MAVEN) && Files.isDirectory(repository)) {
             add(Fallback.NOTHING, repository, Path.of(".m2/repository"));
             borrowing.withOverlays.variables().put("MAVEN_OPTS", MAVEN_ANY_ORIGIN);
-            other.readable().add(repository.toString());
-            other.variables().put("MAVEN_OPTS", "-Daether.offline.protocols=file");
-            other.items()
+            withoutOverlays.readable().add(repository.toString());
+            withoutOverlays.variables().put("MAVEN_OPTS", "-Daether.offline.protocols=file");
+            withoutOverlays.items()
                     .add(new Item(Kind.TEXT,
                             MAVEN_SETTINGS.formatted(
                                     MAVEN_REPOSITORY.formatted(repository.toUri().toString().replace("&", "&amp;"))),

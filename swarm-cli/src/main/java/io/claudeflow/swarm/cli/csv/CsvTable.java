@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A table from a user's file. Whatever cannot be read, or could be read in two ways, throws Invalid with the line and what to do. */
+/** A table from a user's file. Content that cannot be read, or that is ambiguous, throws Invalid with the line number and advice on how to correct it. */
 public final class CsvTable {
     /** The type of a column is decided by this many of its values. */
-    private static final int SAMPLE = 100;
-    private static final int EXAMPLES = 8;
+    private static final int TYPE_SAMPLE_SIZE = 100;
+    private static final int MAX_EXAMPLES = 8;
     private static final Pattern DECIMAL_COMMA = Pattern.compile("-?[0-9]+(,[0-9]+)?");
 
     private final String source;
@@ -29,7 +29,7 @@ public final class CsvTable {
 
     /**
      * @param source the file's name, for messages
-     * @param notices is told what was left out or filled in
+     * @param notices receives a message about everything that was left out or filled in
      */
     public CsvTable(String source, byte[] saved, CsvOptions options, Consumer<String> notices) {
         this.source = source;
@@ -40,7 +40,7 @@ public final class CsvTable {
             var table = TableBounds.of(all.rows());
             separator = all.separator();
             rows = separator == ',' && splitsDecimals(table)
-                    ? table.data().stream().map(CsvTable::joined).toList()
+                    ? table.data().stream().map(CsvTable::joinCells).toList()
                     : table.data();
             int widest = rows.stream().mapToInt(CsvRows.Row::width).max().orElse(0);
             // A single cell above several columns is a title.
@@ -65,7 +65,7 @@ public final class CsvTable {
                                 || table.data().stream().anyMatch(row -> row.cells().size() == 1)));
     }
 
-    private static CsvRows.Row joined(CsvRows.Row row) {
+    private static CsvRows.Row joinCells(CsvRows.Row row) {
         return new CsvRows.Row(row.line(), List.of(String.join(",", row.cells())));
     }
 
@@ -80,7 +80,7 @@ public final class CsvTable {
 
     String examples(int column) {
         return values(column).distinct()
-                .limit(EXAMPLES)
+                .limit(MAX_EXAMPLES)
                 .collect(Collectors.joining(", "))
                 .replaceAll("\\p{Cntrl}", " ");
     }
@@ -123,15 +123,15 @@ public final class CsvTable {
     }
 
     boolean hasNumbers(int column) {
-        return mostly(column, Numbers::isNumber);
+        return mostValuesMatch(column, Numbers::isNumber);
     }
 
     boolean hasDates(int column) {
-        return mostly(column, Dates::isDate);
+        return mostValuesMatch(column, Dates::isDate);
     }
 
-    private boolean mostly(int column, Predicate<String> test) {
-        var sample = values(column).limit(SAMPLE).toList();
+    private boolean mostValuesMatch(int column, Predicate<String> test) {
+        var sample = values(column).limit(TYPE_SAMPLE_SIZE).toList();
         return !sample.isEmpty() && 2 * sample.stream().filter(test).count() >= sample.size();
     }
 
@@ -146,7 +146,7 @@ public final class CsvTable {
 
     /** The column's values, with NaN for missing ones. */
     double[] numbers(int column) {
-        var base = unit(column);
+        var baseUnit = unit(column);
         var decimal = decimal(column);
         return IntStream.range(0, size()).mapToDouble(row -> {
             var cell = rows.get(row).cell(column);
@@ -158,15 +158,18 @@ public final class CsvTable {
                 throw invalid(row, column, "is not a number with a decimal " + decimal.name().toLowerCase(Locale.ROOT));
             }
             var unit = Unit.of(cell);
-            if (value != 0 && !unit.map(Unit::base).equals(base)) {
+            if (value != 0 && !unit.map(Unit::base).equals(baseUnit)) {
                 throw invalid(row, column,
-                        "cannot be converted to " + base.orElseThrow() + " like the other cells; correct its unit");
+                        "cannot be converted to " + baseUnit.orElseThrow() + " like the other cells; correct its unit");
             }
             return value * unit.map(Unit::factor).orElse(1.0);
         }).toArray();
     }
 
-    /** The column itself decides, and then the others. Only a number such as 1,234 leaves a doubt. */
+    /**
+     * Determines the decimal separator from the option, or else from the column's own values, or else from the other numeric columns. Throws Invalid if
+     * these decide nothing and the column has an ambiguous number such as 1,234.
+     */
     private CsvOptions.Decimal decimal(int column) {
         var known = Optional.ofNullable(options.decimal())
                 .or(() -> IntStream.concat(IntStream.of(column), columns().filter(this::hasNumbers))
@@ -197,7 +200,7 @@ public final class CsvTable {
         if (options.dates() != null) {
             return options.dates();
         }
-        int doubtful = -1;
+        int firstAmbiguousRow = -1;
         for (int row = 0; row < size(); row++) {
             var cell = rows.get(row).cell(column);
             if (Dates.ambiguous(cell)) {
@@ -207,11 +210,11 @@ public final class CsvTable {
                 if (valid.size() == 1) {
                     return valid.getFirst();
                 }
-                doubtful = doubtful < 0 ? row : doubtful;
+                firstAmbiguousRow = firstAmbiguousRow < 0 ? row : firstAmbiguousRow;
             }
         }
-        if (doubtful >= 0) {
-            throw invalid(doubtful, column, "may begin with the day or the month; give --dates dmy or --dates mdy");
+        if (firstAmbiguousRow >= 0) {
+            throw invalid(firstAmbiguousRow, column, "may begin with the day or the month; give --dates dmy or --dates mdy");
         }
         return CsvOptions.DateOrder.DMY;
     }

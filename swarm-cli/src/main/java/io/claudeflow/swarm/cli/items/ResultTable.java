@@ -11,13 +11,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The runs of a task as a table: the item or the columns of its row, a column for each field of the results, and what went wrong. Pure.
+ * The runs of a task as a table. Each row has the run's item (or the columns of its input row), a column for each field of the results, and any error or
+ * warning. This class has no side effects.
  *
- * @param fields names the columns as {@code headings} does, but none of them is empty or repeated
- * @param rows one for each run, in the same order
+ * @param fields the column names, like {@code headings}, except that none of them is empty or repeated
+ * @param rows one row for each run, in the order of the runs
  */
 public record ResultTable(List<String> headings, List<String> fields, List<List<Cell>> rows) {
-    /** A field of the results never takes one of these columns, whether or not the table has it. */
+    /** These column names are reserved. A field of the results never gets one of them, even if the table does not have that column. */
     private static final Set<String> STATUS_COLUMNS = Set.of("error", "warning");
     private static final Set<String> ITEM_COLUMNS = Set.of("subtask", "item", "phase", "result");
 
@@ -30,7 +31,7 @@ public record ResultTable(List<String> headings, List<String> fields, List<List<
             return run.path(field).asText("");
         }
 
-        /** A result that is no object. */
+        /** Returns the cell for a result that is not a JSON object. */
         Cell plainResult(boolean json) {
             var plain = Cell.of(answer.isEmpty() ? text("result").stripTrailing() : "");
             return json ? JsonCells.value(plain.text()).orElse(plain) : plain;
@@ -49,28 +50,28 @@ public record ResultTable(List<String> headings, List<String> fields, List<List<
 
     public static ResultTable of(ItemResults results) {
         var rows = results.runs().stream().map(Row::of).toList();
-        boolean table = !results.columns().isEmpty();
-        var columns = table ? new ArrayList<Column>() : itemColumns(rows);
+        boolean itemsAreRows = !results.columns().isEmpty();
+        var columns = itemsAreRows ? new ArrayList<Column>() : itemColumns(rows);
         results.columns()
                 .forEach((field, heading) -> columns
                         .add(new Column(heading, field, row -> row.input().getOrDefault(field, Cell.EMPTY))));
         rows.stream()
                 .flatMap(row -> row.answer().keySet().stream())
                 .distinct()
-                .forEach(field -> add(columns,
-                        STATUS_COLUMNS.contains(field) || !table && ITEM_COLUMNS.contains(field)
+                .forEach(field -> addColumn(columns,
+                        STATUS_COLUMNS.contains(field) || !itemsAreRows && ITEM_COLUMNS.contains(field)
                                 ? "result." + field
                                 : field,
                         row -> row.answer().getOrDefault(field, Cell.EMPTY)));
         if (rows.stream().anyMatch(row -> !row.plainResult(false).text().isEmpty())) {
-            add(columns, "result", row -> row.plainResult(results.jsonAnswers()));
+            addColumn(columns, "result", row -> row.plainResult(results.jsonAnswers()));
         }
-        add(columns, "error",
-                row -> Cell.of(table && row.error().isEmpty() && !row.text("phase").equals("Completed")
+        addColumn(columns, "error",
+                row -> Cell.of(itemsAreRows && row.error().isEmpty() && !row.text("phase").equals("Completed")
                         ? row.text("phase")
                         : row.error()));
-        if (table || rows.stream().anyMatch(row -> !row.warning().isEmpty())) {
-            add(columns, "warning", row -> Cell.of(row.warning()));
+        if (itemsAreRows || rows.stream().anyMatch(row -> !row.warning().isEmpty())) {
+            addColumn(columns, "warning", row -> Cell.of(row.warning()));
         }
         return new ResultTable(columns.stream().map(Column::heading).toList(),
                 columns.stream().map(Column::field).toList(),
@@ -80,16 +81,16 @@ public record ResultTable(List<String> headings, List<String> fields, List<List<
     private static List<Column> itemColumns(List<Row> rows) {
         var columns = new ArrayList<Column>();
         if (rows.stream().map(row -> row.text("subtask")).distinct().count() > 1) {
-            add(columns, "subtask", row -> Cell.of(row.text("subtask")));
+            addColumn(columns, "subtask", row -> Cell.of(row.text("subtask")));
         }
-        add(columns, "item", row -> Cell.of(row.text(row.run().has("data") ? "data" : "item")));
-        add(columns, "phase", row -> Cell.of(row.text("phase")));
+        addColumn(columns, "item", row -> Cell.of(row.text(row.run().has("data") ? "data" : "item")));
+        addColumn(columns, "phase", row -> Cell.of(row.text("phase")));
         return columns;
     }
 
-    private static void add(List<Column> columns, String heading, Function<Row, Cell> cell) {
+    private static void addColumn(List<Column> columns, String heading, Function<Row, Cell> cell) {
         if (columns.stream().anyMatch(column -> column.heading().equals(heading) || column.field().equals(heading))) {
-            add(columns, "result." + heading, cell);
+            addColumn(columns, "result." + heading, cell);
         } else {
             columns.add(new Column(heading, heading, cell));
         }

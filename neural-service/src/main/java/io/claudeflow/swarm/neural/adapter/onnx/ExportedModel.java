@@ -25,8 +25,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rewrites an exported model as one file whose outputs are tensors. Weights in other files are copied into it. A ZipMap, with which
- * classifiers turn each row of probabilities into a map, is left out. A StringNormalizer gets a locale that every Linux has.
+ * Rewrites an exported model as one file whose outputs are tensors. Weights in other files are copied into it. A ZipMap node, with which classifiers
+ * turn each row of probabilities into a map, is replaced by an Identity node. On Linux, a StringNormalizer node without a locale gets one that every
+ * Linux has.
  */
 final class ExportedModel implements ModelStore.Content {
     private static final int NODE_DOMAIN = 7;
@@ -42,20 +43,23 @@ final class ExportedModel implements ModelStore.Content {
     private static final int ATTRIBUTE_NAME = 1;
     private static final int ATTRIBUTE_TEXT = 4;
     private static final int ATTRIBUTE_TYPE = 20;
-    private static final int TYPE_OF_TEXT = 3;
-    /** The operator's default is en_US.UTF-8, which containers seldom have and macOS always has. Both change the case of letters alike. */
-    private static final ByteString LOCALE = UnknownFieldSet.newBuilder()
+    private static final int ATTRIBUTE_TYPE_STRING = 3;
+    /**
+     * The default locale of StringNormalizer is en_US.UTF-8, which containers seldom have and macOS always has. C.UTF-8 changes the case of letters in
+     * the same way.
+     */
+    private static final ByteString LOCALE_ATTRIBUTE = UnknownFieldSet.newBuilder()
             .mergeLengthDelimitedField(ATTRIBUTE_NAME, ByteString.copyFromUtf8("locale"))
             .mergeLengthDelimitedField(ATTRIBUTE_TEXT, ByteString.copyFromUtf8("C.UTF-8"))
-            .mergeVarintField(ATTRIBUTE_TYPE, TYPE_OF_TEXT)
+            .mergeVarintField(ATTRIBUTE_TYPE, ATTRIBUTE_TYPE_STRING)
             .build()
             .toByteString();
 
     private final Path file;
-    /** By their locations in the model. */
+    /** The files with external weights, by the location that the model gives for them. */
     private final Map<String, Path> dataFiles = new HashMap<>();
     /** The number of classes of each ZipMap. */
-    private final Set<Integer> classes = new HashSet<>();
+    private final Set<Integer> classCounts = new HashSet<>();
     private boolean needsLocale;
     private long size;
 
@@ -63,16 +67,16 @@ final class ExportedModel implements ModelStore.Content {
         this.file = file;
     }
 
-    /** Empty if the file needs no change. */
+    /** Returns the converted model, or empty if the file needs no change or cannot be parsed. */
     static Optional<ModelStore.Content> convert(Path file, Function<String, Path> fetch) {
         var model = new ExportedModel(file);
         var locations = new HashSet<String>();
         try (var arena = Arena.ofConfined()) {
             ModelPart.visit(WireMessage.of(file, arena), (part, message) -> {
                 if (isExternal(part, message)) {
-                    locations.add(reference(message).getOrDefault("location", ""));
+                    locations.add(externalDataReference(message).getOrDefault("location", ""));
                 } else if (isZipMap(part, message)) {
-                    model.classes.add(classes(message));
+                    model.classCounts.add(countClasses(message));
                 }
                 model.needsLocale |= lacksLocale(part, message);
             });
@@ -81,7 +85,7 @@ final class ExportedModel implements ModelStore.Content {
             return Optional.empty();
         }
         locations.stream().sorted().forEach(location -> model.dataFiles.put(location, fetch.apply(location)));
-        return locations.isEmpty() && model.classes.isEmpty() && !model.needsLocale
+        return locations.isEmpty() && model.classCounts.isEmpty() && !model.needsLocale
                 ? Optional.empty()
                 : Optional.of(model);
     }
@@ -102,22 +106,22 @@ final class ExportedModel implements ModelStore.Content {
     private @Nullable WireDraft converted(ModelPart part, WireMessage message, Map<String, ByteBuffer> data) {
         if (isExternal(part, message)) {
             return message.without(TENSOR_EXTERNAL_DATA, TENSOR_LOCATION)
-                    .with(TENSOR_DATA, weights(reference(message), data));
+                    .with(TENSOR_DATA, weights(externalDataReference(message), data));
         }
         if (isZipMap(part, message)) {
             return message.without(ModelPart.NODE_OPERATOR, ModelPart.NODE_ATTRIBUTE, NODE_DOMAIN)
                     .with(ModelPart.NODE_OPERATOR, StandardCharsets.UTF_8.encode("Identity"));
         }
         if (lacksLocale(part, message)) {
-            return message.without().with(ModelPart.NODE_ATTRIBUTE, LOCALE.asReadOnlyByteBuffer());
+            return message.without().with(ModelPart.NODE_ATTRIBUTE, LOCALE_ATTRIBUTE.asReadOnlyByteBuffer());
         }
-        if (part == ModelPart.VALUE && !classes.isEmpty()
+        if (part == ModelPart.VALUE && !classCounts.isEmpty()
                 && message.message(ModelPart.VALUE_TYPE)
                         .message(TYPE_SEQUENCE)
                         .message(SEQUENCE_ELEMENT)
                         .has(TYPE_MAP)) {
             return message.without(ModelPart.VALUE_TYPE)
-                    .with(ModelPart.VALUE_TYPE, ByteBuffer.wrap(probabilities().toByteArray()));
+                    .with(ModelPart.VALUE_TYPE, ByteBuffer.wrap(probabilitiesType().toByteArray()));
         }
         return null;
     }
@@ -138,27 +142,30 @@ final class ExportedModel implements ModelStore.Content {
                         .noneMatch(attribute -> attribute.text(ATTRIBUTE_NAME).equals("locale"));
     }
 
-    private static int classes(WireMessage zipMap) {
+    private static int countClasses(WireMessage zipMap) {
         return zipMap.messages(ModelPart.NODE_ATTRIBUTE)
                 .stream()
                 .mapToInt(labels -> labels.numbers(ATTRIBUTE_NUMBERS).size() + labels.messages(ATTRIBUTE_TEXTS).size())
                 .sum();
     }
 
-    /** FP32[rows, classes]. If several ZipMaps differ in their classes, the runtime infers the number. */
-    private Onnx.Value.Type probabilities() {
+    /**
+     * Returns the tensor type FP32[rows, classes]. If several ZipMaps have different numbers of classes, that dimension is left for the runtime to
+     * infer.
+     */
+    private Onnx.Value.Type probabilitiesType() {
         var type = Onnx.Value.Type.newBuilder();
         var shape = type.getTensorTypeBuilder().setElemType(GraphBuilder.FLOAT).getShapeBuilder();
         shape.addDimBuilder();
         var width = shape.addDimBuilder();
-        if (classes.size() == 1) {
-            width.setDimValue(classes.iterator().next());
+        if (classCounts.size() == 1) {
+            width.setDimValue(classCounts.iterator().next());
         }
         return type.build();
     }
 
-    /** Has {@code location}, and may have {@code offset} and {@code length}. */
-    private static Map<String, String> reference(WireMessage tensor) {
+    /** Returns the entries that say where a tensor's external data is: {@code location}, and optionally {@code offset} and {@code length}. */
+    private static Map<String, String> externalDataReference(WireMessage tensor) {
         var entries = new HashMap<String, String>();
         tensor.messages(TENSOR_EXTERNAL_DATA).forEach(entry -> entries.put(entry.text(1), entry.text(2)));
         return entries;
@@ -166,17 +173,17 @@ final class ExportedModel implements ModelStore.Content {
 
     private ByteBuffer weights(Map<String, String> reference, Map<String, ByteBuffer> data) {
         var location = reference.getOrDefault("location", "");
-        var all = data.getOrDefault(location, ByteBuffer.allocate(0));
+        var fileContent = data.getOrDefault(location, ByteBuffer.allocate(0));
         var offset = reference.getOrDefault("offset", "0");
         var length = reference.get("length");
         ByteBuffer weights;
         try {
             int begin = Integer.parseInt(offset);
-            weights = all.slice(begin, length == null ? all.limit() - begin : Integer.parseInt(length));
+            weights = fileContent.slice(begin, length == null ? fileContent.limit() - begin : Integer.parseInt(length));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new SwarmException(NeuralCodes.INVALID_MODEL,
                     "it needs " + (length == null ? "the" : length) + " bytes from offset " + offset + " of " + location
-                            + ", which has " + all.limit() + "; use the files of one export",
+                            + ", which has " + fileContent.limit() + "; use the files of one export",
                     e);
         }
         size += weights.limit();

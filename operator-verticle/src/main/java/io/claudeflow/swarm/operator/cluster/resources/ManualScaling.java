@@ -14,21 +14,21 @@ public final class ManualScaling {
     private ManualScaling() {}
 
     /**
-     * Returns the object to apply, with the operator's own number of pods in an annotation. If a user's number is kept, the object also has the
-     * resource version from which that number was read, so that the write cannot undo a later scaling. Omitting the number is no alternative,
-     * because Kubernetes would reset it to 1 while the operator owns the field.
+     * Returns the object to apply, with the operator's own replica count in an annotation. If a user's replica count is kept, the object also has the
+     * resource version from which that count was read, so that the write cannot undo a later scaling. The count cannot simply be omitted, because
+     * Kubernetes would reset it to 1 while the operator owns the field.
      */
     public static HasMetadata toApply(SwarmClusterSpec spec, HasMetadata desired, @Nullable HasMetadata actual) {
-        var own = String.valueOf(replicas(desired));
+        var operatorReplicas = String.valueOf(replicas(desired));
         if (desired instanceof StatefulSet set) {
-            return set.edit().editMetadata().addToAnnotations(Labels.REPLICAS, own).endMetadata().build();
+            return set.edit().editMetadata().addToAnnotations(Labels.REPLICAS, operatorReplicas).endMetadata().build();
         }
         if (!(desired instanceof Deployment deployment)) {
             return desired;
         }
-        var applied = deployment.edit().editMetadata().addToAnnotations(Labels.REPLICAS, own).endMetadata().build();
+        var applied = deployment.edit().editMetadata().addToAnnotations(Labels.REPLICAS, operatorReplicas).endMetadata().build();
         // A gateway that the operator has turned off starts with its default again.
-        if (actual != null && allowed(spec, desired) && !recorded(actual).equals("0")) {
+        if (actual != null && allowsManualScaling(spec, desired) && !recordedReplicas(actual).equals("0")) {
             applied.getSpec().setReplicas(replicas(actual));
             applied.getMetadata().setResourceVersion(actual.getMetadata().getResourceVersion());
         }
@@ -38,7 +38,7 @@ public final class ManualScaling {
     /** The message for a write that has undone somebody else's scaling; empty for any other write. */
     public static Optional<String> undone(SwarmClusterSpec spec, @Nullable HasMetadata before, HasMetadata written) {
         if (before == null || replicas(before) == replicas(written)
-                || recorded(before).equals(String.valueOf(replicas(before)))) {
+                || recordedReplicas(before).equals(String.valueOf(replicas(before)))) {
             return Optional.empty();
         }
         return Optional
@@ -46,7 +46,7 @@ public final class ManualScaling {
                         + ", and the operator has set it to " + replicas(written) + ". " + advice(spec, written));
     }
 
-    private static boolean allowed(SwarmClusterSpec spec, HasMetadata workload) {
+    private static boolean allowsManualScaling(SwarmClusterSpec spec, HasMetadata workload) {
         return replicas(workload) > 0 && switch (component(workload)) {
             case Labels.MEMORY_GATEWAY -> MemoryObjects.gateways(spec).isEmpty();
             case Labels.MODEL_GATEWAY -> ModelGatewayObjects.replicas(spec).isEmpty();
@@ -71,8 +71,11 @@ public final class ManualScaling {
         };
     }
 
-    /** An older release has recorded nothing, but has always enforced its number. */
-    private static String recorded(HasMetadata workload) {
+    /**
+     * Returns the replica count that the operator last wanted. An older release wrote no annotation but always enforced its count, so the workload's
+     * current count is the default.
+     */
+    private static String recordedReplicas(HasMetadata workload) {
         return workload.getMetadata()
                 .getAnnotations()
                 .getOrDefault(Labels.REPLICAS, String.valueOf(replicas(workload)));

@@ -15,17 +15,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Chooses the pods of a StatefulSet that are replaced next after its template has changed (ADR 17). A pod that serves is replaced only
- * while all others are ready. Pods that do not serve have rules of their own, because they may need the new template to become ready. The
- * first container of a pod is its server.
+ * Chooses the pods of a StatefulSet that are replaced next after its template has changed (ADR 17). A ready pod is replaced only while all other pods
+ * are ready. Separate rules apply to pods that are not ready, because they may need the new template to become ready. The first container of a pod is
+ * its server.
  */
 public final class OutdatedPods {
     /** The update strategy with which Kubernetes leaves the replacement of pods to the operator. */
     public static final String ON_DELETE = "OnDelete";
 
-    private static final String REVISION = "controller-revision-hash";
+    private static final String REVISION_LABEL = "controller-revision-hash";
     /** The number of restarts after which a container is not expected to recover. */
-    private static final int CRASHES = 3;
+    private static final int CRASH_LOOP_RESTARTS = 3;
 
     private OutdatedPods() {}
 
@@ -41,43 +41,43 @@ public final class OutdatedPods {
     }
 
     /**
-     * The pods to delete now.
+     * Returns the pods to delete now.
      *
-     * @param pods may include those of other StatefulSets
-     * @param stuckBefore a pod that has not been ready since before this time is no longer waited for
+     * @param pods the existing pods, which may include those of other StatefulSets
+     * @param stuckBefore a pod that became unready before this time counts as stuck, and the rollout no longer waits for it
      */
     public static List<Pod> next(StatefulSet set, List<Pod> pods, Instant stuckBefore) {
         var members = members(set, pods);
-        var idle = members.stream()
-                .filter(pod -> neverRan(set, pod) || outdated(set, pod) && server(pod).anyMatch(OutdatedPods::crashes))
+        var notRunning = members.stream()
+                .filter(pod -> neverRan(set, pod) || outdated(set, pod) && server(pod).anyMatch(OutdatedPods::isCrashLooping))
                 .toList();
-        if (!idle.isEmpty() || !leftToOperator(set)) {
-            return idle;
+        if (!notRunning.isEmpty() || !leftToOperator(set)) {
+            return notRunning;
         }
         if (members.size() < replicas(set) || members.stream().anyMatch(Pod::isMarkedForDeletion)) {
             return List.of();
         }
-        var highest = members.stream().filter(pod -> outdated(set, pod)).findFirst();
+        var highestOutdated = members.stream().filter(pod -> outdated(set, pod)).findFirst();
         var unready = members.stream().filter(pod -> !ready(pod)).toList();
-        return (unready.isEmpty() || unready.equals(highest.stream().toList())
-                ? highest
-                : stuck(set, unready, stuckBefore)).stream().toList();
+        return (unready.isEmpty() || unready.equals(highestOutdated.stream().toList())
+                ? highestOutdated
+                : chooseStuckPod(set, unready, stuckBefore)).stream().toList();
     }
 
     /**
-     * One of the pods that are not ready, if none of them is expected to become ready. Without volumes, another such pod has to have its
-     * server running with the entries from before the update, because the chosen pod loses its own.
+     * Chooses one outdated pod among the unready ones, if none of them is expected to become ready. Without volumes, the chosen pod loses its entries.
+     * So if several pods are unready, all of them must then still be running their server with the entries from before the update.
      */
-    private static Optional<Pod> stuck(StatefulSet set, List<Pod> unready, Instant stuckBefore) {
-        boolean hopeless = unready.stream()
-                .allMatch(pod -> crashes(pod) || unreadySince(pod).isBefore(stuckBefore));
-        boolean harmless = unready.size() == 1 || !set.getSpec().getVolumeClaimTemplates().isEmpty()
+    private static Optional<Pod> chooseStuckPod(StatefulSet set, List<Pod> unready, Instant stuckBefore) {
+        boolean noneWillRecover = unready.stream()
+                .allMatch(pod -> isCrashLooping(pod) || unreadySince(pod).isBefore(stuckBefore));
+        boolean losesNoData = unready.size() == 1 || !set.getSpec().getVolumeClaimTemplates().isEmpty()
                 || unready.stream()
                         .allMatch(pod -> outdated(set, pod)
                                 && server(pod).anyMatch(server -> Boolean.TRUE.equals(server.getReady())));
-        var candidates = unready.stream().filter(pod -> hopeless && harmless && outdated(set, pod));
-        // A pod that waits may have started empty, and the youngest one is the most likely to have.
-        return unready.stream().allMatch(OutdatedPods::crashes)
+        var candidates = unready.stream().filter(pod -> noneWillRecover && losesNoData && outdated(set, pod));
+        // A pod that is unready without crashing may have started with no entries, and this is most likely for the youngest pod.
+        return unready.stream().allMatch(OutdatedPods::isCrashLooping)
                 ? candidates.findFirst()
                 : candidates.max(Comparator.comparing(OutdatedPods::created));
     }
@@ -89,11 +89,11 @@ public final class OutdatedPods {
     static boolean neverRan(StatefulSet set, Pod pod) {
         return outdated(set, pod)
                 && (condition(pod, "PodScheduled").anyMatch(scheduled -> "False".equals(scheduled.getStatus()))
-                        || containers(set, pod).anyMatch(container -> restarts(container) == 0
-                                && waitsFor(container).anyMatch(reason -> !PodProblem.UNDER_WAY.contains(reason))));
+                        || templateContainers(set, pod).anyMatch(container -> restarts(container) == 0
+                                && waitingReason(container).anyMatch(reason -> !PodProblem.UNDER_WAY.contains(reason))));
     }
 
-    /** The pods that exist of those that the StatefulSet wants, from the highest ordinal down. */
+    /** Returns the existing pods whose ordinal is below the replica count of the StatefulSet, from the highest ordinal down. */
     private static List<Pod> members(StatefulSet set, List<Pod> pods) {
         return IntStream.range(0, replicas(set))
                 .mapToObj(ordinal -> set.getMetadata().getName() + "-" + ordinal)
@@ -106,12 +106,12 @@ public final class OutdatedPods {
         return Objects.requireNonNullElse(set.getSpec().getReplicas(), 1);
     }
 
-    /** False until the StatefulSet's controller has named the revision of the present template. */
+    /** Whether the pod has an older revision. This is false until the StatefulSet's controller has reported the revision of the current template. */
     private static boolean outdated(StatefulSet set, Pod pod) {
         var status = set.getStatus();
         return status != null && status.getUpdateRevision() != null && !pod.isMarkedForDeletion()
                 && Objects.equals(status.getObservedGeneration(), set.getMetadata().getGeneration())
-                && !status.getUpdateRevision().equals(pod.getMetadata().getLabels().get(REVISION));
+                && !status.getUpdateRevision().equals(pod.getMetadata().getLabels().get(REVISION_LABEL));
     }
 
     private static boolean ready(Pod pod) {
@@ -135,19 +135,19 @@ public final class OutdatedPods {
                 .filter(condition -> condition.getType().equals(type));
     }
 
-    private static boolean crashes(Pod pod) {
-        return statuses(pod).anyMatch(OutdatedPods::crashes);
+    private static boolean isCrashLooping(Pod pod) {
+        return statuses(pod).anyMatch(OutdatedPods::isCrashLooping);
     }
 
-    private static boolean crashes(ContainerStatus container) {
-        return restarts(container) >= CRASHES && waitsFor(container).anyMatch("CrashLoopBackOff"::equals);
+    private static boolean isCrashLooping(ContainerStatus container) {
+        return restarts(container) >= CRASH_LOOP_RESTARTS && waitingReason(container).anyMatch("CrashLoopBackOff"::equals);
     }
 
     private static int restarts(ContainerStatus container) {
         return Objects.requireNonNullElse(container.getRestartCount(), 0);
     }
 
-    private static Stream<String> waitsFor(ContainerStatus container) {
+    private static Stream<String> waitingReason(ContainerStatus container) {
         var waiting = container.getState() == null ? null : container.getState().getWaiting();
         return waiting == null ? Stream.empty() : Stream.ofNullable(waiting.getReason());
     }
@@ -157,10 +157,13 @@ public final class OutdatedPods {
         return statuses(pod).filter(container -> container.getName().equals(server));
     }
 
-    /** The containers of the template. A server runs and holds entries even if an injected container beside it cannot start. */
-    private static Stream<ContainerStatus> containers(StatefulSet set, Pod pod) {
-        var own = set.getSpec().getTemplate().getSpec().getContainers().stream().map(Container::getName).toList();
-        return statuses(pod).filter(container -> own.contains(container.getName()));
+    /**
+     * Returns the statuses of the template's containers. Injected containers are ignored, because the server runs and holds entries even if one of them
+     * cannot start.
+     */
+    private static Stream<ContainerStatus> templateContainers(StatefulSet set, Pod pod) {
+        var templateNames = set.getSpec().getTemplate().getSpec().getContainers().stream().map(Container::getName).toList();
+        return statuses(pod).filter(container -> templateNames.contains(container.getName()));
     }
 
     private static Stream<ContainerStatus> statuses(Pod pod) {

@@ -28,11 +28,11 @@ sealed interface PodAction {
             return new Create(desired);
         }
         if (!Owner.controls(agent, actual)) {
-            boolean former = actual.getMetadata()
+            boolean ownedByEarlierAgent = actual.getMetadata()
                     .getOwnerReferences()
                     .stream()
                     .anyMatch(owner -> owner.getKind().equals(agent.getKind()));
-            return former ? new Await(actual) : new Foreign();
+            return ownedByEarlierAgent ? new Await(actual) : new Foreign();
         }
         if (actual.isMarkedForDeletion()) {
             return new Await(actual);

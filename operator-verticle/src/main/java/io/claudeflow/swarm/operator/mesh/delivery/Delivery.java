@@ -21,15 +21,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that deliver one task. Each can be repeated after a crash, because it first looks at what the server has already. Blocks; throws a
- * ForgeException.
+ * The calls to the forge that deliver one task. Each call can be repeated after a crash, because it first checks what the server already has. The
+ * methods block, and throw a ForgeException on failure.
  */
 final class Delivery {
     private static final HivemindReply.Evidence NO_EVIDENCE = new HivemindReply.Evidence("", "", "");
 
     private final SwarmTask task;
     private final Deliveries.Parts parts;
-    private final PullRequestSpec wanted;
+    private final PullRequestSpec pullRequestSpec;
     private final InputSpec.Git git;
     private final Forge forge;
     private final String branch;
@@ -37,7 +37,7 @@ final class Delivery {
     Delivery(SwarmTask task, Deliveries.Parts parts) {
         this.task = task;
         this.parts = parts;
-        wanted = Deliveries.wanted(task);
+        pullRequestSpec = Deliveries.wanted(task);
         var problem = DeliveryRules.problemOfPullRequest(task.getSpec());
         if (problem != null) {
             throw ForgeException.refused(problem);
@@ -47,7 +47,7 @@ final class Delivery {
         branch = Deliveries.branch(task);
     }
 
-    /** Finds what would stop the delivery, before the work begins. */
+    /** Checks, before the task's work begins, whether anything would stop the delivery. */
     Deliveries.Outcome check() {
         forge.checkAccess(false);
         var earlier = forge.newestPullRequest(branch).orElse(null);
@@ -69,7 +69,7 @@ final class Delivery {
         if (changes.isEmpty()) {
             return new Deliveries.Outcome.NoChanges();
         }
-        var ciFile = Boolean.TRUE.equals(wanted.allowCiChanges())
+        var ciFile = Boolean.TRUE.equals(pullRequestSpec.allowCiChanges())
                 ? Optional.<String>empty()
                 : StoredChanges.first(changes, CiFiles::matches);
         if (ciFile.isPresent()) {
@@ -92,7 +92,8 @@ final class Delivery {
         return switch (forge.push(new Forge.Commit(branch, stored.baseCommit(), changes, title + "\n", time,
                 task.getSpec().continues() != null, earlier == null || open ? "" : earlier.branchTip()))) {
             case Forge.Pushed.Unchanged _ -> new Deliveries.Outcome.NoChanges();
-            // A person may have gone on with the pull request just before a crash kept its address out of the status.
+            // The operator may have crashed after it opened the pull request but before it wrote the URL to the status, and a person may have committed
+            // to the branch since.
             case Forge.Pushed.ChangedByPerson _ when earlier != null && Description.isOf(task, earlier.description()) ->
                 delivered(earlier, earlier.branchTip(), List.of());
             case Forge.Pushed.ChangedByPerson _ -> changedByPerson();
@@ -106,13 +107,16 @@ final class Delivery {
             case Forge.Pushed.Done(var commit) -> {
                 var base = namedBase();
                 var opened = forge.open(new Forge.Proposal(branch, base == null ? forge.defaultBranch() : base, title,
-                        description, !Boolean.FALSE.equals(wanted.draft()), wanted.labels()));
+                        description, !Boolean.FALSE.equals(pullRequestSpec.draft()), pullRequestSpec.labels()));
                 yield delivered(opened.pullRequest(), commit, opened.warnings());
             }
         };
     }
 
-    /** Only the next run of a schedule opens a further pull request from the same branch, and only after a merge. */
+    /**
+     * Returns the outcome that stops the delivery because of an earlier pull request, or null if the delivery can proceed. Only the next run of a
+     * schedule may open another pull request from the same branch, and only after the earlier one was merged.
+     */
     private Deliveries.@Nullable Outcome obstacle(Forge.@Nullable PullRequest earlier) {
         if (earlier == null || earlier.state() == Forge.PullRequest.State.OPEN) {
             return null;
@@ -133,12 +137,15 @@ final class Delivery {
                         + ", so the swarm leaves it alone; merge or delete it, or set another spec.pullRequest.branch");
     }
 
-    /** Null: the default branch. A task that continues another one has a commit as its ref. */
+    /**
+     * Returns the base branch that the task names, or null for the default branch. The ref of a task that continues another task is ignored, because it
+     * is a commit.
+     */
     private @Nullable String namedBase() {
         var ref = git.ref() == null || git.ref().equals("HEAD") || task.getSpec().continues() != null
                 ? null
                 : git.ref().replaceFirst("^refs/heads/", "");
-        return wanted.base() == null ? ref : wanted.base();
+        return pullRequestSpec.base() == null ? ref : pullRequestSpec.base();
     }
 
     private void checkBase() {
@@ -154,12 +161,12 @@ final class Delivery {
         var prompt = spec.executor() == SwarmTaskSpec.Executor.LLM
                 ? Markdown.title(Objects.toString(spec.task(), ""))
                 : "";
-        return wanted.title() != null
-                ? wanted.title()
+        return pullRequestSpec.title() != null
+                ? pullRequestSpec.title()
                 : prompt.isEmpty() ? "Changes of the task " + task.getMetadata().getName() : prompt;
     }
 
-    /** The ledger may have dropped a task whose delivery is retried much later. */
+    /** Reads the task's evidence from the ledger. If the delivery is retried much later, the ledger may have dropped the task already. */
     private HivemindReply.Evidence evidence() {
         try {
             return task.getStatus().decision() == null

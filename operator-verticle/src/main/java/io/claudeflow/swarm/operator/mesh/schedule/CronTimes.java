@@ -13,26 +13,27 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The times of a schedule. When the clock changes, it does what Vixie cron does. A schedule whose hour begins with {@code *} goes on in real
- * time. Any other runs once for each of its local times: later if the clock skips that time, and only the first time if it comes twice.
+ * Computes the times of a schedule. When the clock changes, as for daylight saving time, it behaves like Vixie cron. A schedule whose hour field begins
+ * with {@code *} continues in real time. Any other schedule runs once for each of its local times: right after the change if the clock skips that time,
+ * and only at the first occurrence if that time occurs twice.
  */
 final class CronTimes {
     private static final String EVERY = "@every ";
-    private static final Map<String, String> NAMED = Map.of("@hourly", "0 * * * *", "@daily", "0 0 * * *", "@midnight",
+    private static final Map<String, String> MACROS = Map.of("@hourly", "0 * * * *", "@daily", "0 0 * * *", "@midnight",
             "0 0 * * *", "@weekly", "0 0 * * 0",
             "@monthly", "0 0 1 * *", "@yearly", "0 0 1 1 *", "@annually", "0 0 1 1 *");
 
-    /** Gives the next local time. */
-    private final UnaryOperator<LocalDateTime> cron;
+    /** Maps a local time to the next scheduled local time. */
+    private final UnaryOperator<LocalDateTime> nextLocalTime;
     private final ZoneId zone;
-    private final boolean everyHour;
+    private final boolean followsRealTime;
 
-    /** Throws IllegalArgumentException with the field and the fix. */
+    /** Throws an IllegalArgumentException whose message names the invalid field and says how to correct it. */
     CronTimes(String expression, @Nullable String timeZone) {
-        var fields = NAMED.getOrDefault(expression.strip(), expression.strip().replace('?', '*'));
+        var fields = MACROS.getOrDefault(expression.strip(), expression.strip().replace('?', '*'));
         try {
             zone = ZoneId.of(Objects.requireNonNullElse(timeZone, "UTC"));
-            cron = fields.startsWith(EVERY)
+            nextLocalTime = fields.startsWith(EVERY)
                     ? every(Durations.parse(fields.substring(EVERY.length()).strip()))
                     : new CronFields(fields)::after;
         } catch (DateTimeException e) {
@@ -44,47 +45,50 @@ final class CronTimes {
                             + e.getMessage() + ").",
                     e);
         }
-        everyHour = fields.startsWith(EVERY) || fields.split("\\s+", -1)[1].startsWith("*");
+        followsRealTime = fields.startsWith(EVERY) || fields.split("\\s+", -1)[1].startsWith("*");
     }
 
     ZoneId zone() {
         return zone;
     }
 
-    /** The first time after that one. Throws IllegalArgumentException if there is none, as for the 30th of February. */
+    /** Returns the first scheduled time after the given time. Throws IllegalArgumentException if there is none, as for the 30th of February. */
     Instant after(Instant time) {
         var rules = zone.getRules();
-        if (everyHour) {
-            var next = cron.apply(LocalDateTime.ofInstant(time, zone)).toInstant(rules.getOffset(time));
-            for (var change = rules.nextTransition(time); change != null
-                    && !next.isBefore(change.getInstant()); change = rules.nextTransition(change.getInstant())) {
-                next = cron.apply(change.getDateTimeAfter().minusSeconds(1)).toInstant(change.getOffsetAfter());
+        if (followsRealTime) {
+            var next = nextLocalTime.apply(LocalDateTime.ofInstant(time, zone)).toInstant(rules.getOffset(time));
+            for (var transition = rules.nextTransition(time); transition != null
+                    && !next.isBefore(transition.getInstant()); transition = rules.nextTransition(transition.getInstant())) {
+                next = nextLocalTime.apply(transition.getDateTimeAfter().minusSeconds(1)).toInstant(transition.getOffsetAfter());
             }
             return next;
         }
         var local = LocalDateTime.ofInstant(time, zone);
         while (true) {
-            local = cron.apply(local);
-            var change = rules.getTransition(local);
-            var next = change != null && change.isGap() ? change.getInstant() : local.atZone(zone).toInstant();
+            local = nextLocalTime.apply(local);
+            var transition = rules.getTransition(local);
+            var next = transition != null && transition.isGap() ? transition.getInstant() : local.atZone(zone).toInstant();
             if (next.isAfter(time)) {
                 return next;
             }
         }
     }
 
-    /** Runs are named by their minute, so the interval is rounded up to whole minutes. It counts from the beginning of 1970. */
+    /** Runs are named by their minute, so the interval is rounded up to whole minutes. The intervals are counted from the beginning of 1970. */
     private static UnaryOperator<LocalDateTime> every(Duration interval) {
         long seconds = 60L * Math.clamp(Math.ceilDiv(interval.toSeconds(), 60), 1, Integer.MAX_VALUE / 60);
         return time -> LocalDateTime.ofEpochSecond(
                 (Math.floorDiv(time.toEpochSecond(ZoneOffset.UTC), seconds) + 1) * seconds, 0, ZoneOffset.UTC);
     }
 
-    /** The last time after {@code since} that is not after {@code now}; null: there is none. It looks back in growing steps. */
+    /**
+     * Returns the last scheduled time that is after {@code since} and not after {@code now}, or null if there is none. The search looks back from {@code
+     * now} over a period that doubles in each round.
+     */
     @Nullable
     Instant last(Instant since, Instant now) {
-        for (var back = Duration.ofMinutes(1);; back = back.multipliedBy(2)) {
-            var from = now.minus(back).isAfter(since) ? now.minus(back) : since;
+        for (var lookBack = Duration.ofMinutes(1);; lookBack = lookBack.multipliedBy(2)) {
+            var from = now.minus(lookBack).isAfter(since) ? now.minus(lookBack) : since;
             Instant last = null;
             for (var next = after(from); !next.isAfter(now); next = after(next)) {
                 last = next;

@@ -20,17 +20,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One look at the issues of one repository: cancels the runs whose label is gone, starts those of new labels, and updates the comments. A run is
- * created before its event is recorded, and is kept until its end is, so each step can be repeated after a crash. Blocks; throws a ForgeException.
+ * One poll of the issues of one repository. It cancels the runs whose label was removed, starts runs for newly set labels, and updates the comments. A
+ * run is created before its label event is recorded in the comment, and is kept until its end is recorded there, so each step can be repeated after a
+ * crash. The methods block, and throw a ForgeException on failure.
  */
 final class IssuePoll {
-    /** The label event of a run. */
+    /** The annotation with the label event that started a run. */
     static final String EVENT = "swarm.claudeflow.io/label-event";
-    /** What the issue's comment says about a run: its phase, and the number of its rerun. */
+    /** The annotation with what the issue's comment last reported about a run: that it is working, or its final phase and its rerun number. */
     static final String REPORTED = "swarm.claudeflow.io/reported";
 
     private static final int DEFAULT_MAX_OPEN = 10;
-    /** The issue is a parameter, and a part of each request to the model. */
+    /** The issue's text is limited because it becomes a parameter of the task, and a part of each request to the model. */
     private static final int MAX_ISSUE_BYTES = 96 << 10;
 
     private final IssueRuns.Parts parts;
@@ -43,9 +44,9 @@ final class IssuePoll {
     private int free;
 
     /**
-     * @param settled by the number of an issue, its version when it last needed nothing. This saves requests, and is updated
-     * @param runs those of this repository
-     * @param free how many further runs may begin
+     * @param settled maps an issue number to the version of the issue when it last needed no action. This saves requests, and the poll updates the map
+     * @param runs the runs of this repository
+     * @param free how many more runs may begin
      */
     IssuePoll(IssueRuns.Parts parts, SwarmTask template, String url, Map<Long, String> settled, List<SwarmTask> runs,
             int free) {
@@ -60,73 +61,73 @@ final class IssuePoll {
     }
 
     static boolean isReported(SwarmTask run) {
-        return Runs.annotation(run, REPORTED).equals(report(run));
+        return Runs.annotation(run, REPORTED).equals(stateToReport(run));
     }
 
-    private static String report(SwarmTask run) {
+    private static String stateToReport(SwarmTask run) {
         return Runs.phase(run).terminal() ? Runs.phase(run).word() + " " + run.getStatus().rerun() : "Working";
     }
 
-    private static long issue(SwarmTask run) {
+    private static long issueNumber(SwarmTask run) {
         return Optional.ofNullable(run.getSpec().pullRequest()).map(PullRequestSpec::issue).orElse(0L);
     }
 
     /** Returns how many further runs may begin. */
-    int run(boolean first, Instant due) {
-        if (first) {
+    int run(boolean firstPoll, Instant due) {
+        if (firstPoll) {
             forge.checkAccess(true);
         }
         report();
         var issues = forge.issues(label);
         var numbers = issues.stream().map(Forge.Issue::number).collect(Collectors.toSet());
         settled.keySet().retainAll(numbers);
-        runs.stream().filter(run -> !numbers.contains(issue(run))).forEach(run -> Runs.cancel(run, client()));
+        runs.stream().filter(run -> !numbers.contains(issueNumber(run))).forEach(run -> Runs.cancel(run, client()));
         for (var issue : issues) {
-            if (!issue.version().equals(settled.get(issue.number())) && look(issue, due)) {
+            if (!issue.version().equals(settled.get(issue.number())) && handleIssue(issue, due)) {
                 settled.put(issue.number(), issue.version());
             }
         }
         return free;
     }
 
-    /** Updates the comments of the runs that have news. A run that a later label has replaced says nothing. */
+    /** Updates the comments of the runs whose state has changed. A run that a later label event has replaced does not change the comment. */
     void report() {
         for (var run : List.copyOf(runs)) {
             if (!isReported(run)) {
-                var comment = new OwnComment(issue(run));
+                var comment = new OwnComment(issueNumber(run));
                 var event = Runs.annotation(run, EVENT);
-                if (!comment.now.events().contains(event) || comment.now.events().getLast().equals(event)) {
-                    // The cache has no results.
+                if (!comment.current.events().contains(event) || comment.current.events().getLast().equals(event)) {
+                    // Cached tasks have no results, so the whole task is read from the API server.
                     comment.write(event, !Runs.phase(run).terminal(),
                             IssueComment.about(TaskOutlines.whole(run, client()).orElse(run)));
                 }
-                Runs.patch(run, Map.of("metadata", Map.of("annotations", Map.of(REPORTED, report(run)))), client());
+                Runs.patch(run, Map.of("metadata", Map.of("annotations", Map.of(REPORTED, stateToReport(run)))), client());
             }
         }
     }
 
-    /** Returns whether the issue needs nothing more until it changes. */
-    private boolean look(Forge.Issue issue, Instant due) {
+    /** Starts, refuses or postpones the run for an issue. Returns whether the issue needs no further action until it changes. */
+    private boolean handleIssue(Forge.Issue issue, Instant due) {
         var labeling = forge.labeling(issue.number(), label).orElse(null);
         if (labeling == null) {
             return false;
         }
         var event = IssueComment.event(labeling);
         runs.stream()
-                .filter(run -> issue(run) == issue.number() && !Runs.annotation(run, EVENT).equals(event))
+                .filter(run -> issueNumber(run) == issue.number() && !Runs.annotation(run, EVENT).equals(event))
                 .forEach(run -> Runs.cancel(run, client()));
         var name = TemplateRun.name("issue-" + issue.number() + "-" + TemplateRun.shortName(url),
                 url + " " + issue.number() + " " + event);
-        var present = client().resources(SwarmTask.class)
+        var existingRun = client().resources(SwarmTask.class)
                 .inNamespace(template.getMetadata().getNamespace())
                 .withName(name)
                 .get();
-        if (present != null) {
-            return Runs.phase(present).terminal() && isReported(present);
+        if (existingRun != null) {
+            return Runs.phase(existingRun).terminal() && isReported(existingRun);
         }
         var comment = new OwnComment(issue.number());
-        if (comment.now.events().contains(event)) {
-            if (comment.now.working() && comment.now.events().getLast().equals(event)) {
+        if (comment.current.events().contains(event)) {
+            if (comment.current.working() && comment.current.events().getLast().equals(event)) {
                 comment.write(event, false,
                         "The swarm has stopped, because its task was deleted. " + IssueComment.RETRY_HINT);
             }
@@ -170,13 +171,13 @@ final class IssuePoll {
                 : null;
     }
 
-    /** The title and the text, and the comments of those who may write. */
+    /** Returns the issue's title and text, and the comments of users who have write access to the repository. */
     private String text(Forge.Issue issue) {
         var text = new StringBuilder(issue.title() + "\n\n" + issue.text());
-        var writers = new HashMap<String, Boolean>();
+        var mayWriteByUser = new HashMap<String, Boolean>();
         for (var comment : forge.comments(issue.number())) {
             if (IssueComment.parse(comment.text()).isEmpty()
-                    && writers.computeIfAbsent(comment.user(), forge::mayWrite)) {
+                    && mayWriteByUser.computeIfAbsent(comment.user(), forge::mayWrite)) {
                 text.append("\n\nA comment by ").append(comment.user()).append(":\n").append(comment.text());
             }
         }
@@ -208,11 +209,11 @@ final class IssuePoll {
         return parts.access().client();
     }
 
-    /** The swarm's comment on one issue. A comment of anybody else counts for nothing, whatever it claims. */
+    /** The swarm's comment on one issue. Comments by other users are ignored, even if they have the same format. */
     private final class OwnComment {
         private final long issue;
         private final Forge.@Nullable Comment stored;
-        private final IssueComment now;
+        private final IssueComment current;
 
         OwnComment(long issue) {
             this.issue = issue;
@@ -221,15 +222,15 @@ final class IssuePoll {
                     .filter(comment -> comment.own() && IssueComment.parse(comment.text()).isPresent())
                     .findFirst()
                     .orElse(null);
-            now = stored == null ? IssueComment.NONE : IssueComment.parse(stored.text()).orElseThrow();
+            current = stored == null ? IssueComment.NONE : IssueComment.parse(stored.text()).orElseThrow();
         }
 
-        /** @param event empty: none is handled yet */
+        /** @param event the label event to record as handled; empty if no event has been handled */
         void write(String event, boolean working, String message) {
-            var next = now.next(event, working, message);
+            var next = current.next(event, working, message);
             if (stored == null) {
                 forge.comment(issue, next.stored());
-            } else if (!next.stored().equals(now.stored())) {
+            } else if (!next.stored().equals(current.stored())) {
                 forge.editComment(issue, stored.id(), next.stored());
             }
         }

@@ -19,13 +19,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Creates one run for each repository of a template, a few at a time, and passes retries, suspension and cancellation on to them. Blocks. */
+/** Creates one run for each repository of a template, a few at a time, and passes retries, suspension and cancellation on to the runs. The methods block. */
 public record RepositoryRuns(PrimaryResourceCache<SwarmTask> tasks, EventRecorder events, String cluster) {
     private static final int DEFAULT_PARALLELISM = 4;
-    /** The {@code spec.rerun.number} of the template that a run has followed last. */
+    /** The annotation with the template's {@code spec.rerun.number} at the time when a run was created or last retried by the template. */
     private static final String RERUN = "swarm.claudeflow.io/template-rerun";
 
-    /** What the template's status has to say. */
+    /** The values for the template's status. */
     public record Progress(RepositoriesStatus counts, @Nullable UsageStatus usage, String firstFailure) {}
 
     static int parallelism(SwarmTask template) {
@@ -33,12 +33,15 @@ public record RepositoryRuns(PrimaryResourceCache<SwarmTask> tasks, EventRecorde
                 DEFAULT_PARALLELISM);
     }
 
-    /** The run of the first repository, to see whether the swarm would take it. */
+    /** Builds the run of the first repository without creating it, so that the caller can check whether the swarm would accept it. */
     public SwarmTask sample(SwarmTask template) {
         return run(template, Objects.requireNonNull(template.getSpec().repositories()).urls().getFirst()).build();
     }
 
-    /** Whether a person has retried one of the runs of a template that has ended, and with success. */
+    /**
+     * Whether more runs have completed than the template's status says. For a template that has ended, this means that a person has retried a run with
+     * success.
+     */
     public boolean improved(SwarmTask template) {
         var counts = template.getStatus().repositories();
         return counts != null
@@ -50,27 +53,27 @@ public record RepositoryRuns(PrimaryResourceCache<SwarmTask> tasks, EventRecorde
     public Progress advance(SwarmTask template, boolean paused, KubernetesClient client) {
         var spec = template.getSpec();
         var urls = Objects.requireNonNull(spec.repositories()).urls();
-        var before = template.getStatus() == null ? null : template.getStatus().repositories();
-        int created = before == null ? 0 : Objects.requireNonNullElse(before.created(), 0);
-        var runs = existing(template, urls.subList(0, Math.min(created, urls.size())), client);
+        var previousCounts = template.getStatus() == null ? null : template.getStatus().repositories();
+        int created = previousCounts == null ? 0 : Objects.requireNonNullElse(previousCounts.created(), 0);
+        var runs = existingRuns(template, urls.subList(0, Math.min(created, urls.size())), client);
         boolean cancelled = Boolean.TRUE.equals(spec.cancel());
-        boolean changed = template.getStatus() != null
+        boolean specChanged = template.getStatus() != null
                 && !template.getMetadata().getGeneration().equals(template.getStatus().observedGeneration());
         var active = runs.values().stream().filter(run -> !Runs.phase(run).terminal()).toList();
         for (var run : active) {
             if (cancelled) {
                 Runs.cancel(run, client);
-            } else if (changed) {
-                Runs.patch(run, Map.of("spec", controls(spec)), client);
+            } else if (specChanged) {
+                Runs.patch(run, Map.of("spec", mutableFieldsPatch(spec)), client);
             }
         }
-        int free = paused || cancelled ? 0 : parallelism(template) - active.size();
+        int freeSlots = paused || cancelled ? 0 : parallelism(template) - active.size();
         var phases = new ArrayList<Phase>();
         for (int index = 0; index < urls.size(); index++) {
             var run = runs.get(urls.get(index));
             boolean waits = !cancelled && (run == null ? index >= created : awaitsRetry(template, run));
-            if (waits && free > 0) {
-                free--;
+            if (waits && freeSlots > 0) {
+                freeSlots--;
                 if (run == null) {
                     run(template, urls.get(index)).create(client, events);
                     created = index + 1;
@@ -91,12 +94,12 @@ public record RepositoryRuns(PrimaryResourceCache<SwarmTask> tasks, EventRecorde
                 failure.map(run -> run.getMetadata().getName() + ": " + run.getStatus().message()).orElse(""));
     }
 
-    /** By URL. A run that the cache lacks is either new or was deleted, and only the API server knows which. */
-    private Map<String, SwarmTask> existing(SwarmTask template, List<String> created, KubernetesClient client) {
+    /** Returns the existing runs by repository URL. A run that is missing from the cache is either new or deleted, and only the API server knows which. */
+    private Map<String, SwarmTask> existingRuns(SwarmTask template, List<String> createdUrls, KubernetesClient client) {
         var runs = new HashMap<String, SwarmTask>();
         Runs.of(template, tasks).forEach(run -> runs.put(Runs.url(run), run));
         // Only the newest ones can be missing from the cache.
-        for (var url : created.subList(Math.max(0, created.size() - parallelism(template)), created.size())) {
+        for (var url : createdUrls.subList(Math.max(0, createdUrls.size() - parallelism(template)), createdUrls.size())) {
             runs.computeIfAbsent(url,
                     _ -> client.resources(SwarmTask.class)
                             .inNamespace(template.getMetadata().getNamespace())
@@ -114,7 +117,7 @@ public record RepositoryRuns(PrimaryResourceCache<SwarmTask> tasks, EventRecorde
     private TemplateRun run(SwarmTask template, String url) {
         var run = new TemplateRun(template, cluster, name(template, url)).on(url)
                 .annotate(RERUN, rerunNumber(template));
-        // The template needs its runs for its status, and takes them along when it expires.
+        // A run must not expire by itself: the template needs its runs for its status, and they are deleted with it when it expires.
         run.spec().remove("ttlSecondsAfterFinished");
         Optional.ofNullable(template.getSpec().rerun())
                 .ifPresent(rerun -> rerun.parameters()
@@ -136,7 +139,7 @@ public record RepositoryRuns(PrimaryResourceCache<SwarmTask> tasks, EventRecorde
 
     private static void retry(SwarmTask template, SwarmTask run, KubernetesClient client) {
         var rerun = Objects.requireNonNull(template.getSpec().rerun());
-        var spec = controls(template.getSpec());
+        var spec = mutableFieldsPatch(template.getSpec());
         spec.putObject("rerun")
                 .put("number", Objects.requireNonNullElse(run.getStatus().rerun(), 0) + 1)
                 .put("all", rerun.all())
@@ -147,7 +150,7 @@ public record RepositoryRuns(PrimaryResourceCache<SwarmTask> tasks, EventRecorde
     }
 
     /** A merge patch with the fields that may change in a task that has begun. */
-    private static ObjectNode controls(SwarmTaskSpec template) {
+    private static ObjectNode mutableFieldsPatch(SwarmTaskSpec template) {
         var all = KubernetesClients.JSON.convertValue(template, ObjectNode.class);
         var patch = all.objectNode();
         Stream.of("suspend", "priority", "budget").forEach(field -> patch.set(field, all.get(field)));

@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies {@code spec.pods} and {@code spec.componentPods} to the pods of one component. What the operator or an agent's own spec has
- * set stays, and the component's settings win over the general ones.
+ * Applies {@code spec.pods} and {@code spec.componentPods} to the pods of one component. Values that the operator or an agent's own spec has set are
+ * kept, and the component's settings take precedence over the general ones.
  */
 public final class PodSettings {
     private static final String MEMORY = "memory";
@@ -61,7 +61,7 @@ public final class PodSettings {
                 cluster.getSpec(), component);
     }
 
-    /** Null: the cluster's default class. */
+    /** Returns the storage class, or null for the Kubernetes cluster's default class. */
     public @Nullable String storageClass() {
         return first(PodsSpec::storageClass).orElse(null);
     }
@@ -85,16 +85,16 @@ public final class PodSettings {
     /**
      * Changes a pod or template that the caller has just built.
      *
-     * @param asked the requests of an agent's or a task's own spec; null for a service
+     * @param ownRequests the resource requests of an agent's or a task's own spec; null for a service
      */
-    public void applyTo(ObjectMeta meta, PodSpec pod, @Nullable ResourcesSpec asked) {
+    public void applyTo(ObjectMeta meta, PodSpec pod, @Nullable ResourcesSpec ownRequests) {
         labels().forEach(meta.getLabels()::putIfAbsent);
         annotations().forEach(meta.getAnnotations()::putIfAbsent);
-        layers.forEach(layer -> place(pod, layer));
+        layers.forEach(layer -> applyScheduling(pod, layer));
         first(PodsSpec::priorityClassName).ifPresent(pod::setPriorityClassName);
         first(PodsSpec::runtimeClassName).ifPresent(pod::setRuntimeClassName);
         pod.setImagePullSecrets(
-                withInherited().flatMap(layer -> layer.imagePullSecrets().stream()).distinct().toList());
+                layersWithInherited().flatMap(layer -> layer.imagePullSecrets().stream()).distinct().toList());
         if (PodParts.podSecurity().equals(pod.getSecurityContext())) {
             first(PodsSpec::securityContext).map(PodSettings::restricted).ifPresent(pod::setSecurityContext);
         }
@@ -104,22 +104,25 @@ public final class PodSettings {
 
         var containers = Stream.concat(pod.getContainers().stream(), pod.getInitContainers().stream()).toList();
         var variables = new ArrayList<EnvVar>();
-        withInherited().forEach(layer -> variables.addAll(layer.env()));
+        layersWithInherited().forEach(layer -> variables.addAll(layer.env()));
         variables.addAll(OutboundAccess.mount(cluster.network(), component, pod, containers));
         for (var container : containers) {
             container.setImagePullPolicy(Images.pullPolicy(container.getImage(), container.getImagePullPolicy()));
             addVariables(container, variables);
-            size(container, container == containers.getFirst(), asked);
+            applyResources(container, container == containers.getFirst(), ownRequests);
         }
     }
 
-    /** The model gateway has the neural service's image, and manifests for release 0.1.0 set its proxy in that component's variables. */
-    private Stream<PodsSpec> withInherited() {
+    /**
+     * Returns the layers of settings. For the model gateway they include those of the neural service, because the gateway uses that service's image, and
+     * manifests for release 0.1.0 set the gateway's proxy in that service's variables.
+     */
+    private Stream<PodsSpec> layersWithInherited() {
         var inherited = component.equals(Labels.MODEL_GATEWAY) ? cluster.componentPods().get(Labels.NEURAL) : null;
         return Stream.of(cluster.componentPods().get(component), inherited, cluster.pods()).filter(Objects::nonNull);
     }
 
-    private void place(PodSpec pod, PodsSpec layer) {
+    private void applyScheduling(PodSpec pod, PodsSpec layer) {
         if (!layer.nodeSelector().isEmpty()) {
             var selector = new TreeMap<>(layer.nodeSelector());
             selector.putAll(Objects.requireNonNullElse(pod.getNodeSelector(), Map.of()));
@@ -153,39 +156,42 @@ public final class PodSettings {
         return context;
     }
 
-    /** The further variables come last, so that they can refer to others, such as {@code $(POD_NAME)}. */
-    private static void addVariables(Container container, List<EnvVar> further) {
-        var taken = container.getEnv().stream().map(EnvVar::getName).collect(Collectors.toCollection(HashSet::new));
+    /** The additional variables come last, so that they can refer to the existing ones, such as {@code $(POD_NAME)}. */
+    private static void addVariables(Container container, List<EnvVar> additional) {
+        var usedNames = container.getEnv().stream().map(EnvVar::getName).collect(Collectors.toCollection(HashSet::new));
         container.setEnv(Stream
-                .concat(container.getEnv().stream(), further.stream().filter(variable -> taken.add(variable.getName())))
+                .concat(container.getEnv().stream(), additional.stream().filter(variable -> usedNames.add(variable.getName())))
                 .toList());
     }
 
-    private void size(Container container, boolean main, @Nullable ResourcesSpec asked) {
+    private void applyResources(Container container, boolean isMainContainer, @Nullable ResourcesSpec ownRequests) {
         var requests = new LinkedHashMap<>(container.getResources().getRequests());
         var limits = new LinkedHashMap<>(container.getResources().getLimits());
-        var wanted = merged(layer -> layer.resources() == null ? Map.of() : layer.resources().limits());
-        if (main) {
+        var configuredLimits = merged(layer -> layer.resources() == null ? Map.of() : layer.resources().limits());
+        if (isMainContainer) {
             requests.putAll(requests());
-            if (asked != null) {
-                Optional.ofNullable(asked.cpu()).ifPresent(cpu -> requests.put("cpu", cpu));
-                Optional.ofNullable(asked.memory()).ifPresent(memory -> requests.put(MEMORY, memory));
+            if (ownRequests != null) {
+                Optional.ofNullable(ownRequests.cpu()).ifPresent(cpu -> requests.put("cpu", cpu));
+                Optional.ofNullable(ownRequests.memory()).ifPresent(memory -> requests.put(MEMORY, memory));
             }
-            if (memoryFollowsData()) {
-                wanted.remove(MEMORY);
+            if (ignoresGeneralMemoryLimit()) {
+                configuredLimits.remove(MEMORY);
             }
-            limits.putAll(wanted);
+            limits.putAll(configuredLimits);
         } else {
-            // Others, such as a GPU, would be allocated once for each container.
-            wanted.keySet().retainAll(Set.of("cpu", MEMORY, "ephemeral-storage"));
-            wanted.forEach(limits::putIfAbsent);
+            // Only these limits apply to the other containers. Any other resource, such as a GPU, would be allocated once for each container.
+            configuredLimits.keySet().retainAll(Set.of("cpu", MEMORY, "ephemeral-storage"));
+            configuredLimits.forEach(limits::putIfAbsent);
         }
         limits.replaceAll((name, limit) -> Collections.max(List.of(limit, requests.getOrDefault(name, limit))));
         container.setResources(new ResourceRequirementsBuilder().withRequests(requests).withLimits(limits).build());
     }
 
-    /** A general limit would kill a server whose memory holds entries or a language model. Only the component's own limit applies. */
-    private boolean memoryFollowsData() {
+    /**
+     * Whether the general memory limit must be ignored. It would kill a server that holds entries or a language model in memory, so only the component's
+     * own limit applies to such a server.
+     */
+    private boolean ignoresGeneralMemoryLimit() {
         var own = cluster.componentPods().get(component);
         return (component.equals(Labels.MEMORY) || component.equals(Labels.LLM))
                 && (own == null || own.resources() == null || !own.resources().limits().containsKey(MEMORY));

@@ -6,7 +6,8 @@ import java.util.List;
 /**
  * The warm agents of a SwarmCluster. They do not count towards {@code spec.replicas}.
  *
- * @param types those that they act as. A running pod cannot change, so these are the types whose pods are like theirs
+ * @param types the agent types that a warm agent can act as. A running pod cannot change, so these are the types whose pods match the pod of a warm
+ *     agent, apart from the CPU and memory requests
  */
 public record WarmAgents(int count, List<String> types) {
     public static WarmAgents of(SwarmCluster cluster) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * nor a proxy with TLS, nor {@code tls-server-name}.
  */
 final class HttpsTransport implements Transport {
-    private static final int CONNECT_MILLIS = 10_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
     private static final int MAX_IDLE_CONNECTIONS = 8;
     /** This is far less than servers and load balancers allow, so that a reused connection is rarely closed already. */
     private static final Duration MAX_IDLE_TIME = Duration.ofSeconds(4);
@@ -46,12 +46,12 @@ final class HttpsTransport implements Transport {
     private final @Nullable ClusterProxy proxy;
     private final ClusterTls tls;
     private final Credentials credentials;
-    private final int readMillis;
+    private final int readTimeoutMillis;
     private final BlockingDeque<Idle> idle = new LinkedBlockingDeque<>(MAX_IDLE_CONNECTIONS);
-    private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> openSockets = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    /** @param plain closing it ends the connection at once, also while another thread reads */
+    /** @param plain the underlying TCP socket. Closing it ends the connection at once, even while another thread is reading */
     private record Connection(Socket plain, Socket socket, String certificate) {}
 
     private record Idle(Connection connection, Instant since) {}
@@ -59,7 +59,7 @@ final class HttpsTransport implements Transport {
     /** A connection after an upgrade to WebSocket. */
     record Upgraded(InputStream in, OutputStream out, Closeable connection) {}
 
-    /** @param deadline of requests that are not streams */
+    /** @param deadline the time limit for requests that are not streams */
     HttpsTransport(Kubeconfig kubeconfig, Map<String, String> variables, Duration deadline) {
         server = kubeconfig.url();
         secure = kubeconfig.secure();
@@ -69,18 +69,18 @@ final class HttpsTransport implements Transport {
         proxy = ClusterProxy.choose(Kubeconfig.text(kubeconfig.cluster(), "proxy-url"), server, variables).orElse(null);
         tls = new ClusterTls(kubeconfig, variables);
         credentials = new Credentials(kubeconfig, variables);
-        // The caller's deadline comes first; this one only frees the thread.
-        readMillis = (int) deadline.multipliedBy(2).toMillis();
+        // The caller's deadline expires first. The read timeout only frees the thread afterwards.
+        readTimeoutMillis = (int) deadline.multipliedBy(2).toMillis();
     }
 
-    /** A plugin runs before this method returns, so a person's login does not count towards the request's deadline. */
+    /** A credential plugin runs before this method returns, so the time that a person needs to log in does not count towards the request's deadline. */
     @Override
-    public CompletableFuture<Answer> send(Call call, boolean whole) {
+    public CompletableFuture<Answer> send(Call call, boolean readWholeBody) {
         var credential = credentials.current();
         var answer = new CompletableFuture<Answer>();
         Thread.ofPlatform().daemon().start(() -> {
             try {
-                answer.complete(exchange(call, whole, credential));
+                answer.complete(exchange(call, readWholeBody, credential));
             } catch (IOException | RuntimeException e) {
                 answer.completeExceptionally(e);
             }
@@ -93,11 +93,11 @@ final class HttpsTransport implements Transport {
         return credentials.renewable();
     }
 
-    private Answer exchange(Call call, boolean whole, Credential credential) throws IOException {
-        var reused = reusable(credential);
+    private Answer exchange(Call call, boolean readWholeBody, Credential credential) throws IOException {
+        var reused = takeIdleConnection(credential);
         if (reused != null) {
             try {
-                return exchange(reused, call, whole, credential);
+                return exchange(reused, call, readWholeBody, credential);
             } catch (IOException e) {
                 // The server may have closed the idle connection. Only a read is safe to repeat.
                 if (!call.method().equals("GET")) {
@@ -105,19 +105,19 @@ final class HttpsTransport implements Transport {
                 }
             }
         }
-        return exchange(connect(credential), call, whole, credential);
+        return exchange(connect(credential), call, readWholeBody, credential);
     }
 
-    private Answer exchange(Connection connection, Call call, boolean whole, Credential credential) throws IOException {
+    private Answer exchange(Connection connection, Call call, boolean readWholeBody, Credential credential) throws IOException {
         try {
-            open.add(connection.plain());
+            openSockets.add(connection.plain());
             if (closed) {
                 throw new IOException("the client is closed");
             }
-            connection.socket().setSoTimeout(whole ? readMillis : 0);
+            connection.socket().setSoTimeout(readWholeBody ? readTimeoutMillis : 0);
             var answer = request(connection, call, credential, Map.of("Connection", "keep-alive"));
             return new Answer(answer.status(), answer.header("Retry-After"),
-                    whole ? wholeBody(connection, answer) : new FilterInputStream(answer.body()) {
+                    readWholeBody ? wholeBody(connection, answer) : new FilterInputStream(answer.body()) {
                         @Override
                         public void close() throws IOException {
                             discard(connection.plain());
@@ -139,9 +139,9 @@ final class HttpsTransport implements Transport {
         return new ByteArrayInputStream(body);
     }
 
-    private Exchange.Answer request(Connection connection, Call call, Credential credential, Map<String, String> more)
+    private Exchange.Answer request(Connection connection, Call call, Credential credential, Map<String, String> extraHeaders)
             throws IOException {
-        var headers = new HashMap<>(more);
+        var headers = new HashMap<>(extraHeaders);
         headers.put("Host", server.getRawAuthority());
         headers.put("User-Agent", "swarm");
         headers.put("Accept", call.accept());
@@ -152,7 +152,7 @@ final class HttpsTransport implements Transport {
             headers.put("Authorization", credential.authorization());
         }
         var target = server.getRawPath();
-        if (proxy != null && !tunnels(proxy)) {
+        if (proxy != null && !needsTunnel(proxy)) {
             headers.putAll(proxy.headers());
             target = server.toString();
         }
@@ -171,7 +171,7 @@ final class HttpsTransport implements Transport {
             var credential = credentials.current();
             var connection = connect(credential);
             try {
-                connection.socket().setSoTimeout(readMillis);
+                connection.socket().setSoTimeout(readTimeoutMillis);
                 var answer = request(connection, new Call("GET", path, "*/*", "", null), credential, headers);
                 if (answer.status() == SWITCHING_PROTOCOLS) {
                     connection.socket().setSoTimeout(0);
@@ -189,7 +189,7 @@ final class HttpsTransport implements Transport {
         }
     }
 
-    private @Nullable Connection reusable(Credential credential) throws IOException {
+    private @Nullable Connection takeIdleConnection(Credential credential) throws IOException {
         for (var next = idle.pollFirst(); next != null; next = idle.pollFirst()) {
             if (next.connection().certificate().equals(credential.certificate())
                     && Instant.now().isBefore(next.since().plus(MAX_IDLE_TIME))) {
@@ -200,9 +200,9 @@ final class HttpsTransport implements Transport {
         return null;
     }
 
-    /** An HTTP proxy gets the requests for a server without TLS directly. */
-    private boolean tunnels(ClusterProxy through) {
-        return secure || through.socks();
+    /** Whether the connection needs a tunnel through the proxy. Requests for a server without TLS are sent to an HTTP proxy directly. */
+    private boolean needsTunnel(ClusterProxy clusterProxy) {
+        return secure || clusterProxy.socks();
     }
 
     private Connection connect(Credential credential) throws IOException {
@@ -211,14 +211,14 @@ final class HttpsTransport implements Transport {
         try {
             plain.setTcpNoDelay(true);
             plain.setKeepAlive(true);
-            plain.setSoTimeout(CONNECT_MILLIS);
+            plain.setSoTimeout(CONNECT_TIMEOUT_MILLIS);
             var socket = plain;
             if (proxy == null) {
                 dial(plain, server.getHost(), port);
             } else {
                 socket = throughProxy(plain, proxy, port, credential);
             }
-            return new Connection(plain, secure ? secured(socket, port, credential) : socket, credential.certificate());
+            return new Connection(plain, secure ? startTls(socket, port, credential) : socket, credential.certificate());
         } catch (IOException | RuntimeException e) {
             plain.close();
             throw e;
@@ -230,27 +230,27 @@ final class HttpsTransport implements Transport {
         if (address.isUnresolved()) {
             throw new UnknownHostException("the name " + host + " is unknown");
         }
-        plain.connect(address, CONNECT_MILLIS);
+        plain.connect(address, CONNECT_TIMEOUT_MILLIS);
     }
 
-    private Socket throughProxy(Socket plain, ClusterProxy through, int port, Credential credential)
+    private Socket throughProxy(Socket plain, ClusterProxy clusterProxy, int port, Credential credential)
             throws IOException {
         try {
-            var host = through.url().getHost();
-            dial(plain, host, through.port());
-            var socket = through.url().getScheme().equals("https")
-                    ? tls.secure(plain, host, through.port(), credential)
+            var host = clusterProxy.url().getHost();
+            dial(plain, host, clusterProxy.port());
+            var socket = clusterProxy.url().getScheme().equals("https")
+                    ? tls.secure(plain, host, clusterProxy.port(), credential)
                     : plain;
-            if (tunnels(through)) {
-                through.tunnel(socket, server.getHost(), port);
+            if (needsTunnel(clusterProxy)) {
+                clusterProxy.tunnel(socket, server.getHost(), port);
             }
             return socket;
         } catch (IOException e) {
-            throw new IOException("through " + through + ": " + e.getMessage(), e);
+            throw new IOException("through " + clusterProxy + ": " + e.getMessage(), e);
         }
     }
 
-    private Socket secured(Socket socket, int port, Credential credential) throws IOException {
+    private Socket startTls(Socket socket, int port, Credential credential) throws IOException {
         try {
             return tls.secure(socket, serverName, port, credential);
         } catch (SSLHandshakeException e) {
@@ -259,7 +259,7 @@ final class HttpsTransport implements Transport {
     }
 
     private void discard(Socket plain) throws IOException {
-        open.remove(plain);
+        openSockets.remove(plain);
         plain.close();
     }
 
@@ -267,7 +267,7 @@ final class HttpsTransport implements Transport {
     public void close() {
         closed = true;
         try {
-            for (var plain : open) {
+            for (var plain : openSockets) {
                 discard(plain);
             }
         } catch (IOException e) {

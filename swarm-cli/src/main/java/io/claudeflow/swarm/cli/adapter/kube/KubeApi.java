@@ -22,25 +22,26 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client of one API server: requests by path, answers as JSON, refusals as {@link SwarmException} with the server's message. Retries like
- * kubectl if the answer says when (429, or 5xx with Retry-After: the server is busy or is just starting to serve a definition).
+ * A client of one API server. It sends requests by path, returns the responses as JSON, and throws refusals as {@link SwarmException} with the server's
+ * message. Like kubectl, it retries after the status 429 or 5xx if the response has a Retry-After header. The server sends these when it is busy or is
+ * just starting to serve a custom resource definition.
  */
 public final class KubeApi implements AutoCloseable {
     static final String PLAIN_JSON = "application/json";
     private static final Duration DEADLINE = Duration.ofSeconds(20);
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int SERVER_ERROR = 500;
-    private static final int REFUSED = 300;
-    private static final int DELETE = 127;
+    private static final int FIRST_FAILURE_STATUS = 300;
+    private static final int ASCII_DELETE = 127;
     private static final String NOT_IN_URLS = "\"<>\\^`{|}";
-    private static final int TRIES = 10;
+    private static final int MAX_ATTEMPTS = 10;
 
     private final Kubeconfig kubeconfig;
     private final Transport transport;
     private final Map<String, String> variables;
-    private final String base;
-    private final String unreachable;
-    private final String option;
+    private final String baseUrl;
+    private final String unreachableMessage;
+    private final String targetOption;
     private @Nullable String person;
 
     private KubeApi(Kubeconfig kubeconfig, KubeTarget target) {
@@ -48,9 +49,9 @@ public final class KubeApi implements AutoCloseable {
         this.variables = target.variables();
         this.transport = kubeconfig.socket()
                 .orElseGet(() -> new HttpsTransport(kubeconfig, target.variables(), DEADLINE));
-        this.base = kubeconfig.server();
-        unreachable = target.unreachable();
-        option = target.option();
+        this.baseUrl = kubeconfig.server();
+        unreachableMessage = target.unreachable();
+        targetOption = target.option();
     }
 
     /** Reads the kubeconfig; does not connect yet. */
@@ -68,19 +69,22 @@ public final class KubeApi implements AutoCloseable {
         return kubeconfig.namespace();
     }
 
-    /** The name of the person who uses it. The kubeconfig of a local swarm is the same for everybody, so there it is the login. */
+    /**
+     * Returns the name of the person who uses this client. The kubeconfig of a local swarm is the same for everybody, so for a local swarm this is the
+     * login name of the operating system.
+     */
     public synchronized String person() {
         if (person == null) {
             var name = transport instanceof UnixSocketTransport
                     ? ""
-                    : authenticated("v1").or(() -> authenticated("v1beta1")).orElse(kubeconfig.user());
+                    : authenticatedUser("v1").or(() -> authenticatedUser("v1beta1")).orElse(kubeconfig.user());
             person = PersonName.printable(name.isEmpty() ? System.getProperty("user.name", "") : name);
         }
         return person;
     }
 
-    /** Kubernetes serves SelfSubjectReviews as v1beta1 from 1.27, and as v1 from 1.28. */
-    private Optional<String> authenticated(String version) {
+    /** Asks the server for the name of the authenticated user. Kubernetes serves SelfSubjectReviews as v1beta1 from 1.27, and as v1 from 1.28. */
+    private Optional<String> authenticatedUser(String version) {
         var group = "authentication.k8s.io/" + version;
         try {
             return Optional.ofNullable(send("POST", "apis/" + group + "/selfsubjectreviews", null,
@@ -97,7 +101,7 @@ public final class KubeApi implements AutoCloseable {
 
     /** URL of the server, ending with a slash. */
     public String address() {
-        return base;
+        return baseUrl;
     }
 
     /** GET as JSON. */
@@ -107,13 +111,13 @@ public final class KubeApi implements AutoCloseable {
 
     /** GET in another representation, for example as a Table. */
     public JsonNode get(String path, String accept) {
-        return answer(call("GET", path, accept, null, null)).body();
+        return sendAndParse(call("GET", path, accept, null, null)).body();
     }
 
     /**
-     * Sends a request with any other method.
+     * Sends a request with a method other than GET.
      *
-     * @param contentType null: JSON
+     * @param contentType the content type of the body; null means JSON
      */
     public JsonNode send(String method, String path, @Nullable String contentType, JsonNode body) {
         return exchange(method, path, contentType, body).body();
@@ -121,19 +125,19 @@ public final class KubeApi implements AutoCloseable {
 
     /** Like {@link #send}, but with the HTTP status, which tells whether an object was created or changed. */
     Answer exchange(String method, String path, @Nullable String contentType, JsonNode body) {
-        return answer(call(method, path, PLAIN_JSON, contentType, body));
+        return sendAndParse(call(method, path, PLAIN_JSON, contentType, body));
     }
 
     /** Opens a response that continues until either side ends it: a watch or a log. The caller closes it. */
     public InputStream stream(String path, String accept) {
-        var answer = tried(call("GET", path, accept, null, null), false);
-        if (answer.status() < REFUSED) {
+        var answer = sendWithRetries(call("GET", path, accept, null, null), false);
+        if (answer.status() < FIRST_FAILURE_STATUS) {
             return answer.body();
         }
         try (var body = answer.body()) {
             throw KubeRefusal.of(answer.status(), text(body));
         } catch (IOException e) {
-            throw new SwarmException(ErrorCode.UNAVAILABLE, unreachable, e);
+            throw new SwarmException(ErrorCode.UNAVAILABLE, unreachableMessage, e);
         }
     }
 
@@ -149,31 +153,31 @@ public final class KubeApi implements AutoCloseable {
                 body == null ? null : Json.bytes(body));
     }
 
-    /** Percent-encodes characters that URLs must not contain: the server is to judge the name, whatever the user has typed. */
+    /** Percent-encodes the characters that URLs must not contain, so that any name that the user has typed reaches the server, which validates it. */
     private static String encoded(String path) {
         var encoded = new StringBuilder(path.length());
-        for (byte one : path.getBytes(StandardCharsets.UTF_8)) {
-            if (one > ' ' && one < DELETE && NOT_IN_URLS.indexOf(one) < 0) {
-                encoded.append((char) one);
+        for (byte octet : path.getBytes(StandardCharsets.UTF_8)) {
+            if (octet > ' ' && octet < ASCII_DELETE && NOT_IN_URLS.indexOf(octet) < 0) {
+                encoded.append((char) octet);
             } else {
-                encoded.append('%').append(HexFormat.of().withUpperCase().toHexDigits(one));
+                encoded.append('%').append(HexFormat.of().withUpperCase().toHexDigits(octet));
             }
         }
         return encoded.toString();
     }
 
-    private Answer answer(Transport.Call call) {
-        var answer = tried(call, true);
+    private Answer sendAndParse(Transport.Call call) {
+        var answer = sendWithRetries(call, true);
         try (var body = answer.body()) {
-            if (answer.status() >= REFUSED) {
+            if (answer.status() >= FIRST_FAILURE_STATUS) {
                 throw KubeRefusal.of(answer.status(), text(body));
             }
             return new Answer(answer.status(), Json.read(body.readAllBytes()));
         } catch (JsonProcessingException e) {
-            throw new SwarmException(ErrorCode.INTERNAL, base + call.path() + " answered something that is not JSON: "
+            throw new SwarmException(ErrorCode.INTERNAL, baseUrl + call.path() + " answered something that is not JSON: "
                     + e.getOriginalMessage(), e);
         } catch (IOException e) {
-            throw new SwarmException(ErrorCode.UNAVAILABLE, unreachable, e);
+            throw new SwarmException(ErrorCode.UNAVAILABLE, unreachableMessage, e);
         }
     }
 
@@ -181,10 +185,10 @@ public final class KubeApi implements AutoCloseable {
         return new String(body.readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    private Transport.Answer tried(Transport.Call call, boolean whole) {
+    private Transport.Answer sendWithRetries(Transport.Call call, boolean readWholeBody) {
         boolean renewed = false;
-        for (int tries = 1;; tries++) {
-            var answer = join(call.path(), transport.send(call, whole), whole ? DEADLINE : Duration.ofDays(1));
+        for (int attempt = 1;; attempt++) {
+            var answer = join(call.path(), transport.send(call, readWholeBody), readWholeBody ? DEADLINE : Duration.ofDays(1));
             if (answer.status() == Transport.UNAUTHORIZED && !kubeconfig.secure() && !kubeconfig.account().isEmpty()) {
                 discard(answer.body());
                 throw kubeconfig.invalid("its server asks for credentials, which are sent only to an https:// server");
@@ -194,7 +198,7 @@ public final class KubeApi implements AutoCloseable {
                 discard(answer.body());
                 continue;
             }
-            var pause = tries >= TRIES ? Optional.<Duration>empty() : retryAfter(answer);
+            var pause = attempt >= MAX_ATTEMPTS ? Optional.<Duration>empty() : retryAfter(answer);
             if (pause.isEmpty()) {
                 return answer;
             }
@@ -219,7 +223,7 @@ public final class KubeApi implements AutoCloseable {
         try {
             body.close();
         } catch (IOException e) {
-            throw new SwarmException(ErrorCode.UNAVAILABLE, unreachable, e);
+            throw new SwarmException(ErrorCode.UNAVAILABLE, unreachableMessage, e);
         }
     }
 
@@ -233,7 +237,7 @@ public final class KubeApi implements AutoCloseable {
 
     private SwarmException interrupted(String path, InterruptedException e) {
         Thread.currentThread().interrupt();
-        return new SwarmException(ErrorCode.INDETERMINATE, "interrupted while waiting for " + base + path, e);
+        return new SwarmException(ErrorCode.INDETERMINATE, "interrupted while waiting for " + baseUrl + path, e);
     }
 
     private <T> T join(String path, CompletableFuture<T> future, Duration deadline) {
@@ -241,12 +245,12 @@ public final class KubeApi implements AutoCloseable {
             return future.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             throw new SwarmException(ErrorCode.INDETERMINATE,
-                    base + path + " gave no answer within " + deadline.toSeconds() + " s; try again", e);
+                    baseUrl + path + " gave no answer within " + deadline.toSeconds() + " s; try again", e);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof SwarmException failure) {
                 throw failure;
             }
-            throw new SwarmException(ErrorCode.UNAVAILABLE, unreachable + reason(e.getCause()), e);
+            throw new SwarmException(ErrorCode.UNAVAILABLE, unreachableMessage + reason(e.getCause()), e);
         } catch (InterruptedException e) {
             throw interrupted(path, e);
         }
@@ -255,7 +259,7 @@ public final class KubeApi implements AutoCloseable {
     private String reason(@Nullable Throwable cause) {
         return cause == null || cause instanceof java.net.ConnectException
                 ? ""
-                : " (" + base + ": " + cause.getMessage() + ")";
+                : " (" + baseUrl + ": " + cause.getMessage() + ")";
     }
 
     /** Encodes the parameters of a path's query. */
@@ -276,9 +280,9 @@ public final class KubeApi implements AutoCloseable {
     /** A successful response. */
     record Answer(int status, JsonNode body) {}
 
-    /** The options with which another command reaches that namespace of this server, each with a leading blank. */
+    /** Returns the command-line options with which another command reaches that namespace of this server. Each option has a leading space. */
     public String selection(String namespace) {
-        return option + (namespace.equals(namespace()) ? "" : " -n " + namespace);
+        return targetOption + (namespace.equals(namespace()) ? "" : " -n " + namespace);
     }
 
     /** Empty if there is no such object. */

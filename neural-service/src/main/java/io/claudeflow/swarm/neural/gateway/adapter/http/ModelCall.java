@@ -32,19 +32,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One call of a model: waits for its turn, sends it until the provider answers, passes the answer on, and records the usage. The answer
- * ends only when the ledger has the usage, so a task's status and its next call both see it.
+ * One call of a model. It waits for admission, sends the request until the provider answers, passes the answer on to the client, and records the usage.
+ * The response ends only when the ledger has recorded the usage, so that the task's status and the task's next call both see that usage.
  */
 final class ModelCall {
     private static final Logger LOG = LoggerFactory.getLogger(ModelCall.class);
     /** How long an answer waits for the ledger. After that, the usage is recorded later. */
-    private static final int LEDGER_SECONDS = 10;
+    private static final int LEDGER_TIMEOUT_SECONDS = 10;
     /** The status in logs and metrics of a call whose client has left, as in nginx. */
     private static final int CLIENT_LEFT = 499;
     private static final int MAX_MODEL_CHARS = 200;
-    /** A connection outlives a shorter pause of this machine, and a second request would be paid for too. */
-    private static final Duration MIN_SLEEP = Duration.ofSeconds(30);
-    /** A busy server turns a connection away within this time. One that is lost later has probably been worked on. */
+    /**
+     * The minimum time that this machine must have slept before a request is sent again. A connection survives a shorter pause, and the second request
+     * would have to be paid for too.
+     */
+    private static final Duration MIN_SLEEP_FOR_RESEND = Duration.ofSeconds(30);
+    /** A busy server rejects a connection within this time. If a connection is lost later, the server has probably worked on the request. */
     private static final Duration MAX_REFUSAL_DELAY = Duration.ofSeconds(15);
     private static final long SLEEP_CHECK_MILLIS = 1_000;
 
@@ -55,14 +58,14 @@ final class ModelCall {
     private final HttpServerResponse response;
     private final String modelLabel;
     private final RetryRule retries;
-    private final Instant since;
-    private final long begin = System.nanoTime();
+    private final Instant waitingSince;
+    private final long startNanos = System.nanoTime();
     private final Promise<Void> done = Promise.promise();
     private HivemindReply.CallAdmitted admitted = new HivemindReply.CallAdmitted("", 0, 0);
     private @Nullable Long firstFailureNanos;
     private long lastFailureNanos;
     private long sentNanos;
-    /** Whether the provider has refused the present request for its load, or has left it waiting. */
+    /** Whether the provider has refused the current request because it is overloaded, or has left the request waiting in its queue. */
     private boolean overloaded;
     private Duration sleptBeforeRequest = Duration.ZERO;
     private @Nullable HttpClientRequest upstream;
@@ -71,8 +74,8 @@ final class ModelCall {
     private Admissions.@Nullable Turn turn;
     /** Whether the provider has begun to answer the present request. */
     private boolean accepted;
-    /** The provider's status, once the call is left to the next provider. */
-    private OptionalInt outage = OptionalInt.empty();
+    /** The HTTP status of the provider's failure. It is present once the call has been handed over to the next provider. */
+    private OptionalInt outageStatus = OptionalInt.empty();
 
     /** What all calls share. */
     record Parts(Vertx vertx, Admissions admissions, Keys keys, GatewayMetrics metrics, Tracer tracer,
@@ -89,10 +92,10 @@ final class ModelCall {
         var model = request.model();
         modelLabel = (model.isEmpty() ? "(unnamed)" : model.substring(0, Math.min(MAX_MODEL_CHARS, model.length())))
                 + (target.fallback() ? " (" + provider.host() + ")" : "");
-        since = parts.admissions().now();
+        waitingSince = parts.admissions().now();
     }
 
-    /** Answers the client, also with an error, and completes afterwards. False: the next provider has to answer. */
+    /** Sends the answer or an error to the client, and then completes with true. Completes with false if the next provider has to answer instead. */
     Future<Boolean> run() {
         var operation = request.embeds() ? "embeddings" : "chat";
         var span = parts.tracer()
@@ -110,14 +113,14 @@ final class ModelCall {
                 fail(ended.cause());
             }
             report(span,
-                    outage.orElse(ended.succeeded() || response.ended()
+                    outageStatus.orElse(ended.succeeded() || response.ended()
                             ? response.getStatusCode()
                             : caller.gone() ? CLIENT_LEFT : 502));
-            return Future.succeededFuture(outage.isEmpty());
+            return Future.succeededFuture(outageStatus.isEmpty());
         });
     }
 
-    /** The client has left, so the provider can stop working. */
+    /** Resets the request to the provider, so that the provider can stop working, for example when the client has disconnected. */
     void abandon() {
         var sent = upstream;
         if (sent != null && !response.ended()) {
@@ -126,8 +129,9 @@ final class ModelCall {
     }
 
     /**
-     * The provider or a router has probably dropped the connection during a sleep without notice. The reset makes {@link #unanswered} send
-     * the request again. It waits for the network to return, and for an answer that has arrived already. A local model has slept too.
+     * Resets the request after this machine has slept, because the provider or a router has probably dropped the connection without notice. The reset
+     * makes {@link #onNoAnswer} send the request again. This method does nothing during the wake-up period, so that the network can return and an answer
+     * that has already arrived can be read. It also does nothing for a local model, which has slept too.
      */
     private void resendAfterSleep() {
         if (turn != null && !response.headWritten() && !provider.config().local() && sleptSinceRequest()
@@ -137,31 +141,31 @@ final class ModelCall {
     }
 
     private boolean sleptSinceRequest() {
-        return parts.clock().slept().minus(sleptBeforeRequest).compareTo(MIN_SLEEP) >= 0;
+        return parts.clock().slept().minus(sleptBeforeRequest).compareTo(MIN_SLEEP_FOR_RESEND) >= 0;
     }
 
     private void attempt(Duration hold) {
-        long asked = System.nanoTime();
+        long admissionStartNanos = System.nanoTime();
         meter = new UsageMeter(request);
         accepted = false;
         overloaded = false;
         parts.admissions()
-                .admit(caller, provider, meter.estimate() + caller.attachmentTokens(), since, hold)
+                .admit(caller, provider, meter.estimate() + caller.attachmentTokens(), waitingSince, hold)
                 .compose(granted -> {
                     turn = granted;
                     sentNanos = parts.clock().nanos();
                     sleptBeforeRequest = parts.clock().slept();
                     admitted = granted.budget();
-                    parts.metrics().admitted(System.nanoTime() - asked);
+                    parts.metrics().admitted(System.nanoTime() - admissionStartNanos);
                     return provider.send(new Provider.Call(request, caller.request().headers(), parts.timeout(),
-                            opened -> upstream = opened)).compose(this::answered);
+                            opened -> upstream = opened)).compose(this::onAnswer);
                 })
-                .onFailure(this::unanswered);
+                .onFailure(this::onNoAnswer);
     }
 
-    private Future<?> answered(HttpClientResponse answer) {
+    private Future<?> onAnswer(HttpClientResponse answer) {
         if (answer.statusCode() / 100 != 2) {
-            return answer.body().onSuccess(body -> refused(answer, answer.statusCode(), body));
+            return answer.body().onSuccess(body -> onErrorAnswer(answer, answer.statusCode(), body));
         }
         accepted = true;
         provider.answers().answered(sentNanos, parts.clock().nanos());
@@ -172,14 +176,14 @@ final class ModelCall {
         return answer.body().onSuccess(body -> {
             meter.answer(body);
             var error = request.generates() ? ErrorBodies.status(body.toString()) : OptionalInt.empty();
-            error.ifPresentOrElse(status -> refused(answer, status, body),
-                    () -> endTurn(true).compose(_ -> head(answer).end(ErrorBodies.masked(body, parts.keys())))
+            error.ifPresentOrElse(status -> onErrorAnswer(answer, status, body),
+                    () -> endTurn(true).compose(_ -> copyResponseHead(answer).end(ErrorBodies.masked(body, parts.keys())))
                             .onComplete(done));
         });
     }
 
     private void stream(HttpClientResponse answer) {
-        var _ = head(answer).setChunked(true).writeHead();
+        var _ = copyResponseHead(answer).setChunked(true).writeHead();
         response.drainHandler(_ -> answer.resume());
         answer.handler(chunk -> {
             var lines = ErrorBodies.masked(meter.events(chunk), parts.keys());
@@ -199,7 +203,7 @@ final class ModelCall {
         });
     }
 
-    private HttpServerResponse head(HttpClientResponse answer) {
+    private HttpServerResponse copyResponseHead(HttpClientResponse answer) {
         GatewayProtocol.RESPONSE_HEADERS.stream()
                 .filter(answer.headers()::contains)
                 .forEach(name -> response.putHeader(name, answer.getHeader(name)));
@@ -210,19 +214,19 @@ final class ModelCall {
         return response.setStatusCode(answer.statusCode());
     }
 
-    private void refused(HttpClientResponse answer, int status, Buffer error) {
+    private void onErrorAnswer(HttpClientResponse answer, int status, Buffer error) {
         var body = parts.keys().masked(error.toString());
         overloaded = RetryRule.overloaded(status, body);
         var _ = endTurn(meter.counted());
-        if (!retried(status, answer.headers(), body) && !fellBack(status, body)) {
-            head(answer).setStatusCode(status)
+        if (!tryScheduleRetry(status, answer.headers(), body) && !tryFallback(status, body)) {
+            copyResponseHead(answer).setStatusCode(status)
                     .putHeader(GatewayProtocol.SHOULD_RETRY, "false")
                     .end(body)
                     .onComplete(done);
         }
     }
 
-    private void unanswered(Throwable cause) {
+    private void onNoAnswer(Throwable cause) {
         long now = parts.clock().nanos();
         boolean slept = sleptSinceRequest();
         // A server that takes one call at a time has not even begun with a request that waits behind others.
@@ -230,30 +234,30 @@ final class ModelCall {
         boolean timedOut = cause instanceof TimeoutException && !slept && !queued;
         overloaded = queued || turn != null && !accepted && !caller.gone() && !(cause instanceof SwarmException)
                 && now - sentNanos < MAX_REFUSAL_DELAY.toNanos();
-        // The provider may have read the prompt.
+        // The request is charged if the provider may have read the prompt.
         endTurn(accepted || upstream != null && (timedOut || slept || caller.gone())).onComplete(_ -> {
             if (cause instanceof SwarmException) {
                 done.fail(cause);
             } else if (caller.gone()) {
                 done.fail(GatewayCaller.left());
             } else if ((cause instanceof SSLException || timedOut
-                    || !retried(RetryRule.NO_RESPONSE, MultiMap.caseInsensitiveMultiMap(), ""))
-                    && !fellBack(RetryRule.NO_RESPONSE, "")) {
+                    || !tryScheduleRetry(RetryRule.NO_RESPONSE, MultiMap.caseInsensitiveMultiMap(), ""))
+                    && !tryFallback(RetryRule.NO_RESPONSE, "")) {
                 done.fail(new SwarmException(GatewayProtocol.UPSTREAM_FAILED, provider.unreachable(cause)));
             }
         });
     }
 
-    private boolean fellBack(int status, String body) {
+    private boolean tryFallback(int status, String body) {
         if (retries.fallsBack(status, body)) {
             provider.markDown(parts.admissions().now());
-            outage = OptionalInt.of(status == RetryRule.NO_RESPONSE ? 502 : status);
+            outageStatus = OptionalInt.of(status == RetryRule.NO_RESPONSE ? 502 : status);
             done.complete();
         }
-        return outage.isPresent();
+        return outageStatus.isPresent();
     }
 
-    private boolean retried(int status, MultiMap headers, String body) {
+    private boolean tryScheduleRetry(int status, MultiMap headers, String body) {
         upstream = null;
         long now = parts.clock().nanos();
         if (firstFailureNanos == null || overloaded && provider.answers().hasAnsweredSince(lastFailureNanos)
@@ -273,27 +277,30 @@ final class ModelCall {
 
     /** @param charged whether the provider has worked on the request */
     private Future<?> endTurn(boolean charged) {
-        var ending = turn;
+        var endingTurn = turn;
         turn = null;
-        if (ending == null) {
+        if (endingTurn == null) {
             return Future.succeededFuture();
         }
         var used = charged && request.generates() ? meter.usage() : TokenUsage.NONE;
         var price = provider.config().prices().get(request.model());
         usage = usage.plus(used);
         return parts.admissions()
-                .record(ending,
+                .record(endingTurn,
                         new ModelUsage(modelLabel, used, price == null ? null : price.of(used, meter.cacheWrites())),
                         overloaded)
                 .onFailure(cause -> LOG.atWarn()
                         .addKeyValue("tokens", usage.tokens())
                         .setCause(cause)
                         .log("usage was not recorded"))
-                .timeout(LEDGER_SECONDS, TimeUnit.SECONDS)
+                .timeout(LEDGER_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .otherwiseEmpty();
     }
 
-    /** A stream that breaks is cut off without its end, so that the client does not take it for complete. */
+    /**
+     * Reports a failure to the client. If the response has begun, the connection is closed without ending it, so that the client does not take it for
+     * complete.
+     */
     private void fail(Throwable cause) {
         if (response.headWritten()) {
             var _ = caller.request().connection().close();
@@ -303,7 +310,7 @@ final class ModelCall {
     }
 
     private void report(Span span, int status) {
-        parts.metrics().modelCalled(request.model(), status, usage, System.nanoTime() - begin);
+        parts.metrics().modelCalled(request.model(), status, usage, System.nanoTime() - startNanos);
         caller.audit(LOG, request.sha256())
                 .addKeyValue("task", admitted.task())
                 .addKeyValue("model", request.model())
