@@ -81,7 +81,8 @@ public final class TaskPlanner {
     private static TaskSpec inherit(JsonNode task, TaskSpec spec, TaskContext context, boolean inheritInputs) {
         var parent = Objects.requireNonNull(context.parent());
         // The set-up is inherited with the inputs. Without it, the new task would borrow the dependencies that the parent's set-up has replaced.
-        var borrowed = TaskReader.agentFields(parent).retain(inheritInputs ? List.of("borrow", "setup") : List.of("borrow"));
+        var borrowed = TaskReader.agentFields(parent)
+                .retain(inheritInputs ? List.of("borrow", "setup") : List.of("borrow"));
         return spec.toBuilder()
                 .priority(task.hasNonNull("priority") ? spec.priority() : parent.priority())
                 .llm(parent.llm().inherited(spec.usesLlm()))

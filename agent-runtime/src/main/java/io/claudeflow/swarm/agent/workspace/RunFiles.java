@@ -223,7 +223,8 @@ public final class RunFiles implements AutoCloseable {
     /** Writes the changes of earlier steps. */
     public void writePatch(Path file) throws IOException {
         if (!conflicts.isEmpty()) {
-            throw new IOException(describeConflict() + ", so $SWARM_PATCH would be incomplete; order them with dependsOn");
+            throw new IOException(
+                    describeConflict() + ", so $SWARM_PATCH would be incomplete; order them with dependsOn");
         }
         try (var out = new BufferedOutputStream(Files.newOutputStream(file))) {
             new PatchWriter(out, "").write(earlier);

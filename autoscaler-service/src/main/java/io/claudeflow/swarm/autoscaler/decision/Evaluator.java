@@ -69,7 +69,8 @@ public final class Evaluator {
         int usefulByMetrics = 0;
         for (var metric : policy.metrics()) {
             proposals.add(proposer.of(metric));
-            usefulByMetrics = Math.max(usefulByMetrics, Math.min(agents(proposals.getLast()), proposer.mostWithWork(metric)));
+            usefulByMetrics = Math.max(usefulByMetrics,
+                    Math.min(agents(proposals.getLast()), proposer.mostWithWork(metric)));
         }
         var forecast = policy.prediction() == null ? null : forecaster().forecast(policy.prediction(), fleet);
         if (forecast != null) {

@@ -91,6 +91,8 @@ public record Tally(int round, int voters, int cast, int abstained, int lost, lo
     }
 
     private static BigDecimal share(long part, long whole) {
-        return whole == 0 ? BigDecimal.ZERO : BigDecimal.valueOf(part).divide(BigDecimal.valueOf(whole), SHARE_PRECISION);
+        return whole == 0
+                ? BigDecimal.ZERO
+                : BigDecimal.valueOf(part).divide(BigDecimal.valueOf(whole), SHARE_PRECISION);
     }
 }

@@ -151,8 +151,10 @@ public final class LedgerEvents {
                 ? null
                 : Math.max(0, totals.parts() - totals.done() - (task.spec().script().isEmpty() ? 1 : 0));
         add(type, task,
-                new EventData.OfStep(task.uid(), step.path().isEmpty() ? null : truncate(new SubtaskGraph(task).shown(step)),
-                        step.begun(), assignment == null ? null : assignment.agentName(), message == null ? null : truncate(message),
+                new EventData.OfStep(task.uid(),
+                        step.path().isEmpty() ? null : truncate(new SubtaskGraph(task).shown(step)),
+                        step.begun(), assignment == null ? null : assignment.agentName(),
+                        message == null ? null : truncate(message),
                         remaining));
     }
 

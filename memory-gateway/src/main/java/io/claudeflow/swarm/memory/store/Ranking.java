@@ -91,7 +91,8 @@ final class Ranking {
     /** Reorders the top entries by more exact similarities, one for each entry. Each position keeps its old score, so that the scores still descend. */
     static List<SemanticSearch.Match> reranked(List<Scored> ranked, List<Float> similarities, int most) {
         var first = IntStream.range(0, similarities.size())
-                .mapToObj(index -> new Scored(ranked.get(index).entry(), similarities.get(index), ranked.get(index).wordShare()))
+                .mapToObj(index -> new Scored(ranked.get(index).entry(), similarities.get(index),
+                        ranked.get(index).wordShare()))
                 .sorted(CLOSEST_FIRST)
                 .toList();
         return IntStream.range(0, Math.min(most, ranked.size()))

@@ -119,7 +119,8 @@ public final class ProviderQuirks {
         /** No setting helps. */
         OTHER(500, "server_error|api_error", "");
 
-        private static final List<Refusal> DEFAULTS_BY_STATUS = List.of(CONTEXT, QUOTA, RATE, PERMISSION, KEY, REQUEST, PATH,
+        private static final List<Refusal> DEFAULTS_BY_STATUS = List.of(CONTEXT, QUOTA, RATE, PERMISSION, KEY, REQUEST,
+                PATH,
                 OVERLOAD);
 
         private final int status;

@@ -116,7 +116,9 @@ public final class Outbound {
         }
         var proxyOptions = new ProxyOptions().setHost(proxy.host()).setPort(proxy.port());
         return options.setProxyOptions(
-                proxy.user().isEmpty() ? proxyOptions : proxyOptions.setUsername(proxy.user()).setPassword(proxy.password()));
+                proxy.user().isEmpty()
+                        ? proxyOptions
+                        : proxyOptions.setUsername(proxy.user()).setPassword(proxy.password()));
     }
 
     /** Prepares a client of the JDK for requests to one server. */

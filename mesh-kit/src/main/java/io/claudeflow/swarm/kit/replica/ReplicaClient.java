@@ -150,7 +150,9 @@ public final class ReplicaClient {
                 : failed(ErrorCode.INDETERMINATE, cause);
         return open(options, untried).compose(request -> request.send(body).compose(response -> {
             boolean refused = response.statusCode() == 503 || repeatable && response.statusCode() == 504;
-            return refused && hasAvailablePod.getAsBoolean() ? sendToNextPod.get() : reader.apply(response).recover(onLostResponse);
+            return refused && hasAvailablePod.getAsBoolean()
+                    ? sendToNextPod.get()
+                    : reader.apply(response).recover(onLostResponse);
         }, onLostResponse), cause -> failed(ErrorCode.UNAVAILABLE, cause));
     }
 

@@ -93,7 +93,8 @@ public final class SecretMask {
         return bytes < MIN_EMBEDDED_LENGTH
                 ? Stream.empty()
                 : IntStream.range(0, 3)
-                        .mapToObj(prefixLength -> base64(" ".repeat(prefixLength) + secret).substring(Math.ceilDiv(prefixLength * 4, 3),
+                        .mapToObj(prefixLength -> base64(" ".repeat(prefixLength) + secret).substring(
+                                Math.ceilDiv(prefixLength * 4, 3),
                                 (prefixLength + bytes) * 4 / 3));
     }
 
@@ -129,7 +130,8 @@ public final class SecretMask {
     public String on(String text) {
         return forms == null
                 ? text
-                : new String(forms.matcher(oneCharPerByte(text)).replaceAll(STARS).getBytes(StandardCharsets.ISO_8859_1),
+                : new String(
+                        forms.matcher(oneCharPerByte(text)).replaceAll(STARS).getBytes(StandardCharsets.ISO_8859_1),
                         StandardCharsets.UTF_8);
     }
 

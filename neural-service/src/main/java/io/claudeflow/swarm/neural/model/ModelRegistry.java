@@ -143,7 +143,8 @@ public final class ModelRegistry {
         return BuiltInModels.named(model.name())
                 .or(() -> pushed(model.name()))
                 .filter(_ -> model.path().isEmpty())
-                .map(sameName -> new DeclaredModel(sameName.name(), sameName.type(), sameName.path(), sameName.sha256(), model.maxBatch(),
+                .map(sameName -> new DeclaredModel(sameName.name(), sameName.type(), sameName.path(), sameName.sha256(),
+                        model.maxBatch(),
                         model.agents()))
                 .orElse(model);
     }
@@ -270,7 +271,8 @@ public final class ModelRegistry {
     /** Starts an import if one is due. The future completes when the import has ended, even if it has failed, or at once if no import is due. */
     private synchronized Future<?> importIfDue(DeclaredModel model) {
         var failure = failures.get(model);
-        if (isUpToDate(model) || model.path().isEmpty() || failure != null && clock.instant().isBefore(failure.retry())) {
+        if (isUpToDate(model) || model.path().isEmpty()
+                || failure != null && clock.instant().isBefore(failure.retry())) {
             return Future.succeededFuture();
         }
         return imports.computeIfAbsent(model.name(),

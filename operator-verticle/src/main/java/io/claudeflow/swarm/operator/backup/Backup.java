@@ -18,7 +18,8 @@ import java.util.function.Consumer;
 final class Backup {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
     /** The order in which the parts are saved. Each part refers to data in the later parts, so everything that a finished task refers to is saved too. */
-    private static final List<BackupPart> SAVE_ORDER = List.of(BackupPart.SWARMTASKS, BackupPart.LEDGER, BackupPart.MEMORY,
+    private static final List<BackupPart> SAVE_ORDER = List.of(BackupPart.SWARMTASKS, BackupPart.LEDGER,
+            BackupPart.MEMORY,
             BackupPart.MODELS);
 
     private final BackupStore store;

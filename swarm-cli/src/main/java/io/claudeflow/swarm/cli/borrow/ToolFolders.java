@@ -202,7 +202,8 @@ final class ToolFolders {
     private void addPnpmStore() {
         var defaultFolder = Files.exists(shell.home().resolve("Library/pnpm")) ? "Library/pnpm" : ".local/share/pnpm";
         var store = UserShell.real(shell.folder("PNPM_HOME", defaultFolder).resolve("store")).toString();
-        borrowing.withoutOverlays.items().add(new Item(Kind.REPLACED, store, Layout.HOME + "/" + defaultFolder + "/store"));
+        borrowing.withoutOverlays.items()
+                .add(new Item(Kind.REPLACED, store, Layout.HOME + "/" + defaultFolder + "/store"));
         Stream.of("npm", "pnpm")
                 .forEach(prefix -> borrowing.dependencies.variables().put(prefix + "_config_store_dir", store));
         borrowing.dependencies.variables().put("pnpm_config_verify_deps_before_run", "false");
@@ -241,7 +242,9 @@ final class ToolFolders {
                 .matcher(UserShell.text(home.resolve(".m2/settings.xml")).replaceAll("(?s)<!--.*?-->", ""));
         var repository = UserShell.real(
                 home.resolve(
-                        configuredRepository.find() ? configuredRepository.group(1).replace("${user.home}", home.toString()) : ".m2/repository"));
+                        configuredRepository.find()
+                                ? configuredRepository.group(1).replace("${user.home}", home.toString())
+                                : ".m2/repository"));
         if (borrowing.has(MAVEN) && Files.isDirectory(repository)) {
             add(Fallback.NOTHING, repository, Path.of(".m2/repository"));
             borrowing.withOverlays.variables().put("MAVEN_OPTS", MAVEN_ANY_ORIGIN);

@@ -214,7 +214,8 @@ public final class CsvTable {
             }
         }
         if (firstAmbiguousRow >= 0) {
-            throw invalid(firstAmbiguousRow, column, "may begin with the day or the month; give --dates dmy or --dates mdy");
+            throw invalid(firstAmbiguousRow, column,
+                    "may begin with the day or the month; give --dates dmy or --dates mdy");
         }
         return CsvOptions.DateOrder.DMY;
     }

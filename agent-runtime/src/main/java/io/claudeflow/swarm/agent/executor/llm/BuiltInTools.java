@@ -120,7 +120,8 @@ final class BuiltInTools {
         return List.of(
                 tool("recall_findings", "Searches what the agents of this swarm have found out.", true, texts("query"),
                         arguments -> awaitOutput(() -> calls
-                                .knowing(knowledge -> knowledge.recall(arguments.path("query").asText(), MAX_RECALLED_FINDINGS))
+                                .knowing(knowledge -> knowledge.recall(arguments.path("query").asText(),
+                                        MAX_RECALLED_FINDINGS))
                                 .map(found -> Json.write(found.findings())))),
                 tool("share_finding", "Shares one fact that you have found out with all agents. Name its source.",
                         false, texts("text"),
@@ -194,7 +195,8 @@ final class BuiltInTools {
                 .stream()
                 .map(other -> other.getName() + " ("
                         + String.join(", ",
-                                Stream.concat(Stream.of(other.getType()), other.getSpecializationList().stream()).toList())
+                                Stream.concat(Stream.of(other.getType()), other.getSpecializationList().stream())
+                                        .toList())
                         + ")")
                 .collect(Collectors.joining("; "));
     }

@@ -108,10 +108,11 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
     /** Builds the command line of the JVM that applies the Landlock rules. Without -Xrs, the step's command would start with SIGQUIT blocked. */
     private static List<String> launcher(Map<Path, Long> rights) {
         var jar = Path.of(URI.create(Landlock.class.getProtectionDomain().getCodeSource().getLocation().toString()));
-        var arguments = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xint", "-Xrs", "-Xmx32m",
-                "-XX:+UseSerialGC", "-XX:-UsePerfData",
-                "-XX:+DisableAttachMechanism", "-Xlog:disable", "--enable-native-access=ALL-UNNAMED", "-cp",
-                jar.toString(), Landlock.class.getName()));
+        var arguments = new ArrayList<>(
+                List.of(System.getProperty("java.home") + "/bin/java", "-Xint", "-Xrs", "-Xmx32m",
+                        "-XX:+UseSerialGC", "-XX:-UsePerfData",
+                        "-XX:+DisableAttachMechanism", "-Xlog:disable", "--enable-native-access=ALL-UNNAMED", "-cp",
+                        jar.toString(), Landlock.class.getName()));
         rights.forEach((path, allowed) -> arguments.addAll(List.of(allowed.toString(), path.toString())));
         arguments.addAll(List.of("--", "/usr/bin/env"));
         return arguments;
@@ -126,7 +127,8 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
     public Map<String, String> variables(Map<String, String> commandVariables) {
         var all = new HashMap<>(commandVariables);
         // Java ignores $TMPDIR, and /tmp is hidden.
-        all.merge("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + folder.temporary(), (given, tmpdir) -> tmpdir + " " + given);
+        all.merge("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + folder.temporary(),
+                (given, tmpdir) -> tmpdir + " " + given);
         return all.entrySet()
                 .stream()
                 .collect(Collectors.toMap(variable -> Landlock.PREFIX + variable.getKey(), Map.Entry::getValue));

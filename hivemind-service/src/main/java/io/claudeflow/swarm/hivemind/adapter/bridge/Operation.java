@@ -64,7 +64,8 @@ enum Operation {
             throw new UnreadableRequestException("body", "has to be a JSON object");
         }
         var fields = body instanceof ObjectNode given ? given : Json.MAPPER.createObjectNode();
-        return operation.request(toAgent ? fields.put("name", address.substring(AGENT_ADDRESS_PREFIX.length())) : fields);
+        return operation
+                .request(toAgent ? fields.put("name", address.substring(AGENT_ADDRESS_PREFIX.length())) : fields);
     }
 
     private ApiCalls.Request request(ObjectNode fields) {

@@ -116,7 +116,9 @@ public final class HttpApiServer {
         for (var route : Route.values()) {
             var added = Routes.add(routes, route.toString())
                     .handler(routing -> routing.put(ROUTE, route.toString()).next());
-            int maxBodyBytes = route == Route.SUBMIT || route == Route.RETRY ? RequestLimits.TASK_BODY : RequestLimits.BODY;
+            int maxBodyBytes = route == Route.SUBMIT || route == Route.RETRY
+                    ? RequestLimits.TASK_BODY
+                    : RequestLimits.BODY;
             switch (route) {
                 case DESCRIPTION -> added.handler(new OpenApiDocument(HttpApiServer.class));
                 case BUS_DESCRIPTION -> added.handler(new OpenApiDocument(HttpApiServer.class, "asyncapi.yaml"));
@@ -274,7 +276,8 @@ public final class HttpApiServer {
                     throw new SwarmException(ErrorCode.FORBIDDEN, "only people may read the usage of all tasks");
                 }
                 yield Future
-                        .succeededFuture(HttpReply.json(200, UsageResponse.of(services.usage().apply(query.get("by")))));
+                        .succeededFuture(
+                                HttpReply.json(200, UsageResponse.of(services.usage().apply(query.get("by")))));
             }
             case MESSAGE -> MessageRoute.serve(services.messages(), request, query);
             case EVENTS, BUS_DESCRIPTION, DESCRIPTION -> throw new IllegalStateException("needs no leader");

@@ -130,7 +130,8 @@ final class CheckRules {
                 .max()
                 .orElse(0);
         return Duration
-                .ofMillis(Math.max(MIN_TIME_LIMIT.toMillis(), TIME_LIMIT_FACTOR * Math.min(longest, Integer.MAX_VALUE)));
+                .ofMillis(
+                        Math.max(MIN_TIME_LIMIT.toMillis(), TIME_LIMIT_FACTOR * Math.min(longest, Integer.MAX_VALUE)));
     }
 
     private static List<Step> open(Task task) {

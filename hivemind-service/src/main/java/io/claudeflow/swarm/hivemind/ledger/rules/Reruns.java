@@ -147,7 +147,8 @@ final class Reruns {
     private static boolean producesItemsAgain(Task task, String name, Predicate<Step> isKept) {
         var source = task.spec().workflow().named(name).orElseThrow();
         return !new SubtaskGraph(task).steps(source).stream().allMatch(isKept)
-                || source.itemsFrom() != null && !source.awaitsItems() && producesItemsAgain(task, source.itemsFrom(), isKept);
+                || source.itemsFrom() != null && !source.awaitsItems()
+                        && producesItemsAgain(task, source.itemsFrom(), isKept);
     }
 
     private static boolean completed(Step step) {

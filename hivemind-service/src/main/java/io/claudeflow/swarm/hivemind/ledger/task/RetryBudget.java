@@ -52,7 +52,8 @@ public record RetryBudget(long stock, long time) {
         var filled = at(now);
         return filled.stock < ONE_RETRY
                 ? new Backoff(jittered(longest, seed), filled)
-                : new Backoff(jittered(first << doublings, seed), new RetryBudget(filled.stock - ONE_RETRY, filled.time));
+                : new Backoff(jittered(first << doublings, seed),
+                        new RetryBudget(filled.stock - ONE_RETRY, filled.time));
     }
 
     private static long jittered(long millis, long seed) {

@@ -26,7 +26,11 @@ public final class ManualScaling {
         if (!(desired instanceof Deployment deployment)) {
             return desired;
         }
-        var applied = deployment.edit().editMetadata().addToAnnotations(Labels.REPLICAS, operatorReplicas).endMetadata().build();
+        var applied = deployment.edit()
+                .editMetadata()
+                .addToAnnotations(Labels.REPLICAS, operatorReplicas)
+                .endMetadata()
+                .build();
         // A gateway that the operator has turned off starts with its default again.
         if (actual != null && allowsManualScaling(spec, desired) && !recordedReplicas(actual).equals("0")) {
             applied.getSpec().setReplicas(replicas(actual));

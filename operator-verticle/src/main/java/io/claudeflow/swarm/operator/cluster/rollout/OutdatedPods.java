@@ -49,7 +49,8 @@ public final class OutdatedPods {
     public static List<Pod> next(StatefulSet set, List<Pod> pods, Instant stuckBefore) {
         var members = members(set, pods);
         var notRunning = members.stream()
-                .filter(pod -> neverRan(set, pod) || outdated(set, pod) && server(pod).anyMatch(OutdatedPods::isCrashLooping))
+                .filter(pod -> neverRan(set, pod)
+                        || outdated(set, pod) && server(pod).anyMatch(OutdatedPods::isCrashLooping))
                 .toList();
         if (!notRunning.isEmpty() || !leftToOperator(set)) {
             return notRunning;
@@ -90,7 +91,8 @@ public final class OutdatedPods {
         return outdated(set, pod)
                 && (condition(pod, "PodScheduled").anyMatch(scheduled -> "False".equals(scheduled.getStatus()))
                         || templateContainers(set, pod).anyMatch(container -> restarts(container) == 0
-                                && waitingReason(container).anyMatch(reason -> !PodProblem.UNDER_WAY.contains(reason))));
+                                && waitingReason(container)
+                                        .anyMatch(reason -> !PodProblem.UNDER_WAY.contains(reason))));
     }
 
     /** Returns the existing pods whose ordinal is below the replica count of the StatefulSet, from the highest ordinal down. */
@@ -140,7 +142,8 @@ public final class OutdatedPods {
     }
 
     private static boolean isCrashLooping(ContainerStatus container) {
-        return restarts(container) >= CRASH_LOOP_RESTARTS && waitingReason(container).anyMatch("CrashLoopBackOff"::equals);
+        return restarts(container) >= CRASH_LOOP_RESTARTS
+                && waitingReason(container).anyMatch("CrashLoopBackOff"::equals);
     }
 
     private static int restarts(ContainerStatus container) {
@@ -162,7 +165,13 @@ public final class OutdatedPods {
      * cannot start.
      */
     private static Stream<ContainerStatus> templateContainers(StatefulSet set, Pod pod) {
-        var templateNames = set.getSpec().getTemplate().getSpec().getContainers().stream().map(Container::getName).toList();
+        var templateNames = set.getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers()
+                .stream()
+                .map(Container::getName)
+                .toList();
         return statuses(pod).filter(container -> templateNames.contains(container.getName()));
     }
 

@@ -58,8 +58,10 @@ final class CronTimes {
         if (followsRealTime) {
             var next = nextLocalTime.apply(LocalDateTime.ofInstant(time, zone)).toInstant(rules.getOffset(time));
             for (var transition = rules.nextTransition(time); transition != null
-                    && !next.isBefore(transition.getInstant()); transition = rules.nextTransition(transition.getInstant())) {
-                next = nextLocalTime.apply(transition.getDateTimeAfter().minusSeconds(1)).toInstant(transition.getOffsetAfter());
+                    && !next.isBefore(transition.getInstant()); transition = rules
+                            .nextTransition(transition.getInstant())) {
+                next = nextLocalTime.apply(transition.getDateTimeAfter().minusSeconds(1))
+                        .toInstant(transition.getOffsetAfter());
             }
             return next;
         }
@@ -67,7 +69,9 @@ final class CronTimes {
         while (true) {
             local = nextLocalTime.apply(local);
             var transition = rules.getTransition(local);
-            var next = transition != null && transition.isGap() ? transition.getInstant() : local.atZone(zone).toInstant();
+            var next = transition != null && transition.isGap()
+                    ? transition.getInstant()
+                    : local.atZone(zone).toInstant();
             if (next.isAfter(time)) {
                 return next;
             }

@@ -101,7 +101,8 @@ final class IssuePoll {
                     comment.write(event, !Runs.phase(run).terminal(),
                             IssueComment.about(TaskOutlines.whole(run, client()).orElse(run)));
                 }
-                Runs.patch(run, Map.of("metadata", Map.of("annotations", Map.of(REPORTED, stateToReport(run)))), client());
+                Runs.patch(run, Map.of("metadata", Map.of("annotations", Map.of(REPORTED, stateToReport(run)))),
+                        client());
             }
         }
     }

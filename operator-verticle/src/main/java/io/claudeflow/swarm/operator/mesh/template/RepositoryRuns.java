@@ -99,7 +99,8 @@ public record RepositoryRuns(PrimaryResourceCache<SwarmTask> tasks, EventRecorde
         var runs = new HashMap<String, SwarmTask>();
         Runs.of(template, tasks).forEach(run -> runs.put(Runs.url(run), run));
         // Only the newest ones can be missing from the cache.
-        for (var url : createdUrls.subList(Math.max(0, createdUrls.size() - parallelism(template)), createdUrls.size())) {
+        for (var url : createdUrls.subList(Math.max(0, createdUrls.size() - parallelism(template)),
+                createdUrls.size())) {
             runs.computeIfAbsent(url,
                     _ -> client.resources(SwarmTask.class)
                             .inNamespace(template.getMetadata().getNamespace())

@@ -160,7 +160,8 @@ public final class PodSettings {
     private static void addVariables(Container container, List<EnvVar> additional) {
         var usedNames = container.getEnv().stream().map(EnvVar::getName).collect(Collectors.toCollection(HashSet::new));
         container.setEnv(Stream
-                .concat(container.getEnv().stream(), additional.stream().filter(variable -> usedNames.add(variable.getName())))
+                .concat(container.getEnv().stream(),
+                        additional.stream().filter(variable -> usedNames.add(variable.getName())))
                 .toList());
     }
 

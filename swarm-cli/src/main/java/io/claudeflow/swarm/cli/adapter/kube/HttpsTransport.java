@@ -108,7 +108,8 @@ final class HttpsTransport implements Transport {
         return exchange(connect(credential), call, readWholeBody, credential);
     }
 
-    private Answer exchange(Connection connection, Call call, boolean readWholeBody, Credential credential) throws IOException {
+    private Answer exchange(Connection connection, Call call, boolean readWholeBody, Credential credential)
+            throws IOException {
         try {
             openSockets.add(connection.plain());
             if (closed) {
@@ -139,7 +140,8 @@ final class HttpsTransport implements Transport {
         return new ByteArrayInputStream(body);
     }
 
-    private Exchange.Answer request(Connection connection, Call call, Credential credential, Map<String, String> extraHeaders)
+    private Exchange.Answer request(Connection connection, Call call, Credential credential,
+            Map<String, String> extraHeaders)
             throws IOException {
         var headers = new HashMap<>(extraHeaders);
         headers.put("Host", server.getRawAuthority());
@@ -218,7 +220,8 @@ final class HttpsTransport implements Transport {
             } else {
                 socket = throughProxy(plain, proxy, port, credential);
             }
-            return new Connection(plain, secure ? startTls(socket, port, credential) : socket, credential.certificate());
+            return new Connection(plain, secure ? startTls(socket, port, credential) : socket,
+                    credential.certificate());
         } catch (IOException | RuntimeException e) {
             plain.close();
             throw e;

@@ -174,8 +174,10 @@ public final class KubeApi implements AutoCloseable {
             }
             return new Answer(answer.status(), Json.read(body.readAllBytes()));
         } catch (JsonProcessingException e) {
-            throw new SwarmException(ErrorCode.INTERNAL, baseUrl + call.path() + " answered something that is not JSON: "
-                    + e.getOriginalMessage(), e);
+            throw new SwarmException(ErrorCode.INTERNAL,
+                    baseUrl + call.path() + " answered something that is not JSON: "
+                            + e.getOriginalMessage(),
+                    e);
         } catch (IOException e) {
             throw new SwarmException(ErrorCode.UNAVAILABLE, unreachableMessage, e);
         }
@@ -188,7 +190,8 @@ public final class KubeApi implements AutoCloseable {
     private Transport.Answer sendWithRetries(Transport.Call call, boolean readWholeBody) {
         boolean renewed = false;
         for (int attempt = 1;; attempt++) {
-            var answer = join(call.path(), transport.send(call, readWholeBody), readWholeBody ? DEADLINE : Duration.ofDays(1));
+            var answer = join(call.path(), transport.send(call, readWholeBody),
+                    readWholeBody ? DEADLINE : Duration.ofDays(1));
             if (answer.status() == Transport.UNAUTHORIZED && !kubeconfig.secure() && !kubeconfig.account().isEmpty()) {
                 discard(answer.body());
                 throw kubeconfig.invalid("its server asks for credentials, which are sent only to an https:// server");

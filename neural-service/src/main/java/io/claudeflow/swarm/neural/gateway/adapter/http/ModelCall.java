@@ -177,7 +177,8 @@ final class ModelCall {
             meter.answer(body);
             var error = request.generates() ? ErrorBodies.status(body.toString()) : OptionalInt.empty();
             error.ifPresentOrElse(status -> onErrorAnswer(answer, status, body),
-                    () -> endTurn(true).compose(_ -> copyResponseHead(answer).end(ErrorBodies.masked(body, parts.keys())))
+                    () -> endTurn(true)
+                            .compose(_ -> copyResponseHead(answer).end(ErrorBodies.masked(body, parts.keys())))
                             .onComplete(done));
         });
     }
