@@ -2261,7 +2261,7 @@ spec:
                     properties:
                       endpoint:
                         description: Address of an OpenTelemetry collector, for example
-                          http://collector:4317.
+                          http://collector:4318.
                         maxLength: 1024
                         type: string
                     required:

@@ -59,6 +59,6 @@ public record MonitoringSpec(
     @JsonIgnoreProperties(ignoreUnknown = true)
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record TracingSpec(
-            @JsonPropertyDescription("Address of an OpenTelemetry collector, for example http://collector:4317.") //
+            @JsonPropertyDescription("Address of an OpenTelemetry collector, for example http://collector:4318.") //
             @Required @Size(max = 1024) String endpoint) {}
 }
