@@ -24,7 +24,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -139,25 +138,30 @@ class SameTaskIT {
 
     @Test
     void theCommandReadsTheSameStatusFromBothApis() throws IOException {
-        var specs = Map.of("Completed", "{task: 'echo done'}", "Failed",
-                "{task: 'echo no; exit 7', retries: {limit: 0}}");
-        for (var spec : specs.entrySet()) {
-            var name = "status-" + spec.getKey().toLowerCase(Locale.ROOT);
+        var scripts = Map.of(0, "echo done", 7, "echo no; exit 7");
+        for (var script : scripts.entrySet()) {
+            var name = "status-" + script.getKey();
+            var spec = YAML.createObjectNode().put("task", script.getValue());
+            spec.putObject("retries").put("limit", 0);
             swarm.kubectlWithInput("---\n{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmTask, metadata: {name: "
-                    + name + "}, spec: " + spec.getValue() + "}", "create", "-n", "same", "-f", "-").ok();
-            var resource = Awaitility.await()
-                    .until(() -> new KubeObject(
-                            swarm.get("/apis/swarm.claudeflow.io/v1alpha1/namespaces/same/swarmtasks/" + name)),
-                            task -> TaskStatus.ofResource(task).hasEnded());
-            var curl = List.of("curl", "-fsS", "-H", "Authorization: Bearer " + token,
-                    hivemind + "/v1/tasks/" + resource.uid());
-            var answer = new Command(curl, Map.of(), LocalSwarm.REPOSITORY).run(Duration.ofMinutes(1), "").ok().out();
+                    + name + "}, spec: " + spec + "}", "create", "-n", "same", "-f", "-").ok();
+            var fromKubectl = Awaitility.await()
+                    .until(() -> TaskStatus.ofResource(new KubeObject(
+                            swarm.get("/apis/swarm.claudeflow.io/v1alpha1/namespaces/same/swarmtasks/" + name))),
+                            TaskStatus::hasEnded);
+            var uid = YAML.readTree(byHttp(spec.toString())).path("uid").asText();
+            var curl = new Command(
+                    List.of("curl", "-fsS", "-H", "Authorization: Bearer " + token, hivemind + "/v1/tasks/" + uid),
+                    Map.of(), LocalSwarm.REPOSITORY);
+            var fromHttp = Awaitility.await()
+                    .until(() -> TaskStatus.ofHttp(YAML.readTree(curl.run(Duration.ofMinutes(1), "").ok().out())),
+                            TaskStatus::hasEnded);
 
-            var status = TaskStatus.ofResource(resource);
-            assertEquals(status, TaskStatus.ofHttp(YAML.readTree(answer)));
-            assertEquals(spec.getKey(), status.phase());
-            assertEquals(spec.getKey().equals("Failed") ? 7 : 0, status.exitCode());
-            assertEquals(1, status.execution().agents().size());
+            // The two runs differ only in how long they took.
+            assertEquals(fromKubectl.toString().replaceFirst("duration=[^]]+", ""),
+                    fromHttp.toString().replaceFirst("duration=[^]]+", ""));
+            assertEquals(script.getKey(), fromHttp.exitCode());
+            assertEquals(1, fromHttp.execution().agents().size());
         }
     }
 

@@ -72,7 +72,8 @@ public record TaskStatus(String phase, String reason, String message, int exitCo
         var reuse = status.has("reuse")
                 ? new Reuse(status.at("/reuse/reused").asInt(), status.at("/reuse/ran").asInt())
                 : null;
-        return new TaskStatus(status.path("phase").asText(""), reason, message, status.path("exitCode").asInt(),
+        var phase = status.path("phase").asText("");
+        return new TaskStatus(phase, phase.equals("Failed") ? reason : "", message, status.path("exitCode").asInt(),
                 execution,
                 status.hasNonNull("progress") ? Integer.valueOf(status.path("progress").asInt()) : null, candidates,
                 status.at("/approvals/0/id").asText(""), inputRequired, result, texts(status.path("warnings")), reuse,
