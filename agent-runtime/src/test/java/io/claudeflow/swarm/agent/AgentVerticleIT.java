@@ -53,9 +53,10 @@ class AgentVerticleIT {
         gateway.assign(shell(step("a", 1), "sleep 60"));
         await().until(() -> !gateway.last().accepted().isEmpty());
 
-        agent.shutdown(Duration.ofSeconds(2)).await();
+        // The script has to end within an eighth of the deadline, which takes a busy machine half a second.
+        agent.shutdown(Duration.ofSeconds(10)).await();
 
-        assertTrue(gateway.last().heard.stream().anyMatch(AgentFrame::hasHandBack));
+        await().until(() -> gateway.last().heard.stream().anyMatch(AgentFrame::hasHandBack));
         assertFalse(agent.health().ready());
         assertTrue(agent.ended().succeeded());
     }
