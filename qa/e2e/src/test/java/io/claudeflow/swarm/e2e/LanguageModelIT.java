@@ -256,14 +256,14 @@ class LanguageModelIT {
     }
 
     @Test
-    void anAgentConductsSixteenConversationsAndStillRunsAScript() {
+    void anAgentConductsManyConversationsAndStillRunsAScript() {
         var released = new CompletableFuture<String>();
         provider.model = _ -> released.join();
         llm.create(LlmSwarm.task("many", "agentType: coder, subtasks: [{name: each, executor: llm, task: Wait., items: "
-                + IntStream.range(0, 20).mapToObj(item -> "n" + item).toList() + "}]", "echo all"));
-        Awaitility.await().until(() -> provider.served.size() == 16);
+                + IntStream.range(0, 40).mapToObj(item -> "n" + item).toList() + "}]", "echo all"));
+        Awaitility.await().until(() -> provider.served.size() == 40);
         assertEquals("beside", result(llm.run("beside", "agentType: coder", "echo beside")).strip());
-        assertEquals(16, provider.served.size());
+        assertEquals(40, provider.served.size());
         released.complete("SAY fine");
         assertEquals("all", result(llm.ended("many")).strip());
     }
