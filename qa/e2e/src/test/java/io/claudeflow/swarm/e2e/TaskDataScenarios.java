@@ -71,7 +71,7 @@ abstract class TaskDataScenarios {
                 files files
                 k delete swarmagent late
                 """,
-                "persistence", "the artifacts of each (d) are no longer in the shared memory; swarm task retry",
+                "persistence", "the artifacts of item d are no longer in the shared memory; swarm task retry",
                 "Failed: could not be started: the result of lines cannot be read from the shared memory", "\n100000\n",
                 "\na\nb\nc\nd\n", "swarm: warning: ", "4 files");
     }
