@@ -173,6 +173,8 @@ abstract class DocumentScenarios extends ClientScenarios {
 
     @Test
     void aWrongKeyStopsTheItemsEarly() {
+        // The agents have already had answers when the key becomes wrong.
+        prints(FUNCTIONS + "submit $(seq -f --item=%g 30) --prompt Warm.", "is complete");
         var usual = provider.model;
         provider.model = _ -> "FAIL 401 Incorrect API key provided";
         try {

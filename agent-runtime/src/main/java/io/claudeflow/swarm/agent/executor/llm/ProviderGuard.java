@@ -6,9 +6,12 @@ import io.claudeflow.swarm.agent.llm.Replies;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +21,17 @@ final class ProviderGuard {
     private static final Duration FIRST_ANSWER_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration REFUSAL_LIFETIME = Duration.ofSeconds(5);
 
+    /** So many calls of a task go out at once. Its further calls wait for its first answer, because the key may have become wrong meanwhile. */
+    private static final int MAX_UNCONFIRMED_CALLS = 16;
+    private static final int MAX_REMEMBERED_TASKS = 1_000;
+
+    private final SequencedMap<String, FirstCalls> firstCallsByTask = new LinkedHashMap<>();
     private final AtomicBoolean called = new AtomicBoolean();
     private final CompletableFuture<Boolean> answered = new CompletableFuture<>();
     private volatile @Nullable Refused last;
+
+    /** How many calls a task has begun on this agent, and a future that completes when one of them has ended or the wait is over. */
+    private record FirstCalls(AtomicLong begun, CompletableFuture<Boolean> answered) {}
 
     /** A retry of the task has other numbers of attempts, so it is not held back. */
     private record Refused(StepKey step, long nanos, String message) {
@@ -32,11 +43,16 @@ final class ProviderGuard {
 
     /** Blocks. Throws NoAnswerException, so that the step is not tried again. */
     Model.Answer call(StepKey step, Supplier<Model.Answer> request) {
+        var first = firstCalls(step);
         if (called.getAndSet(true)) {
             var _ = answered.completeOnTimeout(false, FIRST_ANSWER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
         }
+        if (first.begun().incrementAndGet() > MAX_UNCONFIRMED_CALLS) {
+            var _ = first.answered().join();
+        }
         var known = last;
         if (known != null && known.appliesTo(step)) {
+            first.answered().complete(true);
             throw NoAnswerException.untilCorrected(known.message());
         }
         try {
@@ -50,6 +66,17 @@ final class ProviderGuard {
             return answer;
         } finally {
             answered.complete(true);
+            first.answered().complete(true);
         }
+    }
+
+    private synchronized FirstCalls firstCalls(StepKey step) {
+        var first = firstCallsByTask.computeIfAbsent(step.taskUid() + "/" + step.attempt(),
+                _ -> new FirstCalls(new AtomicLong(), new CompletableFuture<Boolean>().completeOnTimeout(false,
+                        FIRST_ANSWER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)));
+        if (firstCallsByTask.size() > MAX_REMEMBERED_TASKS) {
+            firstCallsByTask.pollFirstEntry();
+        }
+        return first;
     }
 }
