@@ -13,7 +13,7 @@ import org.w3c.dom.Node;
 /** Writes out as text what a Word file says through its formatting. See {@link OfficeXml}. */
 final class WordXml {
     static final Pattern NEEDS_REWRITING = Pattern.compile(
-            "gridSpan|gridBefore|oMath|superscript|vanish|:sym |\"Symbol\"|ddList|comment |note  ");
+            "gridSpan|gridBefore|oMath|superscript|vanish|:sym |\"Symbol\"|ddList|comment |note ");
     /** What stands before a part of an equation, which is then put in brackets. */
     private static final Map<String, String> MATH_OPERATORS = Map.of("num", "", "den", "/", "sup", "^", "sub", "_",
             "rad", "√", "d", "");

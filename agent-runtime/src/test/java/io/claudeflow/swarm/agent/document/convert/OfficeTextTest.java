@@ -14,6 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.apache.poi.xslf.usermodel.XMLSlideShow;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
+import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,20 @@ class OfficeTextTest {
                         2030</h2><div>a_b@example.com</div><div>10<sup>6</sup> <a href="/list">list</a><img src="x/logo.png?v=1"></div><ol><li>one<li>two</ol>
                         <table><tr><th>item<th>net<th>gross<tr><td colspan=2>tea|mate<td>5<tr><td rowspan=2>jam<td>1<td>2<tr><td>3<td>4</table>"""));
         assertEquals(List.of("the model did not get 1 picture (logo.png)"), warnings);
+    }
+
+    @Test
+    void aPlainFootnoteIsMarkedAsOne() throws IOException {
+        try (var document = new XWPFDocument(); var out = Files.newOutputStream(folder.resolve("input"))) {
+            var footnote = document.createFootnote();
+            footnote.createParagraph().createRun().setText("Without tax.");
+            var paragraph = document.createParagraph();
+            paragraph.createRun().setText("It costs 5.");
+            paragraph.addFootnoteReference(footnote);
+            document.write(out);
+        }
+        var text = OfficeText.read("a.docx", folder.resolve("input"), warnings::add);
+        assertTrue(text.matches("(?s).*\\[footnote \\d+:.{0,9}Without tax\\.].*"), text);
     }
 
     @Test
