@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.mesh.agent.v1.Outcome;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.vertx.core.http.WebSocketClientOptions;
@@ -30,7 +29,7 @@ class BridgeIT {
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         swarm = new TestSwarm(folder, "127.91.38", 3);
-        swarm.start(new TimeoutScale(5));
+        swarm.start(TestSwarm.LONG_TIMEOUTS);
         swarm.trust();
         swarm.declare("demo-coder-0", "demo-coder-1");
         var _ = swarm.agent("demo-coder-0", List.of(0, 1, 2), _ -> Outcome.SUCCEEDED);

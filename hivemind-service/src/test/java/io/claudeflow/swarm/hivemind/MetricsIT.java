@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The replicas' metrics together equal the ledger's numbers, even after a change of leader. */
 class MetricsIT {
     private static final Retries ONCE_MORE = new Retries(1, Duration.ofMillis(10), Duration.ofMillis(10), OnLost.RETRY);
-    private static final TaskSpec SPEC = Samples.spec(Duration.ofSeconds(10), null, ONCE_MORE);
+    private static final TaskSpec SPEC = Samples.spec(null, null, ONCE_MORE);
     /** Places of the three agents together. */
     private static final int PLACES = 12;
 
@@ -47,7 +47,7 @@ class MetricsIT {
     @Test
     void theMetricsAreTheLedgersOwnCounts() throws Exception {
         try (var swarm = new TestSwarm(folder, "127.91.8", 3)) {
-            swarm.start();
+            swarm.start(TestSwarm.LONG_TIMEOUTS);
             await().until(() -> swarm.leader() >= 0);
             await().until(() -> Objects.requireNonNull(swarm.state()).voters().size() == 3);
             swarm.trust();
@@ -79,8 +79,8 @@ class MetricsIT {
             agree(swarm, agents.size());
 
             IntStream.range(0, PLACES + 20).forEach(n -> swarm.submit("held-last-" + n, SPEC));
-            await().until(() -> swarm.sum("task_queue_depth", "") == 20);
-            await().until(() -> swarm.sum("pending_tasks", "") == 20);
+            await().untilAsserted(() -> assertEquals(List.of(20.0, 20.0),
+                    List.of(swarm.sum("task_queue_depth", ""), swarm.sum("pending_tasks", ""))));
             assertEquals(PLACES + 20, swarm.tasks().values().stream().filter(task -> !task.phase().terminal()).count());
         }
     }
@@ -94,7 +94,7 @@ class MetricsIT {
             }
             if (n % 4 == 1) {
                 swarm.submit("held-" + round + "-" + n, SPEC);
-                swarm.submit("never-" + round + "-" + n, Samples.spec(Duration.ofSeconds(10), null, ONCE_MORE));
+                swarm.submit("never-" + round + "-" + n, SPEC);
                 swarm.ask(new HivemindCommand.CancelTask("held-" + round + "-" + n, "not needed"));
             }
         }
@@ -107,7 +107,7 @@ class MetricsIT {
         });
     }
 
-    /** On a busy machine the replicas may hold an election at any time, and nobody reports the swarm's metrics during it. */
+    /** The leader updates its metrics once a second. */
     private static void agree(TestSwarm swarm, int connected) {
         await().untilAsserted(() -> compare(swarm, connected));
     }

@@ -110,6 +110,8 @@ final class ScriptedAgent {
             case WELCOME -> {
                 welcomes++;
                 unacknowledged.values().forEach(this::say);
+                // As a real agent does: the previous leader may not have written that these steps have started.
+                running.keySet().forEach(this::accept);
             }
             case REFUSED -> refusals.add(frame.getRefused().getCode());
             case ASSIGN -> assigned(frame.getAssign());
@@ -136,11 +138,15 @@ final class ScriptedAgent {
             return;
         }
         assigned.add(assign);
-        say(AgentFrame.newBuilder().setAccept(Accept.newBuilder().setStep(step)).build());
+        accept(step);
         var outcome = script.apply(assign);
         if (outcome != null) {
             finish(step, outcome);
         }
+    }
+
+    private void accept(Step step) {
+        say(AgentFrame.newBuilder().setAccept(Accept.newBuilder().setStep(step)).build());
     }
 
     private void finish(Step step, Outcome outcome) {

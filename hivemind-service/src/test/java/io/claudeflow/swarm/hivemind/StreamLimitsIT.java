@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.mesh.agent.v1.Outcome;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import java.io.BufferedReader;
@@ -39,7 +38,7 @@ class StreamLimitsIT {
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
         swarm = new TestSwarm(folder, "127.91.41", 1);
-        swarm.start(new TimeoutScale(5));
+        swarm.start(TestSwarm.LONG_TIMEOUTS);
         swarm.declare("demo-coder-0");
         var _ = swarm.agent("demo-coder-0", List.of(0), _ -> Outcome.SUCCEEDED);
         token = swarm.tokens().ofUser();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.HttpCaller.Answer;
+import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.mesh.agent.v1.Outcome;
 import io.claudeflow.swarm.mesh.token.Tokens;
 import java.nio.file.Path;
@@ -24,7 +25,11 @@ class TaskRequestsIT {
     Path folder;
 
     private static void found(TestSwarm swarm, int replicas) throws Exception {
-        swarm.start();
+        found(swarm, replicas, TestSwarm.LONG_TIMEOUTS);
+    }
+
+    private static void found(TestSwarm swarm, int replicas, TimeoutScale scale) throws Exception {
+        swarm.start(scale);
         await().until(() -> swarm.leader() >= 0);
         await().until(() -> Objects.requireNonNull(swarm.state()).voters().size() == replicas);
         swarm.trust();
@@ -65,7 +70,7 @@ class TaskRequestsIT {
     @Tag("fault")
     void aLeaderThatStopsLetsGoOfThoseWhoWait() throws Exception {
         try (var swarm = new TestSwarm(folder, "127.91.9", 3); var user = new HttpCaller(swarm.tokens().ofUser())) {
-            found(swarm, 3);
+            found(swarm, 3, TimeoutScale.UNCHANGED);
             int old = swarm.leader();
             int follower = (old + 1) % 3;
             var place = user.post(swarm.address(follower), "/v1/tasks", "{\"task\": \"true\"}").header("Location");

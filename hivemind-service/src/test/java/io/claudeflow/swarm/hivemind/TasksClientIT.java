@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.kit.config.TimeoutScale;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.v1.Outcome;
@@ -39,7 +40,11 @@ class TasksClientIT {
     Path folder;
 
     private static void found(TestSwarm swarm, int replicas) throws Exception {
-        swarm.start();
+        found(swarm, replicas, TestSwarm.LONG_TIMEOUTS);
+    }
+
+    private static void found(TestSwarm swarm, int replicas, TimeoutScale scale) throws Exception {
+        swarm.start(scale);
         await().until(() -> swarm.leader() >= 0);
         await().until(() -> Objects.requireNonNull(swarm.state()).voters().size() == replicas);
         swarm.trust();
@@ -50,7 +55,7 @@ class TasksClientIT {
     @Tag("fault")
     void everyRequestFinishesOnceAlthoughTheLeaderDies() throws Exception {
         try (var swarm = new TestSwarm(folder, "127.91.4", 3)) {
-            found(swarm, 3);
+            found(swarm, 3, TimeoutScale.UNCHANGED);
             var runs = new ConcurrentHashMap<String, AtomicInteger>();
             var agents = IntStream.range(0, 3)
                     .mapToObj(n -> swarm.agent("demo-coder-" + n, List.of(n, (n + 1) % 3, (n + 2) % 3), assign -> {

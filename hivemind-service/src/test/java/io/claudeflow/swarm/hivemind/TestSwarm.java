@@ -53,6 +53,8 @@ import org.jspecify.annotations.Nullable;
 /** A whole hive-mind: replicas as applications on loopback addresses in one Vert.x, with an event bus, and agents over gRPC. */
 final class TestSwarm implements AutoCloseable {
     static final String UID = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
+    /** For tests that kill nothing: with these timeouts, a busy machine causes no election and loses no agent. */
+    static final TimeoutScale LONG_TIMEOUTS = new TimeoutScale(5);
 
     final Vertx vertx = MeshVertx.alone();
     private final Bus bus = new Bus(vertx);
@@ -140,7 +142,8 @@ final class TestSwarm implements AutoCloseable {
                 Map.entry(MeshVariables.POD_IP, address(ordinal)), Map.entry(MeshVariables.CLUSTER, "demo"),
                 Map.entry(MeshVariables.CLUSTER_UID, UID), Map.entry(MeshVariables.MESH_SERVICE, "demo-mesh.ns.svc"),
                 Map.entry(HivemindVariables.DATA, "/data-" + ordinal), Map.entry(HivemindVariables.GROUP, "/group"),
-                Map.entry(HivemindVariables.PEER_SECRET, "/secret"), Map.entry(HivemindVariables.LEASE, "1s"),
+                Map.entry(HivemindVariables.PEER_SECRET, "/secret"),
+                Map.entry(HivemindVariables.LEASE, timeoutScale.times() + "s"),
                 Map.entry(TimeoutScale.VARIABLE, String.valueOf(timeoutScale.times())),
                 Map.entry(HivemindVariables.TCP_BRIDGE, "true"), Map.entry(HivemindVariables.HEARTBEAT, "100ms")),
                 folder);
