@@ -252,7 +252,8 @@ public final class RunFiles implements AutoCloseable {
         try {
             if (required
                     || isConversation && memory.available() && key.path().isEmpty()) {
-                var changes = copy.changesWithout(artifacts.find(copy.folder().root()));
+                var artifactFiles = artifacts.find(copy.folder().root());
+                var changes = copy.changesWithout(artifactFiles);
                 var forbidden = changes.paths()
                         .stream()
                         .filter(FolderScan.matcher(Objects.requireNonNullElse(protect, List.of())))
@@ -266,6 +267,12 @@ public final class RunFiles implements AutoCloseable {
                         .findFirst()
                         .ifPresent(path -> output.warn("the set-up and the step have both changed " + path
                                 + ", so the patch has the set-up's change too"));
+                copy.editsOfInstalled()
+                        .stream()
+                        .filter(path -> !artifactFiles.contains(Path.of(path)))
+                        .findFirst()
+                        .ifPresent(path -> output.warn("its change of " + path
+                                + " is not in the patch, because the set-up has created that file or its folder; add it to the inputs, or to a .swarmignore"));
                 storeChanges(changes);
             }
         } catch (ProtectedFileException e) {

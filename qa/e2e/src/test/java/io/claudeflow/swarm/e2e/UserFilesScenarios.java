@@ -291,11 +291,14 @@ abstract class UserFilesScenarios {
         replies(shell("echo new > f; echo kept > " + temporaryFolder()
                 + "/repro; mkfifo $TMPDIR/p; echo served > $TMPDIR/p & cd /; exit 3"),
                 shell("git diff | tail -n 1; cat " + temporaryFolder()
-                        + "/repro $TMPDIR/p; ls -d empty; python3 -c 'import multiprocessing as m; print(m.Manager().list())'"),
+                        + "/repro $TMPDIR/p; ls -d empty repo.git/refs; python3 -c 'import multiprocessing as m; print(m.Manager().list())'"),
                 shell("kill -9 $$"), shell("printf $TOOL; cat tools/a; echo more > tools/b"), "SAY Done.");
-        prints("echo old > f; mkdir empty; ln -s ../x out; commit; fix terminal --setup 'mkdir tools; echo up > tools/a; export TOOL=set; echo >> f'; swarm task diff terminal | grep -c ^diff",
-                "not among the inputs: out", "have both changed f", "is complete", "\n1\n");
-        assertLinesMatch(List.of("exit code 3", "+new\nkept\nserved\nempty\n[]", "The shell was killed.*", "setup"),
+        prints("echo old > f; mkdir empty; mkdir -p repo.git/refs; ln -s ../x out; commit; fix terminal --setup 'mkdir tools; echo up > tools/a; export TOOL=set; echo >> f'; swarm task diff terminal | grep -c ^diff",
+                "not among the inputs: out", "have both changed f", "its change of tools/b is not in the patch",
+                "is complete", "\n1\n");
+        assertLinesMatch(
+                List.of("exit code 3", "+new\nkept\nserved\nempty\nrepo.git/refs\n[]", "The shell was killed.*",
+                        "setup"),
                 provider.served.getLast().outputs());
     }
 
