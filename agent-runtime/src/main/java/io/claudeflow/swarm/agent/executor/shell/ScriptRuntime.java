@@ -23,6 +23,7 @@ record ScriptRuntime(Optional<Path> verbs, Isolation isolation, String outgoing,
 
     /** Creates the files below the workspace and looks for an isolation that works. Blocking. */
     static ScriptRuntime prepare(ShellConfig config) throws IOException {
+        StepFolder.removeStaleLinks(config.workspace());
         var folder = config.workspace().toAbsolutePath().resolve(FOLDER);
         var verbs = Files.createDirectories(folder.resolve("bin"));
         Files.createDirectories(folder.resolve("root"));

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.agent.environment.StepMount;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.files.Folder;
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -23,6 +24,7 @@ record StepFolder(Path root, String marker, Path shortRoot, Path work) {
     /** Programs create sockets below $TMPDIR, and the path of a socket has at most 104 bytes. */
     private static final Pattern SHORT = Pattern.compile("[!-~]{1,48}");
     private static final int NAME = 40;
+    private static final Path LINKS = Path.of("/tmp");
 
     static StepFolder create(Path workspace, StepRequest request, String script) throws IOException {
         var marker = UUID.randomUUID().toString();
@@ -43,9 +45,28 @@ record StepFolder(Path root, String marker, Path shortRoot, Path work) {
         try {
             return SHORT.matcher(root.toString()).matches()
                     ? root
-                    : Files.createSymbolicLink(Path.of("/tmp", "swarm-" + marker.substring(0, 13)), root);
+                    : Files.createSymbolicLink(LINKS.resolve("swarm-" + marker.substring(0, 13)), root);
         } catch (IOException readOnly) {
             return root;
+        }
+    }
+
+    /** Deletes the links that killed agents have left: those into this workspace, in which nothing runs yet, and those that lead nowhere. */
+    static void removeStaleLinks(Path workspace) {
+        try (var links = Files.newDirectoryStream(LINKS, "swarm-????????-????")) {
+            links.forEach(link -> removeIfStale(link, workspace.toAbsolutePath()));
+        } catch (IOException | DirectoryIteratorException e) {
+            // A folder that cannot be listed has none of our links.
+        }
+    }
+
+    private static void removeIfStale(Path link, Path workspace) {
+        try {
+            if (Files.readSymbolicLink(link).startsWith(workspace) || Files.notExists(link)) {
+                Files.delete(link);
+            }
+        } catch (IOException e) {
+            // It is no link, belongs to another user, or has just been deleted.
         }
     }
 
