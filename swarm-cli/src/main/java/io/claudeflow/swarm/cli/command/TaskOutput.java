@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.agent.executor.shell.ModelShell;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.files.TaskChanges;
@@ -61,6 +62,19 @@ final class TaskOutput {
         this.sample = sample;
         this.api = api;
         this.terminal = terminal;
+    }
+
+    /** An agent reports this only when its step has ended, which is too late to stop it. */
+    void warnOfUnsandboxedLocalShell(KubeObject task) {
+        var spec = task.json().path("spec");
+        if (hasShell(spec.path("tools")) && !hasShell(spec.path("approve")) && !spec.has("sandbox")
+                && spec.path("inputs").isEmpty() && spec.at("/each/data").isMissingNode()) {
+            warn(List.of(ModelShell.unsandboxedWarning(true)));
+        }
+    }
+
+    private static boolean hasShell(JsonNode tools) {
+        return tools.valueStream().anyMatch(tool -> tool.asText().equals("shell"));
     }
 
     /** Only names the task, unless it is to wait. {@code created} is false if an equal one was running already. */

@@ -200,8 +200,11 @@ public final class TaskSubmitCommand implements Callable<Integer> {
                     ? tasks.submit(draft, fields)
                     : tasks.copy(original, draft, fields.put("clusterRef", swarm.name()));
             Spending.of(task, swarm).ifPresent(context.terminal()::say);
-            return new TaskOutput(api, context.terminal(), sample, tableFile).submitted(swarm, task, !running.found(),
-                    waits, waitTimeout);
+            var output = new TaskOutput(api, context.terminal(), sample, tableFile);
+            if (where.target(context).localSwarm().isPresent()) {
+                output.warnOfUnsandboxedLocalShell(task);
+            }
+            return output.submitted(swarm, task, !running.found(), waits, waitTimeout);
         }
     }
 

@@ -240,20 +240,24 @@ final class LlmRun implements StepRun {
                 folder.prepareShell();
                 if (parts.shellConfig().offersSandbox() && !tool.approve() && !request.inputs().sandboxed()
                         && files.workspace().sandbox() == null) {
-                    listener.output()
-                            .warn("the model's shell can "
-                                    + (parts.shellConfig().local()
-                                            ? "read and change all your files"
-                                            : "read the agent's token and the files of other tasks")
-                                    + "; choose with spec.sandbox, --sandbox or --no-sandbox");
+                    listener.output().warn(ModelShell.unsandboxedWarning(parts.shellConfig().local()));
                 }
             }
         }
-        if (request.fields().setup() != null && files.step().isEmpty()
-                && !work.getToolsList().contains(BuiltInTools.SHELL) && request.inputs().results().isEmpty()) {
-            listener.output().warn("setup has not run, because the model has no shell; add --tool shell");
+        if (request.fields().setup() != null && !work.getToolsList().contains(BuiltInTools.SHELL)) {
+            reportSkippedSetup();
         }
         return tools;
+    }
+
+    /** A prompt that follows other steps, and a candidate with its check, may well need no set-up: it is then meant for those. */
+    private void reportSkippedSetup() {
+        var text = "setup has not run, because the model has no shell; add --tool shell";
+        if ((files.step().isEmpty() || files.step().startsWith(StepKey.SUB)) && request.inputs().results().isEmpty()) {
+            listener.output().warn(text);
+        } else {
+            listener.output().say(text);
+        }
     }
 
     private ModelShell openShell() throws IOException {

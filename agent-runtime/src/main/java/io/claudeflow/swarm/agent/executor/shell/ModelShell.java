@@ -187,6 +187,13 @@ public final class ModelShell implements Closeable {
         environment.warnOfEditsOutside();
     }
 
+    /** For a task that has not chosen whether its shell gets a sandbox, and gets none by default. */
+    public static String unsandboxedWarning(boolean local) {
+        return "the model's shell can "
+                + (local ? "read and change all your files" : "read the agent's token and the files of other tasks")
+                + "; choose with spec.sandbox, --sandbox or --no-sandbox";
+    }
+
     /** Those of $HOME and $TMPDIR that have files. */
     public List<String> usedBesideWork() {
         return Stream.of("$HOME", "$TMPDIR")
