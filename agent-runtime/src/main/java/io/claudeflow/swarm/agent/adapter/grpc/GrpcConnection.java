@@ -5,6 +5,7 @@ import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrames;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrames;
+import io.claudeflow.swarm.mesh.grpc.GrpcCalls;
 import io.claudeflow.swarm.mesh.grpc.KeepAlive;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -33,6 +34,7 @@ final class GrpcConnection implements Gateway.Connection {
     private List<AgentFrame> pending = new ArrayList<>();
     private long pendingBytes;
     private long untaken;
+    private boolean written;
     private boolean closed;
 
     private GrpcConnection(Context context, GrpcClientRequest<AgentFrames, GatewayFrames> call, SocketAddress address,
@@ -108,10 +110,11 @@ final class GrpcConnection implements Gateway.Connection {
         pendingBytes = 0;
         untaken += size;
         if (untaken > UNTAKEN) {
-            call.cancel();
+            cancel();
             closed("the gateway does not read");
             return;
         }
+        written = true;
         try {
             call.write(frames)
                     .onSuccess(_ -> untaken -= size)
@@ -127,6 +130,7 @@ final class GrpcConnection implements Gateway.Connection {
         if (closed) {
             return Future.succeededFuture();
         }
+        written = true;
         call.end().onFailure(cause -> closed(String.valueOf(cause.getMessage())));
         return over.future()
                 .timeout(Math.max(1, deadline.toMillis()), TimeUnit.MILLISECONDS)
@@ -139,7 +143,16 @@ final class GrpcConnection implements Gateway.Connection {
     @Override
     public void abort() {
         finish();
-        call.cancel();
+        cancel();
+    }
+
+    private void cancel() {
+        if (written) {
+            call.cancel();
+        } else {
+            written = true;
+            GrpcCalls.discard(call);
+        }
     }
 
     private void closed(String reason) {

@@ -66,6 +66,22 @@ class GrpcGatewayIT {
     }
 
     @Test
+    void aStreamThatIsAbortedBeforeItsFirstFrameIsReleased() throws Exception {
+        var gateway = new GrpcGateway(vertx, HostAndPort.create("127.0.0.1", server.port()), Certificates.NONE);
+
+        // The server allows 100 streams on a connection.
+        for (int i = 0; i < 110; i++) {
+            var connection = connect(gateway);
+            vertx.runOnContext(_ -> connection.abort());
+        }
+
+        var last = connect(gateway);
+        vertx.runOnContext(
+                _ -> last.send(AgentFrame.newBuilder().setRegister(Register.newBuilder().setToken("t")).build()));
+        await().until(() -> heard.size() == 1);
+    }
+
+    @Test
     void aGatewayThatIsAwayIsNamed() throws Exception {
         int port = server.port();
         server.close();

@@ -26,6 +26,7 @@ final class FrameWriter<F extends MessageLite, M> {
     private long onTheWay;
     private boolean scheduled;
     private boolean ended;
+    private boolean begun;
     private long stall = -1;
 
     FrameWriter(Context context, WriteStream<M> stream, Function<List<F>, M> gather, long window, long bound,
@@ -55,6 +56,10 @@ final class FrameWriter<F extends MessageLite, M> {
         }
     }
 
+    boolean hasWritten() {
+        return begun;
+    }
+
     private void flush() {
         while (!ended && !queue.isEmpty() && onTheWay < window) {
             writeNext();
@@ -78,6 +83,7 @@ final class FrameWriter<F extends MessageLite, M> {
         queued -= size;
         onTheWay += size;
         long written = size;
+        begun = true;
         try {
             stream.write(gather.apply(frames)).onComplete(_ -> written(written));
         } catch (IllegalStateException gone) {

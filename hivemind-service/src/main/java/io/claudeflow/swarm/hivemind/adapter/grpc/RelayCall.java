@@ -206,7 +206,9 @@ final class RelayCall {
         if (writer != null) {
             writer.stop();
         }
-        if (request != null) {
+        if (request != null && writer != null && !writer.hasWritten()) {
+            GrpcCalls.discard(request);
+        } else if (request != null) {
             request.cancel();
         }
         over.accept(end);
