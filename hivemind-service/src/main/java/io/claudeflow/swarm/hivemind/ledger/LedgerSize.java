@@ -1,6 +1,8 @@
 package io.claudeflow.swarm.hivemind.ledger;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
+import io.claudeflow.swarm.hivemind.ledger.llm.Account;
+import io.claudeflow.swarm.hivemind.ledger.llm.Pause;
 import io.claudeflow.swarm.hivemind.ledger.task.LedgerBytes;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
@@ -11,11 +13,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The running sums of {@link LedgerBytes} over a {@link LedgerView}. A change of a task costs as much as the steps that it changes. */
 public final class LedgerSize {
     private final Map<String, Entry> tasks = new HashMap<>();
     private final Map<String, Long> decisions = new HashMap<>();
+    private final Map<String, Long> accounts = new HashMap<>();
+    private final Map<String, Long> pauses = new HashMap<>();
     /** Weighing a decision reads all its ballots, so a new ballot only marks it. */
     private final Map<String, Decision> changedDecisions = new HashMap<>();
     private final TreeMap<Long, Entry> endedOfClients = new TreeMap<>();
@@ -80,7 +85,22 @@ public final class LedgerSize {
 
     void removeDecision(String id) {
         changedDecisions.remove(id);
-        total -= Objects.requireNonNullElse(decisions.remove(id), 0L);
+        replace(decisions, id, null);
+    }
+
+    /** Null: it has been removed. */
+    void putAccount(String id, @Nullable Account account) {
+        replace(accounts, id, account == null ? null : LedgerBytes.of(account));
+    }
+
+    /** Null: it has been removed. */
+    void putPause(String key, @Nullable Pause pause) {
+        replace(pauses, key, pause == null ? null : LedgerBytes.of(pause));
+    }
+
+    private void replace(Map<String, Long> sizes, String key, @Nullable Long bytes) {
+        var before = bytes == null ? sizes.remove(key) : sizes.put(key, bytes);
+        total += Objects.requireNonNullElse(bytes, 0L) - Objects.requireNonNullElse(before, 0L);
     }
 
     /** Adds the ballots since the last call to the total. */
@@ -90,8 +110,7 @@ public final class LedgerSize {
     }
 
     private void weigh(Decision decision) {
-        long bytes = LedgerBytes.of(decision);
-        total += bytes - Objects.requireNonNullElse(decisions.put(decision.id(), bytes), 0L);
+        replace(decisions, decision.id(), LedgerBytes.of(decision));
     }
 
     public long total() {

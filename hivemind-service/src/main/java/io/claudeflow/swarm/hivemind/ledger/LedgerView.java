@@ -73,6 +73,8 @@ public final class LedgerView {
             size.put(task);
         }
         decisions.all().forEach(size::put);
+        image.llm().accounts().forEach(account -> size.putAccount(account.id(), account));
+        image.llm().pauses().forEach(pause -> size.putPause(pause.key(), pause));
     }
 
     /** Applies one change; call {@link #applied} after the last change of an entry. */
@@ -119,7 +121,14 @@ public final class LedgerView {
             case LedgerChange.MembershipChanged(var next) -> membership = next;
             case LedgerChange.ArrangementChanged(var next) -> settings = next;
             case LedgerChange.RegisterChanged(var next) -> registers.put(next);
-            case LedgerChange.LlmChange next -> llm.take(next);
+            case LedgerChange.AccountChanged next -> {
+                llm.take(next);
+                size.putAccount(next.id(), next.account());
+            }
+            case LedgerChange.PauseChanged next -> {
+                llm.take(next);
+                size.putPause(next.key(), next.pause());
+            }
         }
     }
 

@@ -1,6 +1,8 @@
 package io.claudeflow.swarm.hivemind.ledger.task;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
+import io.claudeflow.swarm.hivemind.ledger.llm.Account;
+import io.claudeflow.swarm.hivemind.ledger.llm.Pause;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import java.util.Collection;
 import java.util.List;
@@ -16,6 +18,9 @@ public final class LedgerBytes {
     private static final int STEP = 512;
     private static final int DECISION = 1_024;
     private static final int VOTER = 128;
+    private static final int ACCOUNT_OR_PAUSE = 256;
+    /** A model or a decided approval in an account. */
+    private static final int RECORD = 128;
     /** What an element of a list or a map takes beside its characters. */
     private static final int ELEMENT = 48;
 
@@ -75,6 +80,22 @@ public final class LedgerBytes {
     public static long of(Decision decision) {
         return DECISION + (long) VOTER * decision.electorate().size() + 2 * decision.size()
                 + texts(decision.rules().settings().fields().values());
+    }
+
+    /** Its usage by model, and the decisions about its calls of tools. */
+    public static long of(Account account) {
+        return ACCOUNT_OR_PAUSE + (long) RECORD * account.models().size() + account.decided()
+                .stream()
+                .mapToLong(decided -> RECORD + text(decided.id()) + text(decided.tool()) + text(decided.by()))
+                .sum();
+    }
+
+    /** The call that waits for an approval or for other tasks, and their results. */
+    public static long of(Pause pause) {
+        var decision = pause.decision();
+        return ACCOUNT_OR_PAUSE + text(pause.call().arguments()) + texts(pause.awaited())
+                + texts(pause.results().values())
+                + (decision == null ? 0 : text(decision.reason()));
     }
 
     private static long texts(Collection<String> texts) {
