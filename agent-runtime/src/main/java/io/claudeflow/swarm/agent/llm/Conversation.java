@@ -8,6 +8,7 @@ import io.claudeflow.swarm.mesh.agent.HeadAndTail;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +86,15 @@ public final class Conversation {
 
     public <T extends Entry> Stream<T> all(Class<T> kind) {
         return entries.stream().filter(kind::isInstance).map(kind::cast);
+    }
+
+    /** The outputs of the calls that have waited for other tasks. */
+    Stream<String> delegatedAnswers() {
+        return IntStream.range(1, entries.size())
+                .filter(at -> entries.get(at - 1) instanceof Entry.Awaiting)
+                .mapToObj(entries::get)
+                .filter(Entry.Called.class::isInstance)
+                .map(called -> ((Entry.Called) called).output());
     }
 
     /** Those since the user's last message. */

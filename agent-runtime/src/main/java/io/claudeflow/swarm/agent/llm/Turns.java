@@ -275,8 +275,7 @@ final class Turns {
                 .anyMatch(called -> called.output().contains(GatewayProtocol.ToolResult.LEFT_OUT))) {
             warnings.add("a tool has returned an image or other content that is not text, which the model did not get");
         }
-        if (conversation.all(Entry.Called.class)
-                .anyMatch(called -> called.output().contains(Conversation.EDITS_DROPPED))) {
+        if (conversation.delegatedAnswers().anyMatch(answer -> answer.contains(Conversation.EDITS_DROPPED))) {
             warnings.add(
                     "an agent to which the model has delegated has changed files, and those edits are not in the patch unless the model has repeated them; see swarm task chat");
         }

@@ -161,9 +161,10 @@ public interface TaskRequests {
      *
      * @param retriesLeft how many more failed attempts are retried
      * @param traceparent empty: it has none
+     * @param resultCut whether its result lacks a part of the results of its subtasks
      */
     record Seen(TaskState state, int priority, int retriesLeft, String traceparent, String submitter,
-            @Nullable VoteSummary vote, String submittedBy) {}
+            @Nullable VoteSummary vote, String submittedBy, boolean resultCut) {}
 
     /**
      * A task that is in the ledger.

@@ -94,7 +94,7 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
                 whole && llm != null && !llm.approvals().isEmpty() ? llm.approvals() : null, task.submitter(),
                 output.warnings().isEmpty() ? null : output.warnings(), output.data().isEmpty() ? null : output.data(),
                 whole ? Results.key(state.result(), state.resultTruncated()) : null,
-                output.warnings().contains(ResultFlaws.RESULT_CUT) ? ResultFlaws.RESULT_CUT : null,
+                task.resultCut() ? ResultFlaws.RESULT_CUT : null,
                 state.generation(), whole ? task.vote() : null, llm == null || llm.approvals().isEmpty() ? null : true,
                 output.reuse(), task.submittedBy().isEmpty() ? null : task.submittedBy(),
                 whole && llm != null && !llm.decided().isEmpty() ? llm.decided() : null);

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.client.ClientTask;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.hivemind.ledger.task.TaskWarnings;
 import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.hivemind.port.SharedMemory;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
@@ -300,7 +301,7 @@ public final class TaskService implements TaskRequests {
         return new Seen(view.state(task), task.spec().priority(), Math.max(0, left), task.about().traceparent(),
                 task.about().submitter(),
                 task.spec().strategy() == Strategy.CONSENSUS ? VoteSummary.of(task, view.decision(task.uid())) : null,
-                task.about().submittedBy());
+                task.about().submittedBy(), TaskWarnings.isResultCut(task));
     }
 
     private static String forgotten(String uid) {

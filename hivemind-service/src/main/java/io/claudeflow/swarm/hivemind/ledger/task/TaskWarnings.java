@@ -40,6 +40,13 @@ public final class TaskWarnings {
                         .toList();
     }
 
+    /** Whether the task's result lacks a part of the results of its subtasks. */
+    public static boolean isResultCut(Task task) {
+        var outcome = task.outcome();
+        return outcome != null && outcome.phase() == TaskPhase.COMPLETED && outcome.truncated()
+                && task.spec().script().isEmpty();
+    }
+
     private List<String> collect() {
         warnings.addAll(task.spec().warnings());
         if (task.birth().choice() != null && task.spec().strategy() != Strategy.CONSENSUS && task.spec().checked()
@@ -49,7 +56,7 @@ public final class TaskWarnings {
         }
         var outcome = task.outcome();
         if (outcome != null && outcome.phase() == TaskPhase.COMPLETED) {
-            if (outcome.truncated() && task.spec().script().isEmpty()) {
+            if (isResultCut(task)) {
                 warnings.add(ResultFlaws.RESULT_CUT);
             }
             if (task.spec().usesLlm() && String.valueOf(outcome.message()).contains("(TieBroken")) {

@@ -71,7 +71,7 @@ class HttpApiServerIT {
                     40, "", Instant.EPOCH, Instant.EPOCH, Instant.EPOCH.plusSeconds(90), 0, "r", false, null, null,
                     new CheckpointInfo(1, 2L, Instant.EPOCH, Duration.ofSeconds(3)), List.of(), List.of(), List.of()),
                     50, 3,
-                    "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01", "user", null, "");
+                    "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01", "user", null, "", false);
         }
 
         @Override
