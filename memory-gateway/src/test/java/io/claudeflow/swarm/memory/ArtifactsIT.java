@@ -13,6 +13,7 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
+import io.claudeflow.swarm.mesh.memory.StoredLog;
 import io.claudeflow.swarm.mesh.memory.TaskData;
 import java.io.IOException;
 import java.net.URI;
@@ -182,7 +183,8 @@ class ArtifactsIT {
             var token = gateway.agent("demo-coder-0");
             gateway.awaitReady();
             var onePart = "{\"parts\": 1, \"lastPartBytes\": 3}";
-            for (var path : List.of("/v1/pins/%s/0", "/v1/artifacts/%s/task/1/0", "/v1/artifacts/%s/task/1")) {
+            for (var path : List.of("/v1/pins/%s/0", "/v1/artifacts/%s/task/1/0", "/v1/artifacts/%s/task/1",
+                    StoredLog.PATH + "/%s/task/1")) {
                 assertEquals(403, gateway.send("PUT", path.formatted("foreign"), token, onePart).statusCode());
                 assertEquals(2, gateway.send("PUT", path.formatted("own"), token, onePart).statusCode() / 100);
             }

@@ -89,6 +89,10 @@ final class TestGateway implements AutoCloseable {
             }
             return new HivemindReply.Committed(1);
         }
+        if (request.command() instanceof HivemindCommand.CheckLogWriter check) {
+            return answer(new HivemindCommand.Request(UID, null,
+                    new HivemindCommand.CheckHolder(check.taskUid(), check.agent())));
+        }
         if (request.command() instanceof HivemindCommand.ReadArtifacts read) {
             return Optional.ofNullable(artifacts.get(read.taskUid()))
                     .orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND, "there is no such task"));

@@ -119,6 +119,11 @@ abstract class TwoGatewaysContract {
     private Gateway gateway(OpenMemory open) {
         return new Gateway(open, TaskStores.of(open.cache, open.memory, new TaskDirectory() {
             @Override
+            public Future<Boolean> mayWriteLogs(String taskUid, String agent) {
+                return Future.succeededFuture(true);
+            }
+
+            @Override
             public Future<Void> requireHolder(String taskUid, String agent) {
                 return Future.succeededFuture();
             }
@@ -204,7 +209,7 @@ abstract class TwoGatewaysContract {
     @Test
     void theDataOfDeletedTasksGoesFirstAndThenTheOldestLogs() {
         IntStream.of(8, 7, 6, 5, 4, 3, 2, 1)
-                .forEach(attempt -> one.ask(data -> data.logs().put(AGENT, "live", "task", attempt, PART)));
+                .forEach(attempt -> one.ask(data -> data.logs().put(AGENT, "live", "task", attempt, PART, true)));
         var left = IntStream.range(0, 6).mapToObj(n -> one.result("gone", PART.length - n)).toList();
         var shared = one.result("gone", 100);
         other.result("live", 100);
@@ -251,7 +256,7 @@ abstract class TwoGatewaysContract {
     @Test
     void aSweepAsksAboutAThousandTasksAtOnce() {
         var tasks = IntStream.range(0, 2_000).mapToObj(n -> "t" + n).toList();
-        one.ask(data -> Batches.run(tasks, task -> data.logs().put(AGENT, task, "task", 1, new byte[10])));
+        one.ask(data -> Batches.run(tasks, task -> data.logs().put(AGENT, task, "task", 1, new byte[10], true)));
         deleted.addAll(tasks.subList(0, 500));
         questions.set(0);
 
@@ -263,7 +268,7 @@ abstract class TwoGatewaysContract {
 
     @Test
     void withoutTheOperatorLogsStillMakeRoomAndThenWritesWait() {
-        one.ask(data -> data.logs().put(AGENT, "live", "task", 1, PART));
+        one.ask(data -> data.logs().put(AGENT, "live", "task", 1, PART, true));
         operatorDown = true;
 
         assertEquals(ErrorCode.UNAVAILABLE, assertThrows(SwarmException.class, () -> one.upload("large", 60)).code());

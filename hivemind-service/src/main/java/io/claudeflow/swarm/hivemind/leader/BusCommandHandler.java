@@ -49,13 +49,15 @@ final class BusCommandHandler {
     private final AwaitedVoters voters;
     private final Dispatcher dispatch;
     private final GatewayRequests gateway;
+    private final DataWriters writers;
     private final Supplier<HivemindReply> presence;
     private final BooleanSupplier certain;
 
     BusCommandHandler(LedgerView view, TermProposer log, TaskSubmissions submissions, TaskChangeFeed taskChanges,
             DecisionService decisions,
             RegisterService registers, PlacementReport placements, LearnedCosts costs,
-            Dispatcher dispatch, AwaitedVoters voters, GatewayRequests gateway, Supplier<HivemindReply> presence,
+            Dispatcher dispatch, AwaitedVoters voters, GatewayRequests gateway, DataWriters writers,
+            Supplier<HivemindReply> presence,
             BooleanSupplier certain) {
         this.view = view;
         this.log = log;
@@ -67,6 +69,7 @@ final class BusCommandHandler {
         this.costs = costs;
         this.voters = voters;
         this.gateway = gateway;
+        this.writers = writers;
         this.dispatch = dispatch;
         this.presence = presence;
         this.certain = certain;
@@ -107,7 +110,9 @@ final class BusCommandHandler {
                 read(uid, task -> new TaskOutputs(task).artifacts(subtasks));
             case HivemindCommand.ReadEvidence(var uid) ->
                 read(uid, task -> VoteSummary.evidence(task, view.decision(uid)));
-            case HivemindCommand.CheckHolder(var uid, var agent) -> present(() -> checkHolder(uid, agent));
+            case HivemindCommand.CheckHolder(var uid, var agent) -> present(() -> writers.checkHolder(uid, agent));
+            case HivemindCommand.CheckLogWriter(var uid, var agent) ->
+                present(() -> writers.checkLogWriter(uid, agent));
             case HivemindCommand.FindTasks(var uids) -> present(() -> Future.succeededFuture(found(uids)));
             case HivemindCommand.ReadRegister(var name) -> present(() -> registers.read(name));
             case HivemindCommand.WriteRegister(var name, var expected, var value) ->
@@ -140,17 +145,6 @@ final class BusCommandHandler {
         return present(() -> task == null
                 ? Future.failedFuture(new SwarmException(ErrorCode.NOT_FOUND, "there is no task " + uid))
                 : Future.succeededFuture(query.apply(task)));
-    }
-
-    private Future<HivemindReply> checkHolder(String uid, String agent) {
-        var prefix = uid + "/";
-        return Stream
-                .concat(Stream.ofNullable(view.task(uid)),
-                        view.tasks().stream().filter(task -> task.uid().startsWith(prefix)))
-                .anyMatch(task -> task.holders().contains(agent))
-                        ? Future.succeededFuture(new HivemindReply.Committed(view.seq()))
-                        : Future.failedFuture(new SwarmException(ErrorCode.FORBIDDEN, "the agent " + agent
-                                + " may not store data for the task " + uid + ", because it runs none of its steps"));
     }
 
     private HivemindReply found(Set<String> taskUids) {

@@ -139,7 +139,8 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         gateway = new GatewayRequests(view, log, releases, needs.wall(), now);
         dispatch.limitConversations(gateway.usefulConversations());
         commands = new BusCommandHandler(view, log, submissions, taskChanges, decisions,
-                registers, placements, costs, dispatch, voters, gateway, states::presence,
+                registers, placements, costs, dispatch, voters, gateway, new DataWriters(view, stepsByAgent),
+                states::presence,
                 ledger::certain);
         clients = new ClientSessionHandler(config, view, log, needs.clientTransport(), callers, submissions);
         requests = new TaskService(view, log, callers, submissions, placements, needs.memory(), now);

@@ -19,4 +19,7 @@ public interface TaskDirectory {
 
     /** Fails with Forbidden unless the agent runs a step of that task now, or with Unavailable. */
     Future<Void> requireHolder(String taskUid, String agent);
+
+    /** False only if it is certain that the agent has run no step of that task. It never fails, because logs must not wait for a leader. */
+    Future<Boolean> mayWriteLogs(String taskUid, String agent);
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.memory.taskdata;
 
+import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.entry.Entry;
 import io.claudeflow.swarm.memory.entry.EntryId;
@@ -39,12 +40,20 @@ public final class Logs implements DataKind {
         this.room = room;
     }
 
-    /** Stores or replaces a log. Fails with MemoryFull, or with NotShared if another caller has written it. */
-    public Future<Void> put(Caller caller, String taskUid, String step, int attempt, byte[] text) {
+    /**
+     * Stores or replaces a log. Fails with MemoryFull, with NotShared if another caller has written it, or with Forbidden.
+     *
+     * @param mayBegin false: the caller may only replace a log of its own
+     */
+    public Future<Void> put(Caller caller, String taskUid, String step, int attempt, byte[] text, boolean mayBegin) {
         var id = new EntryId(NAMESPACE, taskUid + "/" + step + "/" + attempt);
         var labels = new Labels(String.valueOf(text.length), List.of(TaskEntries.writerTag(caller)),
                 TaskEntries.NO_AGENT, 0);
         return room.writeExpendable(text.length, () -> entries.update(id, before -> {
+            if (before == null && !mayBegin) {
+                throw new SwarmException(ErrorCode.FORBIDDEN,
+                        "the agent may not begin the log " + id.key() + ", because it has run no step of that task");
+            }
             if (before != null && !before.labels().tags().equals(labels.tags())) {
                 throw new SwarmException(MemoryCodes.NOT_SHARED, "the log " + id.key() + " belongs to another agent");
             }

@@ -190,6 +190,9 @@ public sealed interface HivemindCommand {
     /** Asks whether the agent with that name runs a step of a task, or of a task that it has submitted. Answer: Committed; else it fails as Forbidden. */
     record CheckHolder(String taskUid, String agent) implements HivemindCommand {}
 
+    /** As {@link CheckHolder}, but an agent that has run such a step passes too, and so does any agent if the ledger no longer has the task. */
+    record CheckLogWriter(String taskUid, String agent) implements HivemindCommand {}
+
     /** Acknowledges states that are stored elsewhere. A newer seq stays unacknowledged. Answer: Committed. */
     record AckTasks(List<Ack> acks) implements HivemindCommand {
         public AckTasks {

@@ -47,6 +47,7 @@ class ContractJsonTest {
                 new HivemindCommand.SweepTasks(Set.of("t"), Long.MAX_VALUE),
                 new HivemindCommand.TailTasks(3, 100, Duration.ofSeconds(10)),
                 new HivemindCommand.ReadPlacement("t"), new HivemindCommand.CheckHolder("t", "a"),
+                new HivemindCommand.CheckLogWriter("t", "a"),
                 new HivemindCommand.ReadArtifacts("t", Set.of("a")),
                 new HivemindCommand.FindTasks(Set.of("t")),
                 new HivemindCommand.AckTasks(List.of(new HivemindCommand.AckTasks.Ack("t", 9))),

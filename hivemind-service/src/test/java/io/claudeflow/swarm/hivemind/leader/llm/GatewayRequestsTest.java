@@ -118,4 +118,12 @@ class GatewayRequestsTest extends TestLeader {
         assertTrue(SwarmException.hasCode(ask(new HivemindCommand.CheckHolder("other", "c-coder-a")).cause(),
                 ErrorCode.FORBIDDEN));
     }
+
+    @Test
+    void onlyAnAgentOfATaskMayBeginItsLogsWhileTheLedgerHasIt() {
+        assertTrue(ask(new HivemindCommand.CheckLogWriter("t", "c-coder-a")).succeeded());
+        assertTrue(SwarmException.hasCode(ask(new HivemindCommand.CheckLogWriter("t", "other")).cause(),
+                ErrorCode.FORBIDDEN));
+        assertTrue(ask(new HivemindCommand.CheckLogWriter("gone", "other")).succeeded());
+    }
 }

@@ -12,9 +12,12 @@ import io.claudeflow.swarm.mesh.memory.DeletedTasks;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /** Asks the hive-mind's leader about artifacts, and the mesh operator, which also sees the SwarmTasks, about deletions. */
 public final class BusTaskDirectory implements TaskDirectory {
+    private static final long LOG_CHECK_MILLIS = 1_000;
+
     private final Bus bus;
     private final String clusterUid;
     private final HivemindLeader leader;
@@ -48,6 +51,14 @@ public final class BusTaskDirectory implements TaskDirectory {
                                         "the hive-mind does not say which artifacts the task has: "
                                                 + cause.getMessage(),
                                         cause)));
+    }
+
+    @Override
+    public Future<Boolean> mayWriteLogs(String taskUid, String agent) {
+        return leader.ask(new HivemindCommand.CheckLogWriter(taskUid, agent), HivemindReply.Committed.class)
+                .timeout(LOG_CHECK_MILLIS, TimeUnit.MILLISECONDS)
+                .map(true)
+                .otherwise(cause -> !SwarmException.hasCode(cause, ErrorCode.FORBIDDEN));
     }
 
     /** A leader of an older release refuses the command as Invalid, and the write is then allowed as in that release. */

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.memory.artifact.Artifacts;
 import io.claudeflow.swarm.memory.artifact.BucketFolders;
 import io.claudeflow.swarm.memory.entry.EntryId;
+import io.claudeflow.swarm.memory.port.TaskDirectory;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.taskdata.Logs;
 import io.claudeflow.swarm.memory.taskdata.Results;
@@ -32,8 +33,10 @@ public final class TaskDataRequests {
 
     private final Results results;
     private final Logs logs;
+    private final TaskDirectory tasks;
 
-    public TaskDataRequests(Results results, Logs logs) {
+    public TaskDataRequests(Results results, Logs logs, TaskDirectory tasks) {
+        this.tasks = tasks;
         this.results = results;
         this.logs = logs;
     }
@@ -76,6 +79,11 @@ public final class TaskDataRequests {
 
     Future<HttpReply> putLog(RoutingContext routing, Caller caller, Buffer body) {
         var run = ArtifactRequests.run(routing);
-        return logs.put(caller, run.taskUid(), run.step(), run.attempt(), body.getBytes()).map(ArtifactRequests.DONE);
+        return (caller instanceof Caller.Agent agent
+                ? tasks.mayWriteLogs(run.taskUid(), agent.name())
+                : Future.succeededFuture(true))
+                .compose(mayBegin -> logs.put(caller, run.taskUid(), run.step(), run.attempt(), body.getBytes(),
+                        mayBegin))
+                .map(ArtifactRequests.DONE);
     }
 }
