@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
-/** One short run of the README's job and of the Python client. */
+/** One short run of the README's job, of the tutorial's prompts and of the Python client. */
 @OnSharedSwarm
 class FirstJobsIT {
     private static void assumeWorks(LocalSwarm swarm, String command, String needed) {
@@ -18,11 +18,20 @@ class FirstJobsIT {
         Assumptions.assumeTrue(works, needed);
     }
 
-    @Test
-    void theReadmesJobGivesACheckedPatch(LocalSwarm swarm) throws IOException {
+    private static void assumeSandbox(LocalSwarm swarm) {
         assumeWorks(swarm,
                 "type python3 && { type sandbox-exec || bwrap --unshare-pid --ro-bind / / --proc /proc true; }",
                 "python3 and a working bubblewrap");
+    }
+
+    private static String smallSwarm(ScriptedProvider provider) {
+        return "topology: mesh\nreplicas: 1\nhiveMind: {replicas: 1}\nmemory: {replication: 1}\nneural: {enabled: false}\nagentTemplate: {llm: "
+                + provider.llm() + "}";
+    }
+
+    @Test
+    void theReadmesJobGivesACheckedPatch(LocalSwarm swarm) throws IOException {
+        assumeSandbox(swarm);
         var job = ShellBlock.of("README.md")
                 .stream()
                 .map(ShellBlock::text)
@@ -33,15 +42,37 @@ class FirstJobsIT {
             provider.model = turn -> turn.outputs().isEmpty()
                     ? UserFilesScenarios.shell("cd examples/shop; fixed=$(tr + '*' <cart.py); echo \"$fixed\" >cart.py")
                     : "SAY Fixed.";
-            llm.apply(
-                    "topology: mesh\nreplicas: 1\nhiveMind: {replicas: 1}\nmemory: {replication: 1}\nneural: {enabled: false}\nagentTemplate: {llm: "
-                            + provider.llm() + "}")
-                    .ready();
+            llm.apply(smallSwarm(provider)).ready();
             swarm.bash(job.substring(job.indexOf("./swarm task")).replaceAll("\\./(swarm task \\w+)", "$1 -n first"))
                     .ok()
                     .inOrder("+    return price * quantity");
             assertTrue(llm.command("usage --by me")
                     .matches("(?s).*PERSON.*\n" + Pattern.quote(System.getProperty("user.name")) + " .*shop.*"));
+        }
+    }
+
+    @Test
+    void theTutorialsModelUsesItsShellAndFillsATable(LocalSwarm swarm) throws IOException {
+        assumeSandbox(swarm);
+        var jobs = ShellBlock.of("docs/tutorial.md")
+                .stream()
+                .filter(block -> block.text().contains("--prompt"))
+                .toList();
+        try (var provider = new ScriptedProvider(); var llm = new LlmSwarm(swarm, "tutorial")) {
+            provider.model = turn -> turn.prompt().contains("happy")
+                    ? "SAY {\"happy\": " + turn.prompt().contains("very well") + "}"
+                    : turn.outputs().isEmpty()
+                            ? UserFilesScenarios.shell(
+                                    "python3 -c 'n = 10**6; print(n - 2 - len({m for p in range(2, 1000) for m in range(p * p, n, p)}))'")
+                            : "SAY " + turn.outputs().getLast();
+            llm.apply(smallSwarm(provider)).ready();
+            var answers = jobs.stream()
+                    .map(job -> swarm
+                            .bash("cd \"$(mktemp -d)\"\n" + job.text().replaceAll("swarm task \\w+", "$0 -n tutorial"))
+                            .ok())
+                    .toList();
+            answers.getFirst().inOrder("78498", "python3 -c");
+            assertTrue(jobs.getLast().isAnsweredBy(answers.getLast().out()), answers.getLast()::toString);
         }
     }
 
