@@ -120,8 +120,8 @@ class EventsIT {
         follow("127.91.39", 10, 1_000);
     }
 
+    @Tag("thorough")
     @Test
-    @Tag("fault")
     void norWithAHundredSubscribersAndTenThousandTasks() throws Exception {
         follow("127.91.40", 100, 10_000);
     }

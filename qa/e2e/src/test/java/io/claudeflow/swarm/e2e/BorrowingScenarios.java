@@ -79,6 +79,7 @@ abstract class BorrowingScenarios extends PullRequestScenarios {
                 "found: marker-dependency. found: marker-dependency.", ".venv, which is gone");
     }
 
+    @Tag("thorough")
     @Test
     void anActiveEnvironmentAlsoServesPlainDataAndAnOldExtensionIsNamed() {
         prints(project("editable") + """

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +104,7 @@ abstract class ClientScenarios {
                 """, "['300', '1']");
     }
 
+    @Tag("thorough")
     @Test
     void theProxyNeedsItsSecretAndFollowsAPod() {
         prints("""

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** docs/documents.md, with the command and with Python. */
@@ -57,6 +58,7 @@ abstract class DocumentScenarios extends ClientScenarios {
                         rows() + " of " + (rows() + 10)));
     }
 
+    @Tag("thorough")
     @Test
     void whatHasChangedRunsAgainAndACopyMatchesItsPatternAgain() {
         assertEquals(0,
@@ -88,6 +90,7 @@ abstract class DocumentScenarios extends ClientScenarios {
                 """, "20 Completed,22 ", "999"));
     }
 
+    @Tag("thorough")
     @Test
     void pythonTakesAnyItemWithinOneBudget() {
         assertTrue(calls("python $repository/qa/e2e/src/test/python/python_items.py", "the items work") < 1_100);
@@ -161,6 +164,7 @@ abstract class DocumentScenarios extends ClientScenarios {
         assertTrue(parts.size() > 6 && parts.stream().distinct().count() >= parts.size() - 1, parts::toString);
     }
 
+    @Tag("thorough")
     @Test
     void theSameCommandFollowsItsRunningTask() {
         calls("""
@@ -171,6 +175,7 @@ abstract class DocumentScenarios extends ClientScenarios {
                 "is doing the same work already", " unchanged", "still runs with the same --reuse");
     }
 
+    @Tag("thorough")
     @Test
     void aWrongKeyStopsTheItemsEarly() {
         // The agents have already had answers when the key becomes wrong.

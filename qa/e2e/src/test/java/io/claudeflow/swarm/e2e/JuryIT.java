@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example of agents that agree in docs/decisions.md, with a scripted provider in place of the local model. */
-@Tag("fault")
+@Tag("thorough")
 class JuryIT {
     private static final String CLUSTER = "examples/jury-cluster.yaml";
 

@@ -101,6 +101,7 @@ abstract class PullRequestScenarios extends RepairScenarios {
         assertEquals(2, provider.served.size());
     }
 
+    @Tag("thorough")
     @Test
     void eachRepositoryGetsARowAndARetryRepeatsOnlyThoseThatHaveFailed() throws IOException {
         onForge("""
@@ -115,6 +116,7 @@ abstract class PullRequestScenarios extends RepairScenarios {
                 "Cancelled: 0 of 3 repositories completed, 3 cancelled");
     }
 
+    @Tag("thorough")
     @Test
     void aLabelLeadsToOnePullRequestAndOneCommentThoughTheOperatorIsKilledAfterEachStep() throws IOException {
         replies(shell("echo right > f"), "SAY Fixed.");

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a model gets for work on code: its tools, and further rounds with the output of its check. */
@@ -51,6 +52,7 @@ abstract class RepairScenarios extends RetryScenarios {
         assertFalse(provider.served.getFirst().request().toString().contains("Your role"));
     }
 
+    @Tag("thorough")
     @Test
     void aRepeatedPatchGetsOneRepairAChangingOneTwoAndARetryThoseThatItAsksFor() {
         inEachRound(turn -> turn.request().toString().contains("seq") || turn.prompt().contains("# changes")
@@ -66,6 +68,7 @@ abstract class RepairScenarios extends RetryScenarios {
         assertEquals(4 + 8 + 2 + 2, provider.served.size());
     }
 
+    @Tag("thorough")
     @Test
     void aRepairThatHasRunOutOfTurnsGoesOnInARetryAndAProtectedFileCanBeRestored() {
         provider.model = turn -> switch (turn.outputs().size()) {

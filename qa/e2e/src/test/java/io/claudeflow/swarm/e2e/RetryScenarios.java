@@ -63,6 +63,7 @@ abstract class RetryScenarios extends UserFilesScenarios {
                 "deadline", "no call with the id", "Completed", "other");
     }
 
+    @Tag("thorough")
     @Test
     void aPipelineKeepsWhatCameBeforeItsTypoAndADeletedArtifactIsGone() {
         prints("""
@@ -88,6 +89,7 @@ abstract class RetryScenarios extends UserFilesScenarios {
                 "got/out/clean.csv\n1 file", "clean.csv*");
     }
 
+    @Tag("thorough")
     @Test
     void aDelegatedAgentReadsTheInputsAndLostOrMaskedEditsAreWarnedOf() {
         provider.model = turn -> turn.prompt().startsWith("Child")
@@ -103,6 +105,7 @@ abstract class RetryScenarios extends UserFilesScenarios {
                 "not in the patch");
     }
 
+    @Tag("thorough")
     @Test
     void everyCommandFindsATaskThatCameOverHttp() {
         prints("""

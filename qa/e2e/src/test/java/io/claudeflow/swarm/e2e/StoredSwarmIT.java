@@ -61,7 +61,7 @@ class StoredSwarmIT {
     }
 
     /** It has uploads, changes, the pin of a ConfigMap that is deleted, and a candidate that waits for approval with a saved folder. */
-    @Tag("fault")
+    @Tag("thorough")
     @Test
     void aSwarmOfC98a341cKeepsItsFilesAndFinishesItsVote(@TempDir Path folder) throws URISyntaxException, IOException {
         try (var provider = new ScriptedProvider(); var swarm = start("swarm-c98a341c.zip", folder)) {

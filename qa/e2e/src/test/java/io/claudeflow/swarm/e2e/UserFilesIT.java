@@ -55,6 +55,7 @@ class UserFilesIT extends BorrowingScenarios {
                 "where the swarm was started", "intact");
     }
 
+    @Tag("thorough")
     @Test
     void anInputOverTheLimitNamesItsLargestFolder() {
         prints("mkdir videos; head -c 70M /dev/urandom > videos/a; swarm task submit --input . --prompt Go.",
@@ -72,6 +73,7 @@ class UserFilesIT extends BorrowingScenarios {
                 "-wrong\n+right\n");
     }
 
+    @Tag("thorough")
     @Test
     void checksWithAFixedPortPassBesideACandidatesServer() throws IOException {
         var bind = server();

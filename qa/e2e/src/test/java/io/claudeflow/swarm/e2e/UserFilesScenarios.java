@@ -116,6 +116,7 @@ abstract class UserFilesScenarios {
         provider.close();
     }
 
+    @Tag("thorough")
     @Test
     void thirtyDocumentsBecomeOneTable() {
         provider.model = turn -> turn.prompt()
@@ -173,6 +174,7 @@ abstract class UserFilesScenarios {
         assertEquals(3, candidates.get());
     }
 
+    @Tag("thorough")
     @Test
     void aConversationKeepsItsFilesAcrossApprovalsAndHasArtifacts() {
         replies(shell("seq 9000 > first; mkdir node_modules empty"),
@@ -204,6 +206,7 @@ abstract class UserFilesScenarios {
                 provider.served.getLast().outputs());
     }
 
+    @Tag("thorough")
     @Test
     void modelsJudgePatchesThatPassAndATieGoesToTheSmallerOne() {
         var candidates = new AtomicInteger();
@@ -266,6 +269,7 @@ abstract class UserFilesScenarios {
         assertEquals(0, provider.served.size());
     }
 
+    @Tag("thorough")
     @Test
     void aCheckThatProvesLittleSaysSo() {
         candidates("true", "echo true > f", "echo true > f");

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledIfEnvironmentVariable(named = "KUBEBUILDER_ASSETS", matches = ".+", //
         disabledReason = "needs etcd and kubectl: set KUBEBUILDER_ASSETS to their folder")
 @SuppressWarnings("NullAway.Init")
+@Tag("thorough")
 class OldApiServersIT extends CrdsContract {
     /** The library finds programs in a folder that is named after a version; it does not compare that with the program's. */
     private static final String ANY_VERSION = "1.0.0";
