@@ -1496,7 +1496,7 @@ spec:
                     type: boolean
                   candidates:
                     description: 'Agents that each do the task under strategy consensus.
-                      Default: the electorate, at most voters.max.'
+                      Default: 3 for a prompt, and otherwise the voters, at most voters.max.'
                     maximum: 101.0
                     minimum: 1.0
                     type: integer
@@ -1541,8 +1541,8 @@ spec:
                     minimum: 1.0
                     type: integer
                   mode:
-                    description: 'How ballots are counted. Default: queen when queenMode
-                      is centralized, else majority.'
+                    description: 'How ballots are counted. Default: majority, but
+                      queen for a question when queenMode is centralized.'
                     enum:
                     - majority
                     - queen

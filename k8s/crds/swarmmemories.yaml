@@ -149,7 +149,7 @@ spec:
             description: What is so, written by the operators.
             properties:
               accessCount:
-                description: Number of reads, updated every few seconds.
+                description: Number of reads. It may lag by half a minute.
                 type: integer
               backend:
                 description: 'Storage backend: redis, hazelcast or etcd.'

@@ -202,7 +202,7 @@ spec:
                     type: boolean
                   candidates:
                     description: 'Agents that each do the task under strategy consensus.
-                      Default: the electorate, at most voters.max.'
+                      Default: 3 for a prompt, and otherwise the voters, at most voters.max.'
                     maximum: 101.0
                     minimum: 1.0
                     type: integer
@@ -247,8 +247,8 @@ spec:
                     minimum: 1.0
                     type: integer
                   mode:
-                    description: 'How ballots are counted. Default: queen when queenMode
-                      is centralized, else majority.'
+                    description: 'How ballots are counted. Default: majority, but
+                      queen for a question when queenMode is centralized.'
                     enum:
                     - majority
                     - queen
@@ -988,7 +988,8 @@ spec:
               sandbox:
                 description: 'Whether scripts and a model''s shell run in a sandbox.
                   On a cluster, the SwarmCluster needs spec.sandbox too. Default:
-                  only a model''s shell and its checks, in a task with inputs.'
+                  only a model''s shell and its checks, in a task with inputs or uploaded
+                  items.'
                 type: boolean
               schedule:
                 description: Makes this a template, which does not run itself but

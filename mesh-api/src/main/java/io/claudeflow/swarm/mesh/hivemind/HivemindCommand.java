@@ -177,11 +177,7 @@ public sealed interface HivemindCommand {
         }
     }
 
-    /**
-     * Reads which artifacts belong to a task. Answer: Artifacts; fails as NotFound when the ledger has no such task.
-     *
-     * @param subtasks only those of these subtasks; empty: all
-     */
+    /** Reads which artifacts belong to a task. Answer: Artifacts; fails as NotFound when the ledger has no such task. If {@code subtasks} is not empty, it reads only theirs. */
     record ReadArtifacts(String taskUid, Set<String> subtasks) implements HivemindCommand {}
 
     /** Reads what the vote on a task's patches has shown. Answer: Evidence. */

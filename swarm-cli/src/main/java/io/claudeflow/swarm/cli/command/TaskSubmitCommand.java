@@ -106,7 +106,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     @Option(names = "--answer", paramLabel = "FILE", description = "The JSON Schema that the answer to the prompt has to fit.")
     private @Nullable String answer;
 
-    @Option(names = "--sandbox", negatable = true, description = "Keep commands from your files, the agent's token and other tasks. Default: only a model's shell and its checks, with --input or --repo.")
+    @Option(names = "--sandbox", negatable = true, description = "Keep commands from your files, the agent's token and other tasks. Default: only a model's shell and its checks, with --input, --repo or --rows.")
     private @Nullable Boolean sandbox;
 
     @Option(names = "--execution", paramLabel = "agent|job", description = "Whether it runs on an agent or as a Job. Default: as the SwarmCluster says.")

@@ -1434,7 +1434,7 @@ components:
           pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"
           type: string
         sandbox:
-          description: "Whether scripts and a model's shell run in a sandbox. On a cluster, the SwarmCluster needs spec.sandbox too. Default: only a model's shell and its checks, in a task with inputs."
+          description: "Whether scripts and a model's shell run in a sandbox. On a cluster, the SwarmCluster needs spec.sandbox too. Default: only a model's shell and its checks, in a task with inputs or uploaded items."
           type: boolean
         setup:
           description: "A bash script that installs dependencies in the working directory before each step. Later commands get the variables that it exports, and its files stay out of the patch."

@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ConsensusSpec(
-        @JsonPropertyDescription("How ballots are counted. Default: queen when queenMode is centralized, else"
-                + " majority.") //
+        @JsonPropertyDescription("How ballots are counted. Default: majority, but queen for a question when queenMode is centralized.") //
         @Nullable Mode mode,
         @JsonPropertyDescription("Share of the decisive weight that wins, above 0 and at most 1. Default: the"
                 + " cluster's consensusThreshold, else more than half.") //
@@ -62,8 +61,7 @@ public record ConsensusSpec(
         @Nullable VetoSpec veto,
         @JsonPropertyDescription("Rules for casting and changing ballots.") //
         @Nullable BallotsSpec ballots,
-        @JsonPropertyDescription("Agents that each do the task under strategy consensus. Default: the electorate,"
-                + " at most voters.max.") //
+        @JsonPropertyDescription("Agents that each do the task under strategy consensus. Default: 3 for a prompt, and otherwise the voters, at most voters.max.") //
         @Min(1) @Max(101) @Nullable Integer candidates,
         @JsonPropertyDescription("Script that admits a candidate's answer to the vote when it exits with 0.") //
         @Nullable ScriptSpec check,

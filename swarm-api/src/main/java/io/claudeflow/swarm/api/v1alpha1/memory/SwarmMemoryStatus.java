@@ -26,7 +26,7 @@ public record SwarmMemoryStatus(
         @Nullable String expiresAt,
         @JsonPropertyDescription("Storage backend: redis, hazelcast or etcd.") //
         @Nullable String backend,
-        @JsonPropertyDescription("Number of reads, updated every few seconds.") //
+        @JsonPropertyDescription("Number of reads. It may lag by half a minute.") //
         @Nullable Long accessCount,
         @JsonPropertyDescription("Current conditions, one for each type.") //
         List<Condition> conditions) {

@@ -158,7 +158,7 @@ public record SwarmTaskSpec(
         @Size(max = 256) List<@Size(min = 1, max = 253) String> unmasked,
         @JsonPropertyDescription("Files for the working directory of every step. swarm task diff prints what the task has changed in them.") //
         @Size(max = 16) List<InputSpec> inputs,
-        @JsonPropertyDescription("Whether scripts and a model's shell run in a sandbox. On a cluster, the SwarmCluster needs spec.sandbox too. Default: only a model's shell and its checks, in a task with inputs.") //
+        @JsonPropertyDescription("Whether scripts and a model's shell run in a sandbox. On a cluster, the SwarmCluster needs spec.sandbox too. Default: only a model's shell and its checks, in a task with inputs or uploaded items.") //
         @Nullable Boolean sandbox,
         @JsonPropertyDescription("An upload with the conversation and the changes of an earlier task, as swarm task continue stores it.") //
         @Pattern(InputSpec.UPLOAD) @Nullable String continues,
