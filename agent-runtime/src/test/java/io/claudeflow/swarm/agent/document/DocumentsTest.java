@@ -24,6 +24,7 @@ import org.apache.pdfbox.pdmodel.encryption.AccessPermission;
 import org.apache.pdfbox.pdmodel.encryption.StandardProtectionPolicy;
 import org.apache.pdfbox.pdmodel.font.PDType1Font;
 import org.apache.pdfbox.pdmodel.font.Standard14Fonts;
+import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotationText;
 import org.apache.pdfbox.pdmodel.interactive.form.PDAcroForm;
 import org.apache.pdfbox.pdmodel.interactive.form.PDTextField;
 import org.apache.pdfbox.text.PDFTextStripper;
@@ -78,6 +79,32 @@ class DocumentsTest {
                 && text.contains("Total 42"));
         assertEquals(1, warnings.size());
         fails("no text", "scan.pdf", pdf(null, ""), false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 90})
+    void aTableThatIsDrawnBackwardsOrTurnedIsReadInRowsWithItsComments(int rotation) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var document = new PDDocument()) {
+            var page = new PDPage();
+            page.setRotation(rotation);
+            document.addPage(page);
+            try (var content = new PDPageContentStream(document, page)) {
+                content.setFont(new PDType1Font(Standard14Fonts.FontName.HELVETICA), 12);
+                for (int cell = 0; cell < 12; cell++) {
+                    content.beginText();
+                    content.newLineAtOffset(cell % 2 == 0 ? 300 : 50, 500 - 20 * Math.floorDiv(cell, 2));
+                    content.showText(cell % 2 == 0 ? "end" : "start");
+                    content.endText();
+                }
+            }
+            var note = new PDAnnotationText();
+            note.setContents("Not paid");
+            page.getAnnotations().add(note);
+            document.save(bytes);
+        }
+        assertEquals(new Document.Text("start end\n".repeat(6) + "[Comment: Not paid]"),
+                read("a.pdf", bytes.toByteArray(), false));
     }
 
     @Test

@@ -20,7 +20,6 @@ import org.apache.pdfbox.pdmodel.font.PDCIDSystemInfo;
 import org.apache.pdfbox.pdmodel.font.PDFontDescriptor;
 import org.apache.pdfbox.pdmodel.interactive.form.PDAcroForm;
 import org.apache.pdfbox.pdmodel.interactive.form.PDTerminalField;
-import org.apache.pdfbox.text.PDFTextStripper;
 
 /** Extracts the text of a PDF, with PDFBox. */
 final class PdfText {
@@ -43,13 +42,11 @@ final class PdfText {
     }
 
     private static List<String> pages(PDDocument pdf) throws IOException {
-        var stripper = new PDFTextStripper();
+        var text = new PdfPageText();
         var pages = new ArrayList<String>();
         long chars = 0;
         while (pages.size() < pdf.getNumberOfPages()) {
-            stripper.setStartPage(pages.size() + 1);
-            stripper.setEndPage(pages.size() + 1);
-            pages.add(stripper.getText(pdf).replace("\0", "").strip());
+            pages.add(text.read(pdf, pages.size()));
             chars += pages.getLast().length();
             if (chars > Conversion.MAX_TEXT_CHARS) {
                 throw UnreadableException.tooMuchText();
