@@ -21,7 +21,7 @@ public enum DocumentKind {
             "(?s)\\x89PNG|\\xFF\\xD8\\xFF|GIF8[79]a|RIFF....WEBP|II\\*\\x00|MM\\x00\\*|BM....\\x00{4}");
     private static final Pattern HEIC_HEAD = Pattern.compile("(?s)....ftyp(hei[cx]|mif1|avif)");
     private static final Pattern OFFICE_HEAD = Pattern.compile("PK\\x03\\x04|\\xD0\\xCF\\x11\\xE0");
-    private static final Pattern MARKUP_NAME = Pattern.compile("(?is).*\\.(x?html?|eml|mht(ml)?|fod[tsp])");
+    private static final Pattern MARKUP_NAME = Pattern.compile("(?is).*\\.(x?html?|eml|mbox|mht(ml)?|fod[tsp])");
     /** Web applications export HTML under the names of Word and Excel, and mail folders have files without an extension. */
     private static final Pattern VAGUE_NAME = Pattern
             .compile("(?is).*\\.(doc|xls|msg)|(.*/)?([^./]*|[0-9]+\\.[^/]*:2,[a-z]*)");

@@ -4,10 +4,13 @@ import io.claudeflow.swarm.kit.text.TextDecoder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.apache.james.mime4j.codec.DecodeMonitor;
 import org.apache.james.mime4j.codec.DecoderUtil;
 import org.apache.james.mime4j.dom.Entity;
@@ -22,6 +25,8 @@ import org.apache.james.mime4j.util.MimeUtil;
 /** Writes a mail with its headers and the mails that it forwards, with Mime4j. Tika would ignore its encoding and its time zone. */
 final class MailText {
     private static final List<String> HEADERS = List.of("From", "To", "Cc", "Bcc", "Date", "Subject");
+
+    private static final Pattern MAILBOX_SEPARATOR = Pattern.compile("(?md)^From \\S+ [^\n]{0,40}\\d:\\d\\d.*\n");
 
     private final MarkdownText out = new MarkdownText();
     private final SkippedContent skipped;
@@ -50,6 +55,20 @@ final class MailText {
             warnings.accept(OfficeText.ONLY_HEADERS);
         }
         return text.out.toString();
+    }
+
+    /** Reads all mails of an mbox file, in which a line that begins with "From " and has a time precedes each. */
+    static String readMailbox(byte[] saved, SkippedContent skipped, Consumer<String> warnings) throws IOException {
+        var mails = new ArrayList<String>();
+        var distinct = new LinkedHashSet<String>();
+        for (var mail : MAILBOX_SEPARATOR.split(new String(saved, StandardCharsets.ISO_8859_1))) {
+            if (!mail.isBlank()) {
+                var bytes = mail.replaceAll("(?m)^>(>*From )", "$1").getBytes(StandardCharsets.ISO_8859_1);
+                mails.add("# Mail " + (mails.size() + 1) + "\n\n" + read(bytes, skipped, distinct::add));
+            }
+        }
+        distinct.forEach(warnings);
+        return String.join("\n\n", mails);
     }
 
     private void message(Message message) throws IOException {

@@ -62,6 +62,7 @@ final class OfficeText {
         var text = switch (type.getSubtype()) {
             case "html" -> ofHtml(Encodings.decode(Files.readAllBytes(file), null, true, warnings), skipped, warnings);
             case "rfc822" -> MailText.read(Files.readAllBytes(file), skipped, warnings);
+            case "mbox" -> MailText.readMailbox(Files.readAllBytes(file), skipped, warnings);
             case String other when other.matches(WORKBOOK) -> WorkbookText.read(file, skipped, warnings);
             default -> ofOfficeFile(type, file, skipped, warnings);
         };
@@ -98,6 +99,9 @@ final class OfficeText {
         }
         if (type.getType().equals("application") && !type.getSubtype().matches("(xhtml\\+)?xml|octet-stream|mbox")) {
             return type;
+        }
+        if (lower.endsWith(".mbox")) {
+            return MediaType.application("mbox");
         }
         if (lower.matches("(?s).*\\.(eml|mht(ml)?)") || type.getType().matches("message|multipart")) {
             return MediaType.parse("message/rfc822");

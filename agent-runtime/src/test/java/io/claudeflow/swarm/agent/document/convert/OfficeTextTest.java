@@ -118,6 +118,24 @@ class OfficeTextTest {
     }
 
     @Test
+    void aMailboxGivesEachOfItsMails() throws IOException {
+        assertEquals("# Mail 1\n\nSubject: Größe\n\nFrom here on\nFrom now on\n\n# Mail 2\n\nSubject: Two\n\nHello",
+                read("a.mbox", """
+                        From a@example.com Sat Jan  3 01:05:34 1996
+                        Subject: =?UTF-8?Q?Gr=C3=B6=C3=9Fe?=
+
+                        >From here on
+                        From now on
+
+                        From - Sat Jan  3 01:06:00 1996
+                        Subject: Two
+                        Content-Transfer-Encoding: base64
+
+                        SGVsbG8=
+                        """));
+    }
+
+    @Test
     void richTextLosesItsCommands() throws IOException {
         assertEquals("Grüße", read("a.rtf", "{\\rtf1\\ansi{\\fonttbl{\\f0 Arial;}}\\pard Gr\\'fc\\'dfe}"));
     }
