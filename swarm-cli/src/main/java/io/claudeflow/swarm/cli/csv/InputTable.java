@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.csv;
 
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.kit.text.TextDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
         require(workbook || sheet == null, "--sheet needs an .xlsx workbook");
         var table = workbook
                 ? ofSheet(SheetRows.read(saved, sheet, maxRows, notices), notices)
-                : ofText(CsvRows.decode(saved), maxRows, notices);
+                : ofText(decode(saved, notices), maxRows, notices);
         require(!table.rows.isEmpty(), "it has no row below its header");
         require(table.rows.size() <= maxRows,
                 "it has more than " + maxRows + " rows; split it, or use map in Python, which takes any number");
@@ -58,6 +59,17 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
         if (!holds) {
             throw new IllegalArgumentException(message);
         }
+    }
+
+    /** Windows-1252 has no character for five bytes, which Asian encodings often use. */
+    private static String decode(byte[] saved, Consumer<String> notices) {
+        var text = CsvRows.decode(saved);
+        if (TextDecoder.readAny(saved).guessed()) {
+            var advice = "save it as CSV UTF-8, or convert it with: iconv -f ENCODING -t UTF-8";
+            require(text.indexOf('\uFFFD') < 0, "it is neither Unicode nor Windows-1252; " + advice);
+            notices.accept("the file is not Unicode, and was read as Windows-1252; if that is wrong, " + advice);
+        }
+        return text;
     }
 
     private static InputTable ofText(String text, int maxRows, Consumer<String> notices) {

@@ -38,7 +38,17 @@ class InputTableTest {
                         InputTable.read(text.getBytes(Charset.forName(charset)), null, 10, notices::add).rows(), text);
             }
         }
+        assertEquals(charset.startsWith("UTF"), !notices.removeIf(notice -> notice.contains("read as Windows-1252")));
         assertEquals(Collections.nCopies(6, "line 1 is left out as a title: Orders"), notices);
+    }
+
+    @Test
+    void aTableInAnAsianEncodingIsRefused() {
+        var saved = "名前,住所\n佐藤,東京\n".getBytes(Charset.forName("Shift_JIS"));
+        assertEquals(
+                "it is neither Unicode nor Windows-1252; save it as CSV UTF-8, or convert it with: iconv -f ENCODING -t UTF-8",
+                assertThrows(IllegalArgumentException.class, () -> InputTable.read(saved, null, 10, notices::add))
+                        .getMessage());
     }
 
     @Test
