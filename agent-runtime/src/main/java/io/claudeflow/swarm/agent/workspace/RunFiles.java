@@ -49,6 +49,7 @@ public final class RunFiles implements AutoCloseable {
     /** Archiving more than this after each command would slow a conversation down too much. */
     private static final long MAX_CHECKPOINT_BYTES = 128 << 20;
     private static final int ZIP_ENTRY_BYTES = 128;
+    private static final int MAX_NAMED = 3;
     /** No programming language or format of data accepts this text. */
     private static final FileVersion INVALID = FileVersion.of(
             ")]} This file was made invalid to see whether the check notices. \"'<\n".getBytes(StandardCharsets.UTF_8));
@@ -267,12 +268,7 @@ public final class RunFiles implements AutoCloseable {
                         .findFirst()
                         .ifPresent(path -> output.warn("the set-up and the step have both changed " + path
                                 + ", so the patch has the set-up's change too"));
-                copy.editsOfInstalled()
-                        .stream()
-                        .filter(path -> !artifactFiles.contains(Path.of(path)))
-                        .findFirst()
-                        .ifPresent(path -> output.warn("its change of " + path
-                                + " is not in the patch, because the set-up has created that file or its folder; add it to the inputs, or to a .swarmignore"));
+                warnOfDroppedEdits(copy, artifactFiles);
                 storeChanges(changes);
             }
         } catch (ProtectedFileException e) {
@@ -282,6 +278,16 @@ public final class RunFiles implements AutoCloseable {
                 throw new IOException(e.getMessage() + ADVICE, e);
             }
             output.warn("the files of the conversation were not kept for swarm task diff: " + e.getMessage());
+        }
+    }
+
+    private void warnOfDroppedEdits(WorkingCopy copy, Set<Path> artifactFiles) {
+        var paths = copy.editsOfInstalled().stream().filter(path -> !artifactFiles.contains(Path.of(path))).toList();
+        if (!paths.isEmpty()) {
+            output.warn("the patch lacks the step's changes of "
+                    + String.join(", ", paths.subList(0, Math.min(MAX_NAMED, paths.size())))
+                    + (paths.size() > MAX_NAMED ? " and " + (paths.size() - MAX_NAMED) + " more" : "")
+                    + ", because the set-up has created these files or their folders; to keep such changes, put the files among the inputs");
         }
     }
 

@@ -298,7 +298,7 @@ abstract class UserFilesScenarios {
                         + "/repro $TMPDIR/p; ls -d empty repo.git/refs; python3 -c 'import multiprocessing as m; print(m.Manager().list())'"),
                 shell("kill -9 $$"), shell("printf $TOOL; cat tools/a; echo more > tools/b"), "SAY Done.");
         prints("echo old > f; mkdir empty; mkdir -p repo.git/refs; ln -s ../x out; commit; fix terminal --setup 'mkdir tools; echo up > tools/a; export TOOL=set; echo >> f'; swarm task diff terminal | grep -c ^diff",
-                "not among the inputs: out", "have both changed f", "its change of tools/b is not in the patch",
+                "not among the inputs: out", "have both changed f", "the patch lacks the step's changes of tools/b,",
                 "is complete", "\n1\n");
         assertLinesMatch(
                 List.of("exit code 3", "+new\nkept\nserved\nempty\nrepo.git/refs\n[]", "The shell was killed.*",
