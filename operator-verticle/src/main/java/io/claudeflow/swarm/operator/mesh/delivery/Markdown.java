@@ -16,7 +16,7 @@ public final class Markdown {
 
     /** A long text loses its middle, which is marked. */
     public static String block(String text) {
-        var plain = text.replaceAll("\\R", "\n").replaceAll("[\\p{Cc}&&[^\n\t]]", "").strip();
+        var plain = text.replaceAll("\\R", "\n").replaceAll("\\e\\[[0-?]*[ -/]*[@-~]|[\\p{Cc}&&[^\n\t]]", "").strip();
         if (plain.length() > MAX_BLOCK_CHARS) {
             plain = plain.substring(0, plain.offsetByCodePoints(MAX_BLOCK_CHARS / 2, -1))
                     + "\n[... the middle is left out ...]\n"

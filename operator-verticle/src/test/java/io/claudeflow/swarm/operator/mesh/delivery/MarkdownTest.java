@@ -21,6 +21,11 @@ class MarkdownTest {
     }
 
     @Test
+    void coloursAreRemoved() {
+        assertEquals("```text\n8 passed\n```", Markdown.block("\u001B[1;32m8 passed\u001B[0m"));
+    }
+
+    @Test
     void aTitleIsSafeAsTheMessageOfACommit() {
         assertEquals("skip ci Fixes 3 for ann, größer", Markdown.title("[skip ci] Fixes #3 for @ann, größer\n/close"));
     }
