@@ -121,6 +121,12 @@ final class TaskOutput {
             } else {
                 ended = wait.await(resource.namespace(), resource.name(), timeout);
             }
+        } catch (SwarmException e) {
+            if (file != null && resource != null && e.code().blame() != ErrorCode.Blame.USER) {
+                terminal.say(
+                        "The task is not lost. To get its table later: " + withFile("wait", resource.name(), file));
+            }
+            throw e;
         }
         var swarmTask = ended.resource();
         if (swarmTask != null && Templates.hasRepositories(swarmTask)) {
@@ -136,6 +142,15 @@ final class TaskOutput {
         if (reuse != null) {
             terminal.say("Items: " + reuse.reused() + " reused, " + reuse.ran() + " run.");
         }
+        if (file != null && sample == null
+                && rows.stream().anyMatch(row -> !row.path("phase").asText().equals("Completed"))) {
+            terminal.say(
+                    "To repeat what has failed, and write the table again: " + withFile("retry", ended.name(), file));
+        }
+        if (file != null && rows.isEmpty()) {
+            terminal.say(
+                    "swarm: warning: " + file.path() + " was not written, because the task has no items that have run");
+        }
         if (rows.isEmpty() && ended.hasItems()) {
             terminal.say("For a table of its items: swarm task items " + ended.name() + " -o csv");
         }
@@ -149,6 +164,11 @@ final class TaskOutput {
             terminal.say("To get its changes: swarm task diff " + ended.name() + " | git apply");
         }
         return end.exitCode();
+    }
+
+    private static String withFile(String command, String task, TableFile table) {
+        return "swarm task " + command + " " + task + " --output '" + table.path().toString().replace("'", "'\\''")
+                + "'";
     }
 
     /** The result of a template is the table of its repositories. */
@@ -279,7 +299,10 @@ final class TaskOutput {
                 var changes = new TaskChanges(memory)) {
             var paths = changes.read(task, winner).paths();
             return "It has changed " + paths.stream().limit(LISTED_FILES).collect(Collectors.joining(", "))
-                    + (paths.size() > LISTED_FILES ? " and " + (paths.size() - LISTED_FILES) + " more" : "");
+                    + (paths.size() > LISTED_FILES
+                            ? " and " + (paths.size() - LISTED_FILES)
+                                    + " more. If tests or a build have written some of these, list them in a .gitignore or .swarmignore"
+                            : "");
         }
     }
 

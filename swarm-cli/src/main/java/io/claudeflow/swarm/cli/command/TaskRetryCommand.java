@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
+import io.claudeflow.swarm.cli.items.TableFile;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.NamedTask;
@@ -17,6 +18,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import io.claudeflow.swarm.taskjson.SpecScripts;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,12 +74,16 @@ public final class TaskRetryCommand implements Callable<Integer> {
     @Option(names = {"-w", "--wait"}, description = "Wait until the task has ended.")
     private boolean wait;
 
+    @Option(names = "--output", paramLabel = "FILE", description = "Wait, and write the table of the items to this .csv, .xlsx or .jsonl file.")
+    private @Nullable Path output;
+
     public TaskRetryCommand(CommandContext context) {
         this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
+        var table = output == null ? null : new TableFile(context.resolve(output));
         try (var api = where.api(context)) {
             var task = where.named(api, name);
             var retry = retry(task);
@@ -95,7 +101,9 @@ public final class TaskRetryCommand implements Callable<Integer> {
                 retry.send(api, task.resource());
                 context.terminal().say("swarmtask/" + task.name() + " " + whatRunsAgain(task.resource(), retry));
             }
-            return wait ? new TaskOutput(api, context.terminal()).await(task, null) : ExitCode.OK;
+            return wait || table != null
+                    ? new TaskOutput(api, context.terminal(), null, table).await(task, null)
+                    : ExitCode.OK;
         }
     }
 

@@ -1,6 +1,8 @@
 package io.claudeflow.swarm.cli.command;
 
+import io.claudeflow.swarm.cli.items.TableFile;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -26,14 +28,18 @@ public final class TaskWaitCommand implements Callable<Integer> {
     @Option(names = "--wait-timeout", paramLabel = "TIME", description = "Maximum time to wait for the task. Default: no limit.", converter = DurationConverter.class)
     private @Nullable Duration timeout;
 
+    @Option(names = "--output", paramLabel = "FILE", description = "Write the table of the items to this .csv, .xlsx or .jsonl file.")
+    private @Nullable Path output;
+
     public TaskWaitCommand(CommandContext context) {
         this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
+        var table = output == null ? null : new TableFile(context.resolve(output));
         try (var api = where.api(context)) {
-            return new TaskOutput(api, context.terminal()).await(where, name, timeout);
+            return new TaskOutput(api, context.terminal(), null, table).await(where, name, timeout);
         }
     }
 }
