@@ -47,7 +47,7 @@ final class SubmitterQueue {
         final String name;
         final Set<SubmitterQueue> submitterQueues = new LinkedHashSet<>();
         long passes;
-        private int owedPasses;
+        private int uncountedPlacements;
 
         Submitter(String name, long passes) {
             this.name = name;
@@ -62,17 +62,17 @@ final class SubmitterQueue {
         }
 
         /**
-         * Counts a placement. Returns whether to add the owed passes now: a submitter that waits in many queues is re-sorted less often, so
+         * Counts a placement. Returns whether to add the uncounted ones to {@link #passes} now: a submitter that waits in many queues is re-sorted less often, so
          * that the cost per placement stays the same.
          */
         boolean due() {
-            return ++owedPasses * QUEUES_PER_PASS >= submitterQueues.size();
+            return ++uncountedPlacements * QUEUES_PER_PASS >= submitterQueues.size();
         }
 
-        /** Adds the owed passes. Remove the submitter's queues from all sorted sets first. */
+        /** Adds the uncounted placements. Remove the submitter's queues from all sorted sets first. */
         void settle() {
-            passes += owedPasses;
-            owedPasses = 0;
+            passes += uncountedPlacements;
+            uncountedPlacements = 0;
         }
     }
 }

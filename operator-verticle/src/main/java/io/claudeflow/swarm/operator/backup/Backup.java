@@ -23,6 +23,7 @@ final class Backup {
             BackupPart.MODELS);
 
     private final BackupStore store;
+    /** Sends requests to the hive-mind, the memory and the neural service, which each export their part. */
     private final Services services;
     private final Consumer<String> progress;
     private final Duration retryTimeout;

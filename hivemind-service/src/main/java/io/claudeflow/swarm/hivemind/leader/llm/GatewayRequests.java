@@ -49,6 +49,7 @@ public final class GatewayRequests {
     private final CallsInFlight inFlight = new CallsInFlight();
     private final Map<String, CallQueue> queues = new HashMap<>();
     private final Map<String, CallLimit> limits = new HashMap<>();
+    /** By this time, the gateways have reported the calls that an earlier leader had admitted. */
     private final long callsKnownAt;
     private final long rateKnownAt;
     /** The gateways whose calls from before this term are counted. */
