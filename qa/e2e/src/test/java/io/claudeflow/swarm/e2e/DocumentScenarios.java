@@ -128,7 +128,7 @@ abstract class DocumentScenarios extends ClientScenarios {
                         """
                                 mkdir files; printf 'id;text\\n007;FACTa\\n008;BROKEN\\n009;FACTb\\n' >t.csv
                                 submit --name table --rows t.csv --prompt Go. --output files/t.xlsx
-                                swarm task wait table --output again.jsonl >/dev/null 2>&1; echo "rows: $(wc -l <again.jsonl)"
+                                swarm task wait table --output again.jsonl >/dev/null 2>&1 || echo "written again: $(wc -l <again.jsonl)"
                                 submit --rows files/t.xlsx - <<<'jq -r .id'
                                 printf 'Subject: Hi\\nContent-Transfer-Encoding: base64\\n\\n%s\\n' "$(echo FACTmail | base64)" >files/m.eml
                                 head -c 999 files/t.xlsx >files/cut.xlsx; sed -i /BROKEN/d t.csv; echo '<p>FACT<b>page</b>' >files/p.html
@@ -138,7 +138,7 @@ abstract class DocumentScenarios extends ClientScenarios {
                                 import swarm_client
                                 print(swarm_client.Swarm().map(["FACTp \\ud83d"], script="cat", combine="All?").combined)'
                                 """,
-                        "1 of 3 rows failed (2)", "swarm task retry table --output", "rows: 3",
+                        "1 of 3 rows failed (2)", "swarm task retry table --output", "written again: 3",
                         "009,FACTb,Facts: FACTb,,,009", "standard input is not sent",
                         "Facts: FACTmail FACTpage FACTa FACTb", "1 of 4 files failed (files/cut.xlsx)",
                         "files/cut.xlsx is damaged", "files/p.html,Completed,Facts: FACTpage", "lone surrogate",
