@@ -29,8 +29,9 @@ public final class WorkingCopy {
     /** The files and folders that were borrowed or set up, without a slash at their end. */
     private final Set<String> installed = new TreeSet<>();
     private final Set<String> rewritten = new HashSet<>();
-    /** The files that a set-up has added and that no rule ignores. Null: there was no set-up, or it has added too many. */
+    /** The files that a set-up has added and that no rule ignores. Null: there was no set-up, or they cannot be listed. */
     private @Nullable Map<String, FolderScan.Stamp> addedByInstaller;
+    private @Nullable IOException listingFailure;
     private @Nullable FolderScan lastScan;
     private Set<Path> lastTracked = Set.of();
 
@@ -101,15 +102,27 @@ public final class WorkingCopy {
                 .forEach(rewritten::add);
         begin(new State(scan.stamps(), scan.leftOut(), scan.emptyFolders()));
         lastScan = null;
-        addedByInstaller = scanInstalled();
+        try {
+            addedByInstaller = scanInstalled();
+        } catch (IOException e) {
+            // This must not fail the step, because a set-up may install any number of files.
+            listingFailure = e;
+        }
     }
 
-    /** The files that a set-up has added, and that have been written or deleted since, or are new in its folders. They are not changes. */
-    public NavigableSet<String> editsOfInstalled() {
+    /**
+     * The files that a set-up has added, and that have been written or deleted since, or are new in its folders. They are not changes.
+     *
+     * @throws IOException if the set-up's files cannot be listed
+     */
+    public NavigableSet<String> editsOfInstalled() throws IOException {
+        if (listingFailure != null) {
+            throw listingFailure;
+        }
         var before = addedByInstaller;
-        var after = before == null ? null : scanInstalled();
         var edited = new TreeSet<String>();
-        if (before != null && after != null) {
+        if (before != null) {
+            var after = scanInstalled();
             edited.addAll(before.keySet());
             edited.addAll(after.keySet());
             edited.removeIf(path -> Objects.equals(before.get(path), after.get(path)));
@@ -117,18 +130,13 @@ public final class WorkingCopy {
         return edited;
     }
 
-    /** Null: they cannot be listed. That must not fail the step, because a set-up may install any number of files. */
-    private @Nullable Map<String, FolderScan.Stamp> scanInstalled() {
+    private Map<String, FolderScan.Stamp> scanInstalled() throws IOException {
         var roots = new TreeSet<>(installed);
-        try {
-            return FolderScan
-                    .of(folder.root(), "",
-                            (path, ignored) -> !ignored.excludes() && !given.contains(path)
-                                    && (isInstalled(withoutSlash(path)) || FolderScan.covers(roots, path)))
-                    .stamps();
-        } catch (IOException e) {
-            return null;
-        }
+        return FolderScan
+                .of(folder.root(), "",
+                        (path, ignored) -> !ignored.excludes() && !given.contains(path)
+                                && (isInstalled(withoutSlash(path)) || FolderScan.covers(roots, path)))
+                .stamps();
     }
 
     /** The same for one path that is known. */

@@ -282,7 +282,15 @@ public final class RunFiles implements AutoCloseable {
     }
 
     private void warnOfDroppedEdits(WorkingCopy copy, Set<Path> artifactFiles) {
-        var paths = copy.editsOfInstalled().stream().filter(path -> !artifactFiles.contains(Path.of(path))).toList();
+        List<String> paths;
+        try {
+            paths = copy.editsOfInstalled().stream().filter(path -> !artifactFiles.contains(Path.of(path))).toList();
+        } catch (IOException e) {
+            output.warn(
+                    "the patch lacks any changes that the step has made to the set-up's files, which could not be compared: "
+                            + e.getMessage());
+            return;
+        }
         if (!paths.isEmpty()) {
             output.warn("the patch lacks the step's changes of "
                     + String.join(", ", paths.subList(0, Math.min(MAX_NAMED, paths.size())))

@@ -1,6 +1,9 @@
 package io.claudeflow.swarm.agent.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,5 +42,19 @@ class WorkingCopyTest {
 
         assertEquals(Set.of("config.h", "src/generated/edited.h", "src/generated/new.h"), copy.editsOfInstalled());
         assertEquals(Set.of("src/a.c"), copy.changesWithout(Set.of()).paths());
+    }
+
+    @Test
+    void filesOfASetupThatCannotBeListedAreReportedButDoNotPreventAPatch() throws Exception {
+        var copy = new WorkingCopy(new Folder(root.toRealPath()), new TreeMap<>());
+        copy.begin(copy.state());
+        var setup = new ProcessBuilder("sh", "-c", "mkdir generated && touch generated/$(printf '\\377')");
+        assumeTrue(setup.directory(root.toFile()).start().waitFor() == 0, "the file system takes only names in UTF-8");
+        copy.keepOutOfChanges();
+        write("a.c", "new");
+
+        var failure = assertThrows(IOException.class, copy::editsOfInstalled);
+        assertTrue(failure.getMessage().contains("is not UTF-8"), failure::getMessage);
+        assertEquals(Set.of("a.c"), copy.changesWithout(Set.of()).paths());
     }
 }
