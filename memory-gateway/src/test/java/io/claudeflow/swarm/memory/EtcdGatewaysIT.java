@@ -7,6 +7,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 @EnabledIf(value = "io.claudeflow.swarm.memory.EtcdProcess#installed", disabledReason = "no etcd on the PATH or in KUBEBUILDER_ASSETS")
 @Tag("kube")
+@Tag("thorough")
 class EtcdGatewaysIT extends TwoGatewaysContract {
     EtcdGatewaysIT() {
         super(MemoryBackend.ETCD);

@@ -14,6 +14,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -133,6 +134,7 @@ class AnalysisIT {
         assertEquals(List.of(500), anomalies(1_000, at -> (at >= 500 && at < 560 ? 20 : 100) + random.nextGaussian()));
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(ints = {100, 1_000, 100_000})
     void noiseGivesAtMostOneAlarmIn5000Values(int length) {

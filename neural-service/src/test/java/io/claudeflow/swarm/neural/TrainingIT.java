@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class TrainingIT {
         }
     }
 
+    @Tag("thorough")
     @Test
     void aPauseAndARestartLeadToTheSameFile() {
         try (var service = new TestService(folder)) {

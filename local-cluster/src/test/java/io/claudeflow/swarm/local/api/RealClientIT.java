@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
 @Tag("kube")
+@Tag("thorough")
 class RealClientIT extends ClientContract {
     @Override
     ContractServer server(Path folder) {

@@ -153,7 +153,7 @@ class MeshVertxIT {
 
     /** The addresses are so many that the frozen member keeps some of them, and none was used before. */
     @Test
-    @Tag("fault")
+    @Tag("thorough")
     void aSlowMemberStaysAndTheOthersReachEachOtherMeanwhile() throws Exception {
         var third = process("m2", addresses.get(2));
         join(new ClusterConfig.Seeds.Members(addresses), null, 2);
@@ -200,7 +200,7 @@ class MeshVertxIT {
 
     /** The first member still admits others, for which it has a thread of its own, but runs no ordinary operation. */
     @Test
-    @Tag("fault")
+    @Tag("thorough")
     void aMemberJoinsAlthoughAnotherIsTooBusyToAnswerInTime() throws Exception {
         var seeds = new ClusterConfig.Seeds.Members(addresses);
         join(seeds, null, 1);

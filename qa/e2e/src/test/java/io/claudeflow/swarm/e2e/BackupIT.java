@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Swarms are deleted, or lose their volumes, and come back. */
+@Tag("thorough")
 class BackupIT {
     /** A graph whose second subtask waits for the file {@code go}; every run adds a line to the file {@code runs}. */
     private static final String GRAPH = """
@@ -100,7 +101,6 @@ class BackupIT {
     }
 
     @Test
-    @Tag("thorough")
     void afterTheLossOfAllVolumesOfTheHiveMindTheLastLedgerAndTheCurrentMemoryComeBack() {
         try (var swarm = swarm().up()) {
             var id = run(swarm,
@@ -146,7 +146,6 @@ class BackupIT {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    @Tag("thorough")
     void aMemoryThatTheFinalBackupLacksKeepsItsVolumesForTheNextSwarm(int copies) {
         var start = """
                 apply examples/memory-cluster.yaml '{"memory": {"replication": %d}, "hiveMind": {"backupEnabled": true, "restoreFrom": "latest"}}'
@@ -178,7 +177,6 @@ class BackupIT {
     }
 
     @Test
-    @Tag("thorough")
     void aRestoreOutlivesTheLossOfEachPod() {
         try (var swarm = swarm().up()) {
             run(swarm,
@@ -209,7 +207,6 @@ class BackupIT {
     }
 
     @Test
-    @Tag("thorough")
     void aSwarmOfTheSameNameGoesOnFromRetainedVolumes() {
         var spec = """
                 apply examples/memory-cluster.yaml '{"hiveMind": {"replicas": 3, "retainVolumes": %s, "databaseSize": "%s"}}'
@@ -227,7 +224,6 @@ class BackupIT {
     }
 
     @Test
-    @Tag("thorough")
     void backupsAreScheduledAndPruned() {
         try (var swarm = swarm().up()) {
             run(swarm,

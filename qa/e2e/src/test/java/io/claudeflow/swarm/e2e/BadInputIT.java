@@ -87,7 +87,7 @@ class BadInputIT {
     }
 
     @Test
-    @Tag("fault")
+    @Tag("thorough")
     void aPortInUse(@TempDir Path folder) throws IOException {
         var data = folder.resolve("data");
         try (var swarm = new LocalSwarm(PLACE, data).up()) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A swarm with a small volume and a small heap gets more than fits into them, and is started again. */
-@Tag("fault")
+@Tag("thorough")
 class CapacityIT {
     private static final String TASKS = "/apis/swarm.claudeflow.io/v1alpha1/namespaces/default/swarmtasks";
     private static final String CLUSTER = """
@@ -65,7 +65,6 @@ class CapacityIT {
 
     /** As strings, the results would take the whole heap in the API server or in either operator. */
     @Test
-    @Tag("thorough")
     void finishedResultsTakeNoHeap() throws IOException {
         int count = 1_750;
         var result = "✓" + "0".repeat(60_000);

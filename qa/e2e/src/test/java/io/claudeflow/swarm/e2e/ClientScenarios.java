@@ -78,6 +78,7 @@ abstract class ClientScenarios {
         provider.close();
     }
 
+    @Tag("thorough")
     @Test
     void thePageWorksWhileTheLeadersPodIsDeleted() {
         int before = provider.served.size();

@@ -106,6 +106,7 @@ class EverydayTasksIT {
         assertEquals("client\n403\n404\n[\"1\", \"2\"]\n", said);
     }
 
+    @Tag("thorough")
     @Test
     void onExitRunsAfterEveryKindOfEnd() {
         swarm.bash(

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * queen: no ballot is lost. Says how long each recovery took.
  */
 @Isolated("says how long recoveries take")
-@Tag("fault")
+@Tag("thorough")
 class KillIT {
     /** So many at least: {@code -Dchaos.tasks=1000} is the whole proof. */
     private static final int TASKS = Integer.getInteger("chaos.tasks", 300);

@@ -14,16 +14,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** kill -9 of the agent, the leader, the model gateway and the neural service, while the model answers and while a tool runs. */
-
+@Tag("thorough")
 class LlmFaultsIT {
     @Test
-    @Tag("fault")
     void aConversationOutlivesItsAgentAndTheNeuralService(@TempDir Path folder) throws IOException {
         crashInTurn(folder, 1, "agent-tool", "neural-model");
     }
 
     @Test
-    @Tag("thorough")
     void onlyTheCallInFlightIsPaidTwiceAndNoToolRunsTwice(@TempDir Path folder) throws IOException {
         crashInTurn(folder, 3, "agent-model", "agent-tool", "leader-model", "leader-tool", "model-gateway-model",
                 "model-gateway-tool");

@@ -118,6 +118,7 @@ class PagesIT {
         assertTrue(said.matches("(?s).*task-predictor +prediction +Ready +1 +ml-optimizer.*"), said);
     }
 
+    @Tag("thorough")
     @Test
     void aVoteOfTheAgentsConfirmsAFinding() {
         var shown = swarm
@@ -145,6 +146,7 @@ class PagesIT {
     }
 
     /** {@code need_clients} of .ci/programs installs the official clients. */
+    @Tag("thorough")
     @Test
     @EnabledIfEnvironmentVariable(named = "SWARM_TEST_CLIENTS", matches = ".+")
     void theOfficialBusClientsWork() {

@@ -87,6 +87,7 @@ abstract class PullRequestScenarios extends RepairScenarios {
         assertFalse(provider.served.getLast().request().toString().contains(gitea().token("swarm")));
     }
 
+    @Tag("thorough")
     @Test
     void aMissingRightCostsNoTokensAndAChangeOfCiNeedsConsent() throws IOException {
         replies(shell("echo right > f; mkdir -p .gitea/workflows; touch .gitea/workflows/a.yml"), "SAY Done.");

@@ -32,6 +32,7 @@ import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -106,6 +107,7 @@ class SameTaskIT {
 
     }
 
+    @Tag("thorough")
     @Test
     void randomTasksGetTheSameSpecAndWarningsOrTheSameRefusal() throws IOException {
         var random = new Random(69);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On a local swarm, what the tests in qa/mesh show on a cluster: scaled gateways, and what agents get from the SwarmCluster. */
-@Tag("fault")
+@Tag("thorough")
 @OnSharedSwarm
 class ServiceSettingsIT {
     private static final String SPEC = """

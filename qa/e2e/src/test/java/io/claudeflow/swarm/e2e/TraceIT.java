@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One trace follows a task from the operator over the bus to the hive-mind, over gRPC to the agent and its script, and back. */
+@Tag("thorough")
 class TraceIT {
     /** What the services have exported, as Latin-1: a protobuf message holds its texts and ids as they are. */
     private final Queue<String> exported = new ConcurrentLinkedQueue<>();

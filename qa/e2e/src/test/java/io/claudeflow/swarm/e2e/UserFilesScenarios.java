@@ -133,6 +133,7 @@ abstract class UserFilesScenarios {
         assertEquals(30, provider.served.size());
     }
 
+    @Tag("thorough")
     @Test
     void theOnlyRightPatchOutlivesItsAgentAndTheLeaderAndCanBeContinued() {
         var candidates = new AtomicInteger();
@@ -224,6 +225,7 @@ abstract class UserFilesScenarios {
                 "0 of 1 candidates passed the check", "wrong", "check failed", "has not completed");
     }
 
+    @Tag("thorough")
     @Test
     void aRefIsResolvedOnceItsTokenStaysHiddenAndALastStepPushes() throws IOException {
         replies(call("write_file", Map.of("path", "README.md", "text", "the shop\n")), "SAY Corrected.");

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two copies that are full of values that cannot be compressed. */
-@Tag("fault")
+@Tag("thorough")
 @ExtendWith(VertxExtension.class)
 class FullCopiesIT {
     private static final int NETWORK = 202;

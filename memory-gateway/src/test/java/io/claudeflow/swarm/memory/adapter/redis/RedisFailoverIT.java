@@ -156,6 +156,7 @@ class RedisFailoverIT {
     }
 
     /** Like a rollout: each copy is restarted when the previous one is ready. {@code -Dmemory.copy.seconds=60} makes each copy that slow. */
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void everyCopyIsMadeAnewWithoutItsVolume(int copies) throws IOException {
