@@ -90,7 +90,6 @@ class FailingPodsIT {
     }
 
     /** The kubelet reports this only in Events. */
-    @Tag("thorough")
     @Test
     void aVolumeThatIsNotAttachedIsNamedWithinHalfAMinute() {
         var pod = memoryPod("memory-1");
