@@ -54,7 +54,7 @@ class WorkingCopyTest {
         write("a.c", "new");
 
         var failure = assertThrows(IOException.class, copy::editsOfInstalled);
-        assertTrue(failure.getMessage().contains("is not UTF-8"), failure::getMessage);
+        assertTrue(failure.toString().contains("is not UTF-8"), failure::toString);
         assertEquals(Set.of("a.c"), copy.changesWithout(Set.of()).paths());
     }
 }
