@@ -62,7 +62,6 @@ class BackupIT {
     }
 
     @Test
-    @Tag("fault")
     void theReadmesSwarmIsDeletedInTheMiddleOfAGraphAndRestored() {
         var contents = """
                 await NeuralReady
