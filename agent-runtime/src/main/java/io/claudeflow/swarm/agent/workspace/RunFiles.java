@@ -287,7 +287,7 @@ public final class RunFiles implements AutoCloseable {
             paths = copy.editsOfInstalled().stream().filter(path -> !artifactFiles.contains(Path.of(path))).toList();
         } catch (IOException e) {
             output.warn(
-                    "the patch lacks any changes that the step has made to the set-up's files, which could not be compared: "
+                    "if the step has changed files that the set-up created, the patch lacks these changes; the files could not be listed: "
                             + e.getMessage());
             return;
         }
