@@ -41,6 +41,11 @@ public record Certificates(@Nullable Path own, @Nullable Path authorities) {
 
     private static final String AUTHORITIES = "ca.crt";
     private static final List<String> FILES = List.of("tls.crt", "tls.key", AUTHORITIES);
+    /**
+     * curl parses its whole CA bundle in the middle of the handshake. Many such clients in a pod on a busy node can need more than the 10 s
+     * that Vert.x allows by default, and curl does not retry the error that follows.
+     */
+    private static final long HANDSHAKE_TIMEOUT_SECONDS = 60;
 
     /** Reads the pod's environment. Adds a problem to the settings if files cannot be read. */
     public static Certificates from(Settings settings, Environment environment) {
@@ -120,7 +125,11 @@ public record Certificates(@Nullable Path own, @Nullable Path authorities) {
     /** Adds TLS to a server, without client certificates. */
     public HttpServerOptions shownOn(HttpServerOptions port) {
         return present()
-                ? port.setSsl(true).setSslEngineOptions(engine()).setUseAlpn(true).setKeyCertOptions(identity())
+                ? port.setSsl(true)
+                        .setSslEngineOptions(engine())
+                        .setUseAlpn(true)
+                        .setKeyCertOptions(identity())
+                        .setSslHandshakeTimeout(HANDSHAKE_TIMEOUT_SECONDS)
                 : port;
     }
 

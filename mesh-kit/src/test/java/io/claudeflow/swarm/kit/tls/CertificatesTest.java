@@ -7,15 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.claudeflow.swarm.kit.pki.CertificateSigner;
 import io.claudeflow.swarm.kit.pki.KeyedCertificate;
 import io.claudeflow.swarm.kit.pki.Subject;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.SSLOptions;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509KeyManager;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +77,33 @@ class CertificatesTest {
         shown(second, keys);
 
         shown(put("third"), keys);
+    }
+
+    @Test
+    @Tag("thorough")
+    void aClientMayTakeLongerForItsHandshakeThanVertxAllowsByDefault() throws Exception {
+        var leaf = put("first");
+        var certificates = Certificates.in(folder);
+        var vertx = Vertx.vertx();
+        try (var slow = connect(vertx, certificates.shownOn(new HttpServerOptions()));
+                var control = connect(vertx, certificates.shownOn(new HttpServerOptions())
+                        .setSslHandshakeTimeout(SSLOptions.DEFAULT_SSL_HANDSHAKE_TIMEOUT + 1))) {
+            // Returns when the control server has given up.
+            control.getInputStream().readAllBytes();
+
+            var context = SSLContext.getInstance("TLS");
+            context.init(null, certificates.trust().getTrustManagerFactory(vertx).getTrustManagers(), null);
+            var secured = (SSLSocket) context.getSocketFactory().createSocket(slow, "first", slow.getPort(), true);
+            assertEquals(leaf.certificate(), secured.getSession().getPeerCertificates()[0]);
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    private static Socket connect(Vertx vertx, HttpServerOptions options) throws IOException {
+        var loopback = InetAddress.getLoopbackAddress();
+        var server = vertx.createHttpServer(options).requestHandler(_ -> {}).listen(0, loopback.getHostAddress());
+        return new Socket(loopback, server.await().actualPort());
     }
 
     @Test
