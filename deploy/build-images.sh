@@ -9,12 +9,14 @@
 #   CONTAINER_ENGINE   docker, podman or buildah; the first of them that answers
 #   SWARM_BASE_IMAGE   a Debian or Ubuntu to build on; debian:bookworm-slim
 #   SWARM_JAVA_IMAGE   an image with Java 25 in /opt/java/openjdk; eclipse-temurin:25-jre
+#   SWARM_CLASS_CACHE  off: the build takes about three minutes less, and pods start more slowly; on
 set -eo pipefail
 # shellcheck source=deploy/images.sh
 . "$(dirname "${BASH_SOURCE[0]}")/images.sh"
 
 native=linux/$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')
-platform=$native names=()
+platform=$native names=() class_cache=${SWARM_CLASS_CACHE:-on}
+[[ $class_cache == on || $class_cache == off ]] || die "SWARM_CLASS_CACHE has to be on or off"
 while [ $# -gt 0 ]; do
   case $1 in
     --platform) value "$@"; platform=$2; shift ;;
@@ -79,8 +81,9 @@ options=(--platform "$platform" -f "$context/Dockerfile")
 [ -z "$SWARM_JAVA_IMAGE" ] || options+=(--build-arg "JAVA=$SWARM_JAVA_IMAGE")
 if [ "$platform" != "$native" ]; then
   echo "Images for $platform get no class cache on this machine, so their pods start more slowly."
-  options+=(--build-arg CLASS_CACHE=off)
+  class_cache=off
 fi
+options+=(--build-arg "CLASS_CACHE=$class_cache")
 prepare_context
 echo "The first image takes a few minutes, unless it was built before."
 for name in "${names[@]}"; do
