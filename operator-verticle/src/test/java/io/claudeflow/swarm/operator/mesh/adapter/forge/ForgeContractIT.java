@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.function.Executable;
@@ -243,6 +244,7 @@ class ForgeContractIT {
     }
 
     @Nested
+    @Tag("thorough")
     class OnGitea extends Contract {
         @Override
         TestServer start(Path folder) {
