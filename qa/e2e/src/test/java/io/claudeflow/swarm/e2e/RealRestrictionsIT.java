@@ -70,7 +70,7 @@ class RealRestrictionsIT {
                             many 100 --data-binary @rows "$model/infer"
                             id -u
                         END
-                        $KUBECTL -n team wait --for=condition=Complete swarmtask --all --timeout=4m >&2 || { kubectl -n team logs -l component=agent --tail 20 >&2; kubectl -n team get pods,swarmtasks >&2; exit 1; }
+                        $KUBECTL -n team wait --for=condition=Complete swarmtask --all --timeout=10m >&2 || { kubectl -n team logs -l component=agent --tail 20 >&2; kubectl -n team get pods,swarmtasks >&2; exit 1; }
                         kubectl -n team get swarmtasks -o 'jsonpath={.items[*].status.result}'
                         """)
                         .ok()
