@@ -9,7 +9,7 @@
 #   CONTAINER_ENGINE   docker, podman or buildah; the first of them that answers
 #   SWARM_BASE_IMAGE   a Debian or Ubuntu to build on; debian:bookworm-slim
 #   SWARM_JAVA_IMAGE   an image with Java 25 in /opt/java/openjdk; eclipse-temurin:25-jre
-#   SWARM_CLASS_CACHE  off: the build takes about three minutes less, and pods start more slowly; on
+#   SWARM_CLASS_CACHE  on (the default) or off. Without class caches, the build takes about three minutes less, and pods start more slowly.
 set -eo pipefail
 # shellcheck source=deploy/images.sh
 . "$(dirname "${BASH_SOURCE[0]}")/images.sh"
