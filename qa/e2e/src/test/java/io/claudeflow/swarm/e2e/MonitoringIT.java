@@ -21,9 +21,11 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** {@code swarm up --monitoring} with a real Prometheus. Its alerts need minutes, and the last step takes the swarm's quorum. */
 @Tag("thorough")
+@Isolated("starts a large swarm, which needs the whole machine")
 class MonitoringIT {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final ObjectMapper JSON = new ObjectMapper();
