@@ -55,6 +55,10 @@ public final class RepositoryTable {
                         .toList(),
                 true);
         terminal.say(sums(table));
+        if (!table.inPhase("Deleted").rows().isEmpty()) {
+            terminal.say(
+                    "Deleted tasks may have opened pull requests or used tokens, which these sums do not include.");
+        }
     }
 
     private static String server(String url) {

@@ -45,7 +45,10 @@ class RepositoryTableTest {
                 c            t-c    Failed      0        refused               no right
                 d            -      Pending     0        -                     not begun
                 """, shell.out());
-        assertEquals("1 Completed, 1 Deleted, 1 Failed, 1 Pending; 1 pull request; 1,200 tokens\n", shell.err());
+        assertEquals("""
+                1 Completed, 1 Deleted, 1 Failed, 1 Pending; 1 pull request; 1,200 tokens
+                Deleted tasks may have opened pull requests or used tokens, which these sums do not include.
+                """, shell.err());
     }
 
     @Test
