@@ -1013,7 +1013,8 @@ spec:
                     type: string
                   keep:
                     description: How many completed runs are kept, and how many failed
-                      or cancelled ones. Default 3.
+                      or cancelled ones. A run that was started by hand is also kept
+                      for an hour after its end. Default 3.
                     maximum: 1000.0
                     minimum: 0.0
                     type: integer

@@ -201,9 +201,11 @@ abstract class PullRequestScenarios extends RepairScenarios {
                   repositories: {urls: ['$FORGE/nightly'], secretRef: {name: nightly}}" && k create secret generic nightly --from-literal=token=$TOKEN
                 tip() { git fetch -q origin '+refs/heads/swarm/*:refs/tips/*'; git for-each-ref --format='%(parent)' refs/tips; }
                 follows() { for _ in $(seq 150); do [ "$(tip)" = "$(git rev-parse main)" ] && echo follows && break; sleep 1; done; }
-                follows; swarm task submit --from nightly --wait; pulls nightly
-                echo later > g; commit; git push -q origin main; follows; sleep 3; pulls nightly; swarm task items nightly; k delete swarmtask nightly
+                follows; swarm task submit --from nightly --name by-hand --wait; pulls nightly
+                echo later > g; commit; git push -q origin main; follows; sleep 3; pulls nightly; swarm task items nightly
+                swarm task items by-hand; k delete swarmtask nightly
                 """,
-                "follows", "/nightly/pulls/1", "pulls: open.", "follows", "pulls: open.", "/nightly/pulls/1");
+                "follows", "/nightly/pulls/1", "pulls: open.", "follows", "pulls: open.", "/nightly/pulls/1",
+                "by-hand-nightly", "/nightly/pulls/1");
     }
 }

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 /** Starts the runs of templates when they are due, and deletes old ones. Of several missed runs, only the last one starts. Any thread. */
 public final class Schedules {
     private static final int KEEP = 3;
+    /** The person who starts a run by hand needs time to read its results, logs and patches. */
+    private static final Duration MANUAL_RUN_RETENTION = Duration.ofHours(1);
     /** A timer does not notice that the machine has slept, or that its clock was set. */
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
     private static final DateTimeFormatter SHOWN = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm VV", Locale.ROOT);
@@ -64,7 +66,7 @@ public final class Schedules {
         var schedule = Objects.requireNonNull(template.getSpec().schedule());
         var last = last(template);
         var runs = Runs.of(template, tasks);
-        prune(template, runs, Objects.requireNonNullElse(schedule.keep(), KEEP), client);
+        prune(template, runs, Objects.requireNonNullElse(schedule.keep(), KEEP), now, client);
         boolean restored = last.resumedAt() == null && !template.ledgerUid().equals(template.getMetadata().getUid());
         if (Boolean.TRUE.equals(template.getSpec().suspend())) {
             return new Next(
@@ -145,7 +147,8 @@ public final class Schedules {
     }
 
     /** The newest round of a template with repositories stays whole, and so does a patch that has not been delivered. */
-    private static void prune(SwarmTask template, List<SwarmTask> runs, int keep, KubernetesClient client) {
+    private static void prune(SwarmTask template, List<SwarmTask> runs, int keep, Instant now,
+            KubernetesClient client) {
         var newest = runs.stream()
                 .filter(_ -> template.getSpec().repositories() != null)
                 .flatMap(run -> ScheduledRun.due(run).stream())
@@ -158,9 +161,15 @@ public final class Schedules {
                 .values()
                 .forEach(alike -> alike.stream()
                         .skip(keep)
-                        .filter(run -> !Runs.undelivered(run)
+                        .filter(run -> !Runs.undelivered(run) && !isRecentManualRun(run, now)
                                 && (newest.isEmpty() || !newest.equals(ScheduledRun.due(run))))
                         .forEach(run -> client.resource(run).delete()));
+    }
+
+    private static boolean isRecentManualRun(SwarmTask run, Instant now) {
+        var finished = run.getStatus().finishedAt();
+        return ScheduledRun.due(run).isEmpty() && finished != null
+                && now.isBefore(Instant.parse(finished).plus(MANUAL_RUN_RETENTION));
     }
 
     /** Whether a task may be deleted. A run that its template's status does not know of yet would be created again. */

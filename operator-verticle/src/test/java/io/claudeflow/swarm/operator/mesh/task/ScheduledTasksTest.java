@@ -1,6 +1,8 @@
 package io.claudeflow.swarm.operator.mesh.task;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
@@ -32,7 +34,7 @@ class ScheduledTasksTest extends ReconcilerFixture {
     }
 
     private void end(SwarmTask run, Phase phase) {
-        run.setStatus(SwarmTaskStatus.builder().phase(phase).build());
+        run.setStatus(SwarmTaskStatus.builder().phase(phase).finishedAt(swarm.clock.instant().toString()).build());
         swarm.client.resource(run).updateStatus();
     }
 
@@ -87,5 +89,23 @@ class ScheduledTasksTest extends ReconcilerFixture {
         }
         assertEquals(List.of(Phase.FAILED, Phase.COMPLETED),
                 runsAfter(Duration.ZERO, template).stream().map(run -> run.getStatus().phase()).toList());
+    }
+
+    @Test
+    void aRunThatWasStartedByHandIsKeptForAnHourAfterItsEnd() {
+        var template = template("keep: 0");
+        var byHand = swarm.apply(SwarmTask.class, "by-hand", "{task: date}");
+        byHand.addOwnerReference(template).setController(true);
+        byHand = swarm.client.resource(byHand).update();
+        var scheduled = runsAfter(Duration.ofHours(2), template).getLast();
+        end(byHand, Phase.COMPLETED);
+        end(scheduled, Phase.COMPLETED);
+
+        runsAfter(Duration.ofMinutes(59), template);
+        assertNull(swarm.now(scheduled));
+        assertNotNull(swarm.now(byHand));
+
+        runsAfter(Duration.ofMinutes(2), template);
+        assertNull(swarm.now(byHand));
     }
 }
