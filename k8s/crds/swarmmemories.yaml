@@ -1,5 +1,5 @@
 # Generated from the types in swarm-api: change those, then run
-# mvn -f swarm-api/pom.xml test -Dtest=CrdFilesTest -Dcrds.write
+# mvn test -pl qa/checks,swarm-api -am -Dtest=CrdFilesTest -Dsurefire.failIfNoSpecifiedTests=false -Dcrds.write
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

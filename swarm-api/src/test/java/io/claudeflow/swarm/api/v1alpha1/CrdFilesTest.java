@@ -17,14 +17,14 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * The files in k8s/crds are those that the types generate. Their printer columns have the order in the type, although the generator sorts
- * them by path. {@code mvn test -Dtest=CrdFilesTest -Dcrds.write} writes the files.
+ * them by path. The command in {@link #HEADER} writes the files.
  */
 class CrdFilesTest {
     private static final Path GENERATED = Path.of(System.getProperty("crds.generated", "target/crds"));
     private static final Path COMMITTED = Path.of("../k8s/crds");
     private static final Pattern COLUMNS = Pattern.compile("(?m)(?<=additionalPrinterColumns:\n)(    [- ] .*\n)+");
     private static final String HEADER = "# Generated from the types in swarm-api: change those, then run\n"
-            + "# mvn -f swarm-api/pom.xml test -Dtest=CrdFilesTest -Dcrds.write\n";
+            + "# mvn test -pl qa/checks,swarm-api -am -Dtest=CrdFilesTest -Dsurefire.failIfNoSpecifiedTests=false -Dcrds.write\n";
 
     @TestFactory
     Stream<DynamicTest> eachCommittedFileIsWhatTheTypesGenerate() {
