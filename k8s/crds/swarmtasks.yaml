@@ -1013,8 +1013,8 @@ spec:
                     type: string
                   keep:
                     description: How many completed runs are kept, and how many failed
-                      or cancelled ones. A run that was started by hand is also kept
-                      for an hour after its end. Default 3.
+                      or cancelled ones. Default 3. In addition, a run from swarm
+                      task submit --from is kept for an hour after its end.
                     maximum: 1000.0
                     minimum: 0.0
                     type: integer

@@ -25,7 +25,7 @@ public record ScheduleSpec(
         @Nullable ConcurrencyPolicy concurrencyPolicy,
         @JsonPropertyDescription("How late a run may still start, for example 10m. Default: no limit.") //
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String startingDeadline,
-        @JsonPropertyDescription("How many completed runs are kept, and how many failed or cancelled ones. A run that was started by hand is also kept for an hour after its end. Default 3.") //
+        @JsonPropertyDescription("How many completed runs are kept, and how many failed or cancelled ones. Default 3. In addition, a run from swarm task submit --from is kept for an hour after its end.") //
         @Min(0) @Max(1000) @Nullable Integer keep) {
 
     /** What happens when a run is due while an earlier one has not ended. */
