@@ -14,12 +14,17 @@
 
   <modules>
     <module>qa/checks</module>
-    <module>swarm-api</module>
-    <module>mesh-kit</module>
-    <module>mesh-api</module>
-    <module>task-json</module>
+    <module>libs/swarm-api</module>
+    <module>libs/mesh-kit</module>
+    <module>libs/mesh-api</module>
+    <module>libs/task-json</module>
+    <module>libs/workspace</module>
+    <module>libs/documents</module>
+    <module>libs/sandbox</module>
+    <module>libs/forges</module>
     <module>hivemind-service</module>
     <module>memory-gateway</module>
+    <module>model-gateway</module>
     <module>neural-service</module>
     <module>autoscaler-service</module>
     <module>agent-runtime</module>
@@ -120,6 +125,11 @@
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-api</artifactId><type>test-jar</type><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-kit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>task-json</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>workspace</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>documents</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>sandbox</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>forges</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>model-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>hivemind-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>memory-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>neural-service</artifactId><version>${project.version}</version></dependency>

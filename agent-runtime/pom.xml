@@ -7,6 +7,10 @@
   <dependencies>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-api</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-kit</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>task-json</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>documents</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>workspace</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>sandbox</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-json-schema</artifactId></dependency>
@@ -15,25 +19,6 @@
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc-client</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>org.eclipse.jgit</groupId><artifactId>org.eclipse.jgit</artifactId></dependency>
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
-    <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox</artifactId></dependency>
-    <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox-io</artifactId></dependency>
-    <dependency><groupId>org.apache.pdfbox</groupId><artifactId>fontbox</artifactId></dependency>
-    <dependency><groupId>org.apache.tika</groupId><artifactId>tika-core</artifactId></dependency>
-    <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-html-module</artifactId></dependency>
-    <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-core</artifactId></dependency>
-    <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-dom</artifactId></dependency>
-    <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-microsoft-module</artifactId></dependency>
-    <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-miscoffice-module</artifactId></dependency>
-    <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-text-module</artifactId></dependency>
-    <dependency><groupId>org.apache.poi</groupId><artifactId>poi</artifactId></dependency>
-    <dependency><groupId>org.apache.poi</groupId><artifactId>poi-ooxml</artifactId></dependency>
-    <dependency><groupId>org.apache.poi</groupId><artifactId>poi-ooxml-lite</artifactId></dependency>
-    <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-to-slf4j</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>com.drewnoakes</groupId><artifactId>metadata-extractor</artifactId></dependency>
-    <dependency><groupId>net.coobird</groupId><artifactId>thumbnailator</artifactId></dependency>
-    <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-webp</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc-server</artifactId><scope>test</scope></dependency>
@@ -42,21 +27,4 @@
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <configuration>
-          <!-- The builders of commons-compress extend its classes. -->
-          <ignoredUsedUndeclaredDependencies><dependency>commons-io</dependency></ignoredUsedUndeclaredDependencies>
-          <!-- POI and ImageIO load these at run time. -->
-          <ignoredUnusedDeclaredDependencies combine.children="append">
-            <dependency>org.apache.poi:poi-ooxml-lite</dependency>
-            <dependency>org.apache.logging.log4j:log4j-to-slf4j</dependency>
-            <dependency>com.twelvemonkeys.imageio:imageio-webp</dependency>
-          </ignoredUnusedDeclaredDependencies>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

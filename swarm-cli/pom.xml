@@ -14,10 +14,15 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-kit</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-api</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>task-json</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>documents</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>workspace</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>sandbox</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>forges</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>local-cluster</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>operator-verticle</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>hivemind-service</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>memory-gateway</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>model-gateway</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>neural-service</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>autoscaler-service</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>agent-runtime</artifactId></dependency>
@@ -33,7 +38,6 @@
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
@@ -45,7 +49,7 @@
   <build>
     <resources>
       <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
-      <resource><directory>src/main/web</directory><excludes><exclude>*.d.ts</exclude></excludes><targetPath>io/claudeflow/swarm/cli/web/page</targetPath></resource>
+      <resource><directory>src/main/web</directory><excludes><exclude>*.d.ts</exclude></excludes><targetPath>io/claudeflow/swarm/cli/console/page</targetPath></resource>
       <resource><directory>${project.basedir}/../k8s/kustomize/base</directory><excludes><exclude>kustomization.yaml</exclude></excludes><targetPath>META-INF/swarm/operator</targetPath></resource>
       <resource><directory>${project.basedir}/../k8s/monitoring</directory><targetPath>META-INF/swarm/monitoring</targetPath></resource>
     </resources>

@@ -13,6 +13,7 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-kit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>hivemind-service</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>memory-gateway</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>model-gateway</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>neural-service</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>autoscaler-service</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>agent-runtime</artifactId><scope>test</scope></dependency>

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.agent.volume.Volumes;
 import io.claudeflow.swarm.kit.config.ConfigException;
 import io.claudeflow.swarm.kit.config.Environment;
+import io.claudeflow.swarm.sandbox.Volumes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
-package io.claudeflow.swarm.neural.gateway;
+package io.claudeflow.swarm.gateway;
 
+import io.claudeflow.swarm.gateway.port.GatewayMetrics;
 import io.claudeflow.swarm.kit.metrics.Family;
 import io.claudeflow.swarm.kit.metrics.Metrics;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
-import io.claudeflow.swarm.neural.gateway.port.GatewayMetrics;
 import java.util.List;
 
 /** The gateway's metrics. */

@@ -1,5 +1,8 @@
-package io.claudeflow.swarm.neural.gateway;
+package io.claudeflow.swarm.gateway;
 
+import io.claudeflow.swarm.gateway.adapter.http.Keys;
+import io.claudeflow.swarm.gateway.adapter.http.ModelGateway;
+import io.claudeflow.swarm.gateway.adapter.mcp.McpToolServer;
 import io.claudeflow.swarm.kit.app.ServiceVerticle;
 import io.claudeflow.swarm.kit.app.StartupSteps;
 import io.claudeflow.swarm.kit.bus.Bus;
@@ -26,9 +29,6 @@ import io.claudeflow.swarm.mesh.neural.NeuralEvent;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
 import io.claudeflow.swarm.mesh.token.CredentialsFeed;
 import io.claudeflow.swarm.mesh.token.JwtVerifier;
-import io.claudeflow.swarm.neural.gateway.adapter.http.Keys;
-import io.claudeflow.swarm.neural.gateway.adapter.http.ModelGateway;
-import io.claudeflow.swarm.neural.gateway.adapter.mcp.McpToolServer;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerOptions;
 import java.time.Duration;

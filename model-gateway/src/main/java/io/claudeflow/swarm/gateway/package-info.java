@@ -1,5 +1,5 @@
-/** The model gateway, a stateless service through which agents call language models and MCP servers. It shares only its module and image with the neural service. */
+/** The model gateway, a stateless service through which agents call language models and MCP servers. It runs in the image of the neural service. */
 @NullMarked
-package io.claudeflow.swarm.neural.gateway;
+package io.claudeflow.swarm.gateway;
 
 import org.jspecify.annotations.NullMarked;

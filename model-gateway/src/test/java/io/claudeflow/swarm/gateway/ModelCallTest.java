@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.neural.gateway;
+package io.claudeflow.swarm.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

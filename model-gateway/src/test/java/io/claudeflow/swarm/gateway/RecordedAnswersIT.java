@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.neural.gateway;
+package io.claudeflow.swarm.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.claudeflow.swarm.agent.llm.Entry;
 import io.claudeflow.swarm.agent.llm.Model;
 import io.claudeflow.swarm.agent.llm.Replies;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

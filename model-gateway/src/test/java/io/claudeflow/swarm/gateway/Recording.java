@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.neural.gateway;
+package io.claudeflow.swarm.gateway;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;

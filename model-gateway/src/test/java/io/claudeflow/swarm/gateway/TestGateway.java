@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.neural.gateway;
+package io.claudeflow.swarm.gateway;
 
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.bus.Json;

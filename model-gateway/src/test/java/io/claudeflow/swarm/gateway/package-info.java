@@ -1,5 +1,5 @@
 /** Tests of the model gateway as a whole. */
 @NullMarked
-package io.claudeflow.swarm.neural.gateway;
+package io.claudeflow.swarm.gateway;
 
 import org.jspecify.annotations.NullMarked;

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.neural;
 
 import io.claudeflow.swarm.kit.app.ServiceVerticle;
 import io.claudeflow.swarm.kit.app.StartupSteps;
+import io.claudeflow.swarm.kit.app.WorkerPool;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.http.HttpReply;
@@ -13,7 +14,6 @@ import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.gateway.LlmVariables;
 import io.claudeflow.swarm.neural.adapter.download.GgufDownload;
 import io.claudeflow.swarm.neural.adapter.download.ModelHub;
-import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +42,7 @@ final class DownloadVerticle extends ServiceVerticle {
                 settings.required(LlmVariables.FILE, Path.of(""), environment::path),
                 Outbound.from(settings, environment), ModelHub.from(settings));
         settings.check();
-        var worker = new WorkerPool("download", 1, 1);
+        var worker = new WorkerPool("neural", "download", 1, 1);
         var server = vertx.createHttpServer()
                 .requestHandler(request -> HttpReply.json(503, Map.of("error", Map.of("message", download.progress())))
                         .send(request));

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.neural;
 
 import io.claudeflow.swarm.kit.app.ServiceVerticle;
 import io.claudeflow.swarm.kit.app.StartupSteps;
+import io.claudeflow.swarm.kit.app.WorkerPool;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.monitoring.MonitoringServer;
@@ -40,7 +41,6 @@ import io.claudeflow.swarm.neural.adapter.onnx.ResidualNetwork;
 import io.claudeflow.swarm.neural.adapter.volume.ModelBackup;
 import io.claudeflow.swarm.neural.adapter.volume.VolumeStore;
 import io.claudeflow.swarm.neural.command.CommandHandler;
-import io.claudeflow.swarm.neural.gateway.ModelGatewayVerticle;
 import io.claudeflow.swarm.neural.inference.InferenceService;
 import io.claudeflow.swarm.neural.model.ModelImporter;
 import io.claudeflow.swarm.neural.model.ModelRegistry;
@@ -52,7 +52,6 @@ import io.claudeflow.swarm.neural.sync.Participant;
 import io.claudeflow.swarm.neural.sync.SampleStore;
 import io.claudeflow.swarm.neural.training.Trainer;
 import io.claudeflow.swarm.neural.training.TrainingService;
-import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -70,11 +69,9 @@ public final class NeuralVerticle extends ServiceVerticle {
         super("neural", environment);
     }
 
-    /** The verticle of the neural service's image: the service, the model gateway, or the init container of the local language model. */
+    /** The service, or the init container of the local language model. */
     public static ServiceVerticle ofImage(Environment environment) {
-        if (environment.variables().containsKey(LlmVariables.GATEWAY)) {
-            return new ModelGatewayVerticle(environment);
-        }
+
         return environment.variables().containsKey(LlmVariables.SOURCE)
                 ? new DownloadVerticle(environment)
                 : new NeuralVerticle(environment);
@@ -85,14 +82,14 @@ public final class NeuralVerticle extends ServiceVerticle {
         var config = NeuralConfig.from(environment);
         var clock = InstantSource.system();
         int cores = Runtime.getRuntime().availableProcessors();
-        var runners = new WorkerPool("inference", cores, Integer.MAX_VALUE);
-        var workers = new WorkerPool("requests", 2 * cores, 256);
+        var runners = new WorkerPool("neural", "inference", cores, Integer.MAX_VALUE);
+        var workers = new WorkerPool("neural", "requests", 2 * cores, 256);
         // Embeddings take seconds, and must not hold up other requests.
-        var embedders = new WorkerPool("embeddings", 2 * cores, 256);
-        var loaders = new WorkerPool("downloads", 8, 1_024);
-        var trainers = new WorkerPool("training", 1, 64);
+        var embedders = new WorkerPool("neural", "embeddings", 2 * cores, 256);
+        var loaders = new WorkerPool("neural", "downloads", 8, 1_024);
+        var trainers = new WorkerPool("neural", "training", 1, 64);
 
-        var peers = new WorkerPool("replicas", 6, 256);
+        var peers = new WorkerPool("neural", "replicas", 6, 256);
         var bus = new Bus(vertx);
         var metrics = new NeuralMetrics(config.acceleration());
         var engine = new OnnxEngine(config.gpu());

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.neural;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.claudeflow.swarm.kit.app.WorkerPool;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.outbound.Outbound;
@@ -23,7 +24,6 @@ import io.claudeflow.swarm.neural.model.StoredVersions;
 import io.claudeflow.swarm.neural.series.LoadHistory;
 import io.claudeflow.swarm.neural.training.Trainer;
 import io.claudeflow.swarm.neural.training.TrainingService;
-import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
@@ -45,8 +45,8 @@ class LoadMonitorIT {
         var clock = InstantSource.fixed(Instant.EPOCH);
         var engine = new OnnxEngine();
         var store = new VolumeStore(folder);
-        try (var workers = new WorkerPool("requests", 2, 256);
-                var runners = new WorkerPool("inference", 2, 256);
+        try (var workers = new WorkerPool("neural", "requests", 2, 256);
+                var runners = new WorkerPool("neural", "inference", 2, 256);
                 var inference = new InferenceService(engine, store, runners, new NeuralMetrics("cpu"))) {
             var models = new ModelRegistry(new StoredVersions(store),
                     new ModelImporter(

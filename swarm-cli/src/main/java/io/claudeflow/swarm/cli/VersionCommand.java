@@ -1,5 +1,6 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli;
 
+import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.process.Version;

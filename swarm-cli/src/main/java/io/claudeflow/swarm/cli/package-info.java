@@ -1,6 +1,6 @@
 /**
  * The {@code swarm} command: starts and stops local swarms, and replaces kubectl for people without it. This package has the composition
- * root; each subpackage has one concern. A command runs on the main thread and may block; several streams are read
+ * root; each group of commands lies beside the code that serves it. A command runs on the main thread and may block; several streams are read
  * concurrently on virtual threads.
  */
 @NullMarked

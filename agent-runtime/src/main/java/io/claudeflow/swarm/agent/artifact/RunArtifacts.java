@@ -1,12 +1,13 @@
 package io.claudeflow.swarm.agent.artifact;
 
-import io.claudeflow.swarm.agent.files.FileVersion;
-import io.claudeflow.swarm.agent.files.ZipFiles;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.LatestArtifacts;
+import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.agent.executor;
 
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
-import io.claudeflow.swarm.agent.environment.Borrowed;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
+import io.claudeflow.swarm.workspace.environment.Borrowed;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

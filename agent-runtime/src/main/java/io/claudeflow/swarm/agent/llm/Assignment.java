@@ -1,8 +1,9 @@
 package io.claudeflow.swarm.agent.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.agent.document.Document;
+import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.mesh.agent.v1.PauseEnd;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

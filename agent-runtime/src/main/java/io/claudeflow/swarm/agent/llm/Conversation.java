@@ -1,10 +1,12 @@
 package io.claudeflow.swarm.agent.llm;
 
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
-import io.claudeflow.swarm.agent.files.SavedFolder;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
+import io.claudeflow.swarm.taskjson.conversation.ConversationPart;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
+import io.claudeflow.swarm.taskjson.conversation.SavedFolder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

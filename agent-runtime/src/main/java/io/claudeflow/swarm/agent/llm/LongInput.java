@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.agent.llm;
 
-import io.claudeflow.swarm.agent.document.Document;
+import io.claudeflow.swarm.documents.Document;
 import java.io.IOException;
 import java.util.OptionalLong;
 

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.agent.llm;
 
-import io.claudeflow.swarm.agent.document.Document;
-import io.claudeflow.swarm.agent.document.DocumentReader;
+import io.claudeflow.swarm.documents.Document;
+import io.claudeflow.swarm.documents.DocumentReader;
 import java.io.IOException;
 import java.util.OptionalLong;
 

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.agent.llm;
 
-import io.claudeflow.swarm.agent.document.Document;
+import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
 import java.util.List;

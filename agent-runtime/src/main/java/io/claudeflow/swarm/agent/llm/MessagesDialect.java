@@ -3,7 +3,8 @@ package io.claudeflow.swarm.agent.llm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.agent.document.Document;
+import io.claudeflow.swarm.documents.Document;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
 import java.util.stream.Stream;
 
 /** Anthropic's Messages. */

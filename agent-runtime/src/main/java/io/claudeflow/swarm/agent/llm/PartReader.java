@@ -1,7 +1,8 @@
 package io.claudeflow.swarm.agent.llm;
 
-import io.claudeflow.swarm.agent.document.Document;
+import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;

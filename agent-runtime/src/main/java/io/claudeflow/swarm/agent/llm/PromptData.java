@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.llm;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

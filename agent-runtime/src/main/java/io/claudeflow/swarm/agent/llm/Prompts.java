@@ -2,6 +2,7 @@ package io.claudeflow.swarm.agent.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.agent.llm;
 
+import io.claudeflow.swarm.taskjson.conversation.Entry;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,7 +3,8 @@ package io.claudeflow.swarm.agent.llm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.agent.document.Document;
+import io.claudeflow.swarm.documents.Document;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
 
 /** OpenAI's Responses. The provider stores nothing, and returns the reasoning encrypted so that it can be sent back. */
 final class ResponsesDialect implements Dialect {

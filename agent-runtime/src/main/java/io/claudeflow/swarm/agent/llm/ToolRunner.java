@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.v1.Pause;
 import io.claudeflow.swarm.mesh.llm.LlmState;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
+import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.agent.session;
 
-import io.claudeflow.swarm.agent.environment.Borrowed;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.mesh.agent.v1.Variables;
+import io.claudeflow.swarm.workspace.environment.Borrowed;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.HashMap;

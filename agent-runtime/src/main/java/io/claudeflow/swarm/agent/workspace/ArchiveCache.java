@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.agent.workspace;
 
-import io.claudeflow.swarm.agent.files.FileVersion;
-import io.claudeflow.swarm.agent.files.Folder;
-import io.claudeflow.swarm.agent.files.ZipFiles;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.Folder;
+import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

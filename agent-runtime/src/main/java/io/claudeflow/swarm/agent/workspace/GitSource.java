@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.agent.workspace;
 
-import io.claudeflow.swarm.agent.files.Folder;
 import io.claudeflow.swarm.kit.text.SecretMask;
+import io.claudeflow.swarm.workspace.files.Folder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

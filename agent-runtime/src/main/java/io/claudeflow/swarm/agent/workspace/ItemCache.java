@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.agent.workspace;
 
-import io.claudeflow.swarm.agent.files.FileVersion;
-import io.claudeflow.swarm.agent.files.FolderScan;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.FolderScan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,13 +1,8 @@
 package io.claudeflow.swarm.agent.workspace;
 
 import io.claudeflow.swarm.agent.artifact.ArchiveClient;
-import io.claudeflow.swarm.agent.document.DocumentKind;
-import io.claudeflow.swarm.agent.files.Changes;
-import io.claudeflow.swarm.agent.files.FileVersion;
-import io.claudeflow.swarm.agent.files.Folder;
-import io.claudeflow.swarm.agent.files.PristineFolder;
-import io.claudeflow.swarm.agent.files.WorkingCopy;
 import io.claudeflow.swarm.agent.output.RunOutput;
+import io.claudeflow.swarm.documents.DocumentKind;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
@@ -16,6 +11,11 @@ import io.claudeflow.swarm.mesh.agent.v1.Input;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
+import io.claudeflow.swarm.workspace.files.Changes;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.Folder;
+import io.claudeflow.swarm.workspace.files.PristineFolder;
+import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.agent.workspace;
 
-import io.claudeflow.swarm.agent.files.Changes;
-import io.claudeflow.swarm.agent.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.Changes;
+import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.agent.workspace;
 
-import io.claudeflow.swarm.agent.files.Changes;
-import io.claudeflow.swarm.agent.files.FileVersion;
 import io.claudeflow.swarm.kit.text.SecretMask;
+import io.claudeflow.swarm.workspace.files.Changes;
+import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.agent.workspace;
 
-import io.claudeflow.swarm.agent.files.Folder;
-import io.claudeflow.swarm.agent.files.PristineFolder;
+import io.claudeflow.swarm.workspace.files.Folder;
+import io.claudeflow.swarm.workspace.files.PristineFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.agent.document.Document;
-import io.claudeflow.swarm.agent.document.DocumentMemory;
-import io.claudeflow.swarm.agent.files.FileVersion;
+import io.claudeflow.swarm.documents.Document;
+import io.claudeflow.swarm.documents.DocumentMemory;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
+import io.claudeflow.swarm.taskjson.conversation.JsonValues;
+import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.agent.adapter.schema.JsonSchemas;
-import io.claudeflow.swarm.agent.document.Document;
+import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.mesh.agent.v1.PauseEnd;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
+import io.claudeflow.swarm.taskjson.conversation.ConversationPart;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

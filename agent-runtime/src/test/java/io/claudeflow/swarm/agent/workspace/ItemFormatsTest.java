@@ -2,9 +2,9 @@ package io.claudeflow.swarm.agent.workspace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.claudeflow.swarm.agent.files.ZipFiles;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

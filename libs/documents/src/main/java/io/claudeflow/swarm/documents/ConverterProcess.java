@@ -1,9 +1,9 @@
-package io.claudeflow.swarm.agent.document;
+package io.claudeflow.swarm.documents;
 
-import io.claudeflow.swarm.agent.environment.FileTrees;
-import io.claudeflow.swarm.agent.files.FileVersion;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.time.AwakeClock;
+import io.claudeflow.swarm.workspace.environment.FileTrees;
+import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
  * which in a local swarm also runs all services.
  */
 final class ConverterProcess {
-    private static final String MAIN = "io.claudeflow.swarm.agent.document.convert.Main";
+    private static final String MAIN = "io.claudeflow.swarm.documents.convert.Main";
     private static final int HEAP_MIB = 512;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final long POLL_MILLIS = 200;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.document;
+package io.claudeflow.swarm.documents;
 
 import java.io.IOException;
 import java.time.Duration;

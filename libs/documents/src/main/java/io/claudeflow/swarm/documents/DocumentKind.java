@@ -1,6 +1,6 @@
-package io.claudeflow.swarm.agent.document;
+package io.claudeflow.swarm.documents;
 
-import io.claudeflow.swarm.agent.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;

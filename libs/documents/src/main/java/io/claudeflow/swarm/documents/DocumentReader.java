@@ -1,7 +1,7 @@
-package io.claudeflow.swarm.agent.document;
+package io.claudeflow.swarm.documents;
 
-import io.claudeflow.swarm.agent.files.FileVersion;
 import io.claudeflow.swarm.kit.text.TextDecoder;
+import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;

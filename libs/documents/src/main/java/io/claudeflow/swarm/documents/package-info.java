@@ -1,5 +1,5 @@
-/** Turns the file of an item into what a model can read: text, a PDF or a picture. Conversations call it on their virtual threads. */
+/** Turns a file into what a model can read: text, a PDF or a picture. Its methods block, and may be called on virtual threads. */
 @NullMarked
-package io.claudeflow.swarm.agent.document;
+package io.claudeflow.swarm.documents;
 
 import org.jspecify.annotations.NullMarked;

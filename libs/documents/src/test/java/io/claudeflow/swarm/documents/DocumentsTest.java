@@ -1,10 +1,10 @@
-package io.claudeflow.swarm.agent.document;
+package io.claudeflow.swarm.documents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.agent.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,5 +1,5 @@
 /** Tests of PDFs, pictures and texts. */
 @NullMarked
-package io.claudeflow.swarm.agent.document;
+package io.claudeflow.swarm.documents;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.operator.mesh.forge;
+package io.claudeflow.swarm.forges;
 
 import java.time.Duration;
 import java.util.Optional;

@@ -1,54 +1,83 @@
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges;
 
-import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The address of a repository.
+ * The address of a git repository. The command, the operator and the adapters all read addresses here.
  *
- * @param segments of its path, at least two, without {@code .git}
+ * @param origin its scheme, host and port in lower case, without the scheme's default port
+ * @param path as the user has written it, without a slash at either end
  */
-record RepositoryUrl(String origin, List<String> segments) {
-    private static final Pattern FORM = Pattern.compile("(?i)(https?://[^/@?#]+)/([\\w.~+/-]+?)(?:\\.git)?/*");
+public record RepositoryUrl(String origin, String path) {
+    private static final Pattern HTTP = Pattern.compile(
+            "(?i)(https?://(?:[\\p{L}\\p{N}._-]+|\\[[0-9a-f:.]+])(?::[0-9]{1,5})?)/++([^\\p{C}\\p{Z}?#]*[^\\p{C}\\p{Z}?#/])/*");
+    private static final Pattern SSH = Pattern.compile(
+            "(?:(?:git\\+)?ssh://(?:[\\w.-]+@)?|git://)([\\w.-]+)(?::[0-9]+)?/([\\w./~-]+)|[\\w.-]+@([\\w.-]+):/?([\\w./~-]+)");
 
-    static RepositoryUrl parse(String url) {
-        var parts = FORM.matcher(url);
-        if (parts.matches()) {
-            var segments = List.of(parts.group(2).split("/", -1));
-            try {
-                var server = new URI(parts.group(1));
-                if (server.getHost() != null && server.getPort() <= 65_535 && segments.size() >= 2
-                        && segments.stream().noneMatch(segment -> segment.matches("\\.{0,2}"))) {
-                    return new RepositoryUrl(originOf(server), segments);
-                }
-            } catch (URISyntaxException e) {
-                // It is reported below.
-            }
+    /** Throws a {@link ForgeException} with advice. The message repeats no part of the text that may be a password. */
+    public static RepositoryUrl parse(String text) {
+        var http = HTTP.matcher(text);
+        if (!http.matches()) {
+            throw ForgeException.refused(problem(text));
         }
-        // An address with a user or a query may contain a token.
-        throw ForgeException.refused((url.contains("@") || url.contains("?") ? "the address" : url)
-                + " is not of the form https://HOST/OWNER/REPOSITORY; credentials belong in the Secret");
+        return new RepositoryUrl(originOf(http.group(1)), http.group(2));
     }
 
-    /** The scheme, the host, and the port unless it is the default. */
-    static String originOf(URI uri) {
-        var origin = (uri.getScheme() + "://" + uri.getHost()).toLowerCase(Locale.ROOT);
-        int defaultPort = origin.startsWith("https:") ? 443 : 80;
-        return uri.getPort() < 0 || uri.getPort() == defaultPort ? origin : origin + ":" + uri.getPort();
+    private static String problem(String text) {
+        var ssh = SSH.matcher(text);
+        if (ssh.matches()) {
+            int host = ssh.group(1) == null ? 3 : 1;
+            return "the swarm reaches repositories only over http or https, with a token instead of an SSH key; write https://"
+                    + ssh.group(host) + "/" + ssh.group(host + 1);
+        }
+        if (text.contains("@")) {
+            return "an address must not have a user or a password; credentials belong in the Secret, or in the variable that --token-env names";
+        }
+        if (text.contains("?") || text.contains("#")) {
+            return "an address must not have a part that begins with ? or #";
+        }
+        return "'" + text.replaceAll("[\\p{Cc}\\p{Cf}]", "?")
+                + "' is not the address of a repository, such as https://github.com/acme/shop; for a folder, use --input";
+    }
+
+    /** The {@link #origin} of any address, also of one that has no path or that {@link #parse} refuses. */
+    public static String originOf(String url) {
+        return url.replaceFirst("(://[^/]*)/.*", "$1")
+                .toLowerCase(Locale.ROOT)
+                .replaceFirst("^(https://.*):443$|^(http://.*):80$", "$1$2");
+    }
+
+    public static String originOf(URI uri) {
+        return originOf(uri.getScheme() + "://" + uri.getHost() + (uri.getPort() < 0 ? "" : ":" + uri.getPort()));
+    }
+
+    /** The parts of its path, without {@code .git}. The last one is the repository's name. */
+    public List<String> segments() {
+        return List.of(path.replaceFirst("(?i)\\.git$", "").split("/", -1));
     }
 
     /** The address with only the first segments. */
-    String prefix(int count) {
-        return origin + segments.stream().limit(count).map(segment -> "/" + segment).collect(Collectors.joining());
+    public String prefix(int count) {
+        return origin + segments().stream().limit(count).map(segment -> "/" + segment).collect(Collectors.joining());
     }
 
+    /** The same for all spellings of one repository. */
+    public String identity() {
+        return toString().toLowerCase(Locale.ROOT);
+    }
+
+    /** The address from which git clones. */
+    public String text() {
+        return origin + "/" + path;
+    }
+
+    /** The address without {@code .git}. */
     @Override
     public String toString() {
-        return prefix(segments.size());
+        return prefix(Integer.MAX_VALUE);
     }
 }

@@ -1,5 +1,5 @@
-/** The port to the servers that host repositories, issues and pull requests. The mesh operator calls it on virtual threads. */
+/** The servers that host repositories, issues and pull requests, and the addresses of repositories. Callers use virtual threads. */
 @NullMarked
-package io.claudeflow.swarm.operator.mesh.forge;
+package io.claudeflow.swarm.forges;
 
 import org.jspecify.annotations.NullMarked;

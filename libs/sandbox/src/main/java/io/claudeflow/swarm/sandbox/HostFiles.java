@@ -1,6 +1,6 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
-import io.claudeflow.swarm.agent.environment.FileTrees;
+import io.claudeflow.swarm.workspace.environment.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs a command in a sandbox, or in a mount namespace in which the pod's volumes are at their absolute paths. */
-interface Isolation {
+public interface Isolation {
     /** Runs the command unchanged: no isolation is needed, or none is available. */
     Isolation NONE = (command, _, _) -> command;
 

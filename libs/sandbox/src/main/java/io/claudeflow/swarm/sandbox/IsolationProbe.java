@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,18 +17,18 @@ import java.util.stream.Stream;
  * Finds out once per agent how scripts can see volumes at their absolute paths: with bubblewrap, else with unshare. Each is tried with the
  * agent's own volumes, since an installed program may still lack permission. Blocking, a fraction of a second.
  */
-final class IsolationProbe {
+public final class IsolationProbe {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     /** mount and pivot_root may be in folders that are not on an ordinary user's PATH. */
     private static final String SYSTEM_PATH = ":/usr/bin:/bin:/usr/sbin:/sbin";
     private static final Path SELF = Path.of("/proc/self");
 
-    private final ShellConfig config;
+    private final SandboxConfig config;
     private final Path folder;
     private final List<String> problems = new ArrayList<>();
 
     /** @param folder a folder of the agent below the workspace */
-    IsolationProbe(ShellConfig config, Path folder) {
+    public IsolationProbe(SandboxConfig config, Path folder) {
         this.config = config;
         this.folder = folder;
     }
@@ -38,9 +38,9 @@ final class IsolationProbe {
      *
      * @param outgoing empty, or a line for the start of each step's log that explains why there is no isolation and how to get it
      */
-    record Found(Isolation isolation, String outgoing) {}
+    public record Found(Isolation isolation, String outgoing) {}
 
-    Found find() {
+    public Found find() {
         if (!config.volumes().elsewhere()) {
             return new Found(Isolation.NONE, "");
         }
@@ -58,7 +58,7 @@ final class IsolationProbe {
     }
 
     /** All isolations that work, the preferred one first; each is tried lazily. */
-    Stream<Isolation> working() {
+    public Stream<Isolation> working() {
         return candidates().stream().filter(this::works);
     }
 

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
@@ -20,7 +20,7 @@ import java.util.List;
  *
  * <p>The arguments are pairs of rights and a path, then {@code --} and the command. The command gets the variables that begin with {@link #PREFIX}.
  */
-final class Landlock {
+public final class Landlock {
     /** Keeps variables such as LD_PRELOAD and JAVA_TOOL_OPTIONS from having an effect before the restriction. */
     static final String PREFIX = "SANDBOXED_";
     /** The rights are those of linux/landlock.h. */
@@ -30,9 +30,9 @@ final class Landlock {
     /** EXECUTE, READ_FILE and READ_DIR. */
     static final long READ = 1 | 1 << 2 | READ_DIR;
     /** Linux 5.19. The first version refuses to move a file to another folder, which git and most build tools do. */
-    static final int MIN_VERSION = 2;
+    public static final int MIN_VERSION = 2;
     /** Begins the line of /proc/PID/limits by which the agent knows a sandboxed process. Linux ignores that limit, and no process can raise it again. */
-    static final String MARKING_LIMIT = "Max file locks";
+    public static final String MARKING_LIMIT = "Max file locks";
 
     private static final long RIGHTS_OF_VERSION_2 = (1 << 14) - 1;
     private static final long TRUNCATE = 1 << 14;
@@ -60,7 +60,7 @@ final class Landlock {
     private Landlock() {}
 
     /** The version of the kernel's Landlock; negative if it has none, or if this process may not use it. Restricts nothing. */
-    static int version() {
+    public static int version() {
         return call("syscall", CREATE_RULESET, 0, 0, 1);
     }
 

@@ -1,6 +1,5 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
-import io.claudeflow.swarm.agent.volume.Volumes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
-import io.claudeflow.swarm.agent.environment.StepMount;
+import io.claudeflow.swarm.workspace.environment.StepMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

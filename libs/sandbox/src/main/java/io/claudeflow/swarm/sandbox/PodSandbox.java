@@ -1,6 +1,5 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
-import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -20,7 +19,7 @@ import java.util.stream.Stream;
  * The sandbox of one step in a pod, where no Linux namespaces can be created. The step's commands can read the container image, and can write to their
  * own folders and to the task volumes. Any other mount may hold a secret, so it is hidden.
  */
-record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation {
+public record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation {
     private static final List<String> STANDARD_MOUNTS = List.of("/proc", "/sys", "/etc/hosts", "/etc/hostname",
             "/etc/resolv.conf", "/etc/passwd", "/etc/group");
     /** Container runtimes mount GPU drivers below these folders. */
@@ -29,11 +28,11 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
     private static final Pattern OCTAL_ESCAPE = Pattern.compile("\\\\([0-7]{3})");
 
     /** Call it before the step's first command. Fails if the node has no Landlock. Blocks. */
-    static PodSandbox of(ShellConfig config, StepFolder folder) throws IOException {
+    static PodSandbox of(SandboxConfig config, StepFolder folder) throws IOException {
         requireVersion(Landlock.version());
         var machine = new HostFiles();
         var secrets = Stream.concat(Stream.of(config.workspace().toAbsolutePath()),
-                Stream.ofNullable(config.passedOn().get(AgentVariables.SCRIPT_TOKEN_FILE)).map(Path::of))
+                Stream.ofNullable(config.tokenFile()))
                 .map(machine::real)
                 .toList();
         var hidden = new ArrayList<>(secrets);
@@ -42,7 +41,7 @@ record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation
 
         var rights = new LinkedHashMap<Path, Long>();
         Stream.concat(allBut(hidden, Path.of("/")),
-                Stream.of(CaBundle.file(config.workspace()), config.machineFolder().resolve("bin")))
+                Stream.of(config.caBundle(), config.machineFolder().resolve("bin")))
                 .forEach(path -> rights.put(path,
                         Files.isDirectory(path) ? Landlock.READ : Landlock.READ & ~Landlock.READ_DIR));
         // Python's multiprocessing needs /dev/shm, where it uses random names.

@@ -1,11 +1,10 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
-import io.claudeflow.swarm.agent.environment.Borrowed;
-import io.claudeflow.swarm.agent.environment.CredentialFiles;
-import io.claudeflow.swarm.agent.environment.Layout;
-import io.claudeflow.swarm.agent.environment.StepMount;
-import io.claudeflow.swarm.agent.environment.StepView;
-import io.claudeflow.swarm.mesh.agent.AgentVariables;
+import io.claudeflow.swarm.workspace.environment.Borrowed;
+import io.claudeflow.swarm.workspace.environment.CredentialFiles;
+import io.claudeflow.swarm.workspace.environment.Layout;
+import io.claudeflow.swarm.workspace.environment.StepMount;
+import io.claudeflow.swarm.workspace.environment.StepView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,23 +14,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Keeps commands from the user's files, the agent's tokens and other steps. Any thread; blocks. */
-final class Sandbox {
+public final class Sandbox {
     private static final Path SEATBELT = Path.of("/usr/bin/sandbox-exec");
 
     /** In a pod, the test starts a JVM, which is slow on a busy node. */
     private static final Duration TEST_LIMIT = Duration.ofMinutes(1);
 
-    private final ShellConfig config;
+    private final SandboxConfig config;
     private boolean tried;
     /** The way that has worked last. */
     private volatile Overlays overlays = Overlays.OUTER_NAMESPACE;
 
-    Sandbox(ShellConfig config) {
+    public Sandbox(SandboxConfig config) {
         this.config = config;
     }
 
@@ -41,7 +39,7 @@ final class Sandbox {
     }
 
     /** The best view that this machine can give a step of a local swarm. Overlays are tried for each step, because they depend on the file systems. */
-    StepView.Mode mode(Borrowed list, Layout layout, StepFolder folder) throws IOException {
+    public StepView.Mode mode(Borrowed list, Layout layout, StepFolder folder) throws IOException {
         var ownPaths = Stream.of(layout.home(), layout.root()).filter(Objects::nonNull).map(Path::of).toList();
         if (Files.isExecutable(SEATBELT) || ownPaths.isEmpty() || config.volumes()
                 .paths()
@@ -93,12 +91,12 @@ final class Sandbox {
 
     /**
      * Plans the sandbox for all commands of a step, and adapts their variables. Call it before the first one runs. Fails if this machine cannot make a
-     * sandbox. The agent's token is not in it, so a step submits tasks only through its agent, and these get a sandbox too.
+     * sandbox.
      */
-    Isolation of(StepFolder folder, Map<String, String> variables, StepView view) throws IOException {
-        variables.keySet().removeAll(Set.of(AgentVariables.SHARED_WORKSPACE, AgentVariables.SCRIPT_TOKEN_FILE));
+    public Isolation of(StepFolder folder, Map<String, String> variables, StepView view) throws IOException {
+
         variables.putIfAbsent("CLAUDE_CODE_TMPDIR", folder.temporary().toString());
-        if (!config.local()) {
+        if (config.privateFolders().isEmpty()) {
             var pod = PodSandbox.of(config, folder);
             tryOnce(pod, "/usr/bin/env", folder,
                     () -> "check that the pod's seccomp profile allows Landlock, and that its volumes are folders");
@@ -110,14 +108,14 @@ final class Sandbox {
         config.volumes().paths().forEach(volume -> writable.add(config.volumes().real(volume.toString())));
         var plan = SandboxPlan.of(Stream.concat(config.privateFolders().stream(), view.projects().stream()).toList(),
                 variables.getOrDefault("PATH", ""),
-                Stream.concat(Stream.of(CaBundle.file(config.workspace())), view.readable().stream()).toList(),
+                Stream.concat(Stream.of(config.caBundle()), view.readable().stream()).toList(),
                 writable,
                 path -> view.replaces(path) && !path.startsWith(config.machineFolder()));
         view.readable().addAll(plan.readable());
         plan.readable().forEach(path -> view.concealed().addAll(CredentialFiles.in(path)));
         if (Files.isExecutable(SEATBELT)) {
             var programs = Files.createDirectory(folder.root().resolve("bin"));
-            ScriptRuntime.writeCommand("mktemp", programs, config.path());
+            Executables.install(Sandbox.class, "mktemp", programs, config.path());
             variables.put("PATH", programs + ":" + variables.get("PATH"));
             variables.put(SeatbeltProfile.FOLDER_VARIABLE, SeatbeltProfile.folderName(folder));
         }
@@ -174,5 +172,12 @@ final class Sandbox {
     private static IOException unavailable(String problem, String advice) {
         return new IOException("no sandbox can be made (" + problem + "); " + advice
                 + ". To let the task reach all your files instead, use --no-sandbox or spec.sandbox: false");
+    }
+
+    /** For a task that has not chosen whether its shell gets a sandbox, and gets none by default. */
+    public static String unsandboxedWarning(boolean local) {
+        return "the model's shell can "
+                + (local ? "read and change all your files" : "read the agent's token and the files of other tasks")
+                + "; choose with spec.sandbox, --sandbox or --no-sandbox";
     }
 }

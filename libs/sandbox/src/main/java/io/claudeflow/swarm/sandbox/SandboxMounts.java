@@ -1,9 +1,8 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
-import io.claudeflow.swarm.agent.environment.StepMount;
-import io.claudeflow.swarm.agent.environment.StepMount.Access;
-import io.claudeflow.swarm.agent.environment.StepView;
-import io.claudeflow.swarm.agent.volume.Volumes;
+import io.claudeflow.swarm.workspace.environment.StepMount;
+import io.claudeflow.swarm.workspace.environment.StepMount.Access;
+import io.claudeflow.swarm.workspace.environment.StepView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

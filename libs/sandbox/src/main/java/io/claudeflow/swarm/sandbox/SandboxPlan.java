@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

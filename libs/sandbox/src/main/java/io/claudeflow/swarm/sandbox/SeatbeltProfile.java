@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
 import io.claudeflow.swarm.kit.text.JsonText;
 import java.nio.file.Path;

@@ -1,10 +1,9 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
-import io.claudeflow.swarm.agent.environment.FileTrees;
-import io.claudeflow.swarm.agent.environment.Layout;
-import io.claudeflow.swarm.agent.environment.StepMount;
-import io.claudeflow.swarm.agent.executor.StepRequest;
-import io.claudeflow.swarm.agent.files.Folder;
+import io.claudeflow.swarm.workspace.environment.FileTrees;
+import io.claudeflow.swarm.workspace.environment.Layout;
+import io.claudeflow.swarm.workspace.environment.StepMount;
+import io.claudeflow.swarm.workspace.files.Folder;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
@@ -20,20 +19,21 @@ import java.util.regex.Pattern;
  * @param marker a UUID, unique per run
  * @param shortRoot the root, or a link to it if its path is long or has a space
  */
-record StepFolder(Path root, String marker, Path shortRoot, Path work) {
+public record StepFolder(Path root, String marker, Path shortRoot, Path work) {
     /** Programs create sockets below $TMPDIR, and the path of a socket has at most 104 bytes. */
     private static final Pattern SHORT = Pattern.compile("[!-~]{1,48}");
     private static final int NAME = 40;
     private static final Path LINKS = Path.of("/tmp");
 
-    static StepFolder create(Path workspace, StepRequest request, String script) throws IOException {
+    public static StepFolder create(Path workspace, String owner, int attempt, Layout layout, String script)
+            throws IOException {
         var marker = UUID.randomUUID().toString();
-        var name = request.task().replaceAll("[^A-Za-z0-9.-]", "_");
+        var name = owner.replaceAll("[^A-Za-z0-9.-]", "_");
         var root = Files.createDirectories(workspace.toAbsolutePath()
-                .resolve(name.substring(0, Math.min(NAME, name.length())) + "-" + request.attempt() + "-"
+                .resolve(name.substring(0, Math.min(NAME, name.length())) + "-" + attempt + "-"
                         + marker.substring(0, 8)));
         var folder = new StepFolder(root, marker, shorten(root, marker),
-                root.resolve(StepBorrowing.layout(request).work()));
+                root.resolve(layout.work()));
         Files.createDirectory(folder.home());
         Files.createDirectories(folder.work());
         Files.createDirectory(folder.temporary());
@@ -52,7 +52,7 @@ record StepFolder(Path root, String marker, Path shortRoot, Path work) {
     }
 
     /** Deletes the links that killed agents have left: those into this workspace, in which nothing runs yet, and those that lead nowhere. */
-    static void removeStaleLinks(Path workspace) {
+    public static void removeStaleLinks(Path workspace) {
         try (var links = Files.newDirectoryStream(LINKS, "swarm-????????-????")) {
             links.forEach(link -> removeIfStale(link, workspace.toAbsolutePath()));
         } catch (IOException | DirectoryIteratorException e) {
@@ -70,20 +70,20 @@ record StepFolder(Path root, String marker, Path shortRoot, Path work) {
         }
     }
 
-    Path script() {
+    public Path script() {
         return root.resolve("task.sh");
     }
 
     /** A time before that of all inputs, which are written after the script and dated back by two seconds. */
-    FileTime beforeSources() throws IOException {
+    public FileTime beforeSources() throws IOException {
         return FileTime.from(Files.getLastModifiedTime(script()).toInstant().minusSeconds(3));
     }
 
-    Path home() {
+    public Path home() {
         return root.resolve(Layout.HOME);
     }
 
-    Path temporary() {
+    public Path temporary() {
         return shortRoot.resolve("tmp");
     }
 
@@ -92,27 +92,27 @@ record StepFolder(Path root, String marker, Path shortRoot, Path work) {
         return root.resolve("sandbox-tmp");
     }
 
-    Path result() {
+    public Path result() {
         return root.resolve("result");
     }
 
     /** The results of earlier steps. */
-    Path results() {
+    public Path results() {
         return root.resolve("results");
     }
 
     /** Variables that are too long for a process. */
-    Path variables() {
+    public Path variables() {
         return root.resolve("variables");
     }
 
     /** The data of the last checkpoint. */
-    Path checkpoint() {
+    public Path checkpoint() {
         return root.resolve("checkpoint");
     }
 
     /** Deletes the folder; throws for the first file that cannot be deleted. */
-    void remove() throws IOException {
+    public void remove() throws IOException {
         if (!shortRoot.equals(root)) {
             Files.deleteIfExists(shortRoot);
         }

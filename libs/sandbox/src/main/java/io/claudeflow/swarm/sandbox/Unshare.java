@@ -1,7 +1,6 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
-import io.claudeflow.swarm.agent.executor.shell.MountPlan.Mount;
-import io.claudeflow.swarm.agent.volume.Volumes;
+import io.claudeflow.swarm.sandbox.MountPlan.Mount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.volume;
+package io.claudeflow.swarm.sandbox;
 
 import java.nio.file.Path;
 import java.util.List;

@@ -1,17 +1,16 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.claudeflow.swarm.agent.environment.Borrowed;
-import io.claudeflow.swarm.agent.environment.Borrowed.Item;
-import io.claudeflow.swarm.agent.environment.Borrowed.Kind;
-import io.claudeflow.swarm.agent.environment.BorrowedFiles;
-import io.claudeflow.swarm.agent.environment.Layout;
-import io.claudeflow.swarm.agent.environment.StepView;
-import io.claudeflow.swarm.agent.volume.Volumes;
+import io.claudeflow.swarm.workspace.environment.Borrowed;
+import io.claudeflow.swarm.workspace.environment.Borrowed.Item;
+import io.claudeflow.swarm.workspace.environment.Borrowed.Kind;
+import io.claudeflow.swarm.workspace.environment.BorrowedFiles;
+import io.claudeflow.swarm.workspace.environment.Layout;
+import io.claudeflow.swarm.workspace.environment.StepView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +18,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,9 +72,9 @@ class BorrowedSandboxTest {
         var list = new Borrowed(Borrowed.FORMAT, Map.of(project.toString(), layout.work()), layout, new Borrowed.Part(),
                 null,
                 new Borrowed.Part(List.of(), Map.of(), List.of(), items), null, null, null, null, null);
-        var sandbox = new Sandbox(new ShellConfig(machine.resolve("data"), machine + "/bin:" + PATH, "C", "coder",
-                Optional.empty(),
-                Map.of(), Volumes.none(), false, List.of(home, machine.resolve("data")), Map.of(), null, false));
+        var sandbox = new Sandbox(new SandboxConfig(machine.resolve("data"), machine + "/bin:" + PATH, Volumes.none(),
+                List.of(home, machine.resolve("data")), machine.resolve("data"),
+                machine.resolve("data/authorities.pem"), null));
         var view = new StepView(root, list, layout, sandbox.mode(list, layout, folder));
         files = new BorrowedFiles(root, view, list.projects(), true, folder.beforeSources());
         files.add(items, _ -> false);

@@ -1,12 +1,11 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.sandbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.claudeflow.swarm.agent.executor.shell.MountPlan.Mount;
-import io.claudeflow.swarm.agent.executor.shell.MountPlan.Mount.Bind;
-import io.claudeflow.swarm.agent.executor.shell.MountPlan.Mount.Folder;
-import io.claudeflow.swarm.agent.executor.shell.MountPlan.Mount.Link;
-import io.claudeflow.swarm.agent.volume.Volumes;
+import io.claudeflow.swarm.sandbox.MountPlan.Mount;
+import io.claudeflow.swarm.sandbox.MountPlan.Mount.Bind;
+import io.claudeflow.swarm.sandbox.MountPlan.Mount.Folder;
+import io.claudeflow.swarm.sandbox.MountPlan.Mount.Link;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.volume;
+package io.claudeflow.swarm.sandbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

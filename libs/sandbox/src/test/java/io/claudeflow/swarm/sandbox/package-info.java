@@ -1,4 +1,4 @@
 @NullMarked
-package io.claudeflow.swarm.agent.volume;
+package io.claudeflow.swarm.sandbox;
 
 import org.jspecify.annotations.NullMarked;

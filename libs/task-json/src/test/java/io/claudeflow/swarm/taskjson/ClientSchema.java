@@ -24,7 +24,7 @@ final class ClientSchema {
     private ClientSchema() {}
 
     static ObjectNode crd() {
-        return read("../k8s/crds/swarmtasks.yaml")
+        return read("../../k8s/crds/swarmtasks.yaml")
                 .withObject("/spec/versions/0/schema/openAPIV3Schema/properties/spec");
     }
 

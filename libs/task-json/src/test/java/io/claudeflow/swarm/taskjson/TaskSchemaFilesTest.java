@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class TaskSchemaFilesTest {
     private static final Path SCHEMA = Path.of("src/main/resources/io/claudeflow/swarm/taskjson/task.schema.json");
     private static final Path OPENAPI = Path
-            .of("../hivemind-service/src/main/resources/io/claudeflow/swarm/hivemind/adapter/http/openapi.yaml");
+            .of("../../hivemind-service/src/main/resources/io/claudeflow/swarm/hivemind/adapter/http/openapi.yaml");
     private static final Pattern GENERATED = Pattern
             .compile("(?s)(?<=from the SwarmTask's CRD\\.\n).*?(?= {4}# End of)");
 

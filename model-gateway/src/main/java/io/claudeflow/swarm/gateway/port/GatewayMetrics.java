@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.neural.gateway.port;
+package io.claudeflow.swarm.gateway.port;
 
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
 

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.neural.command;
 
+import io.claudeflow.swarm.kit.app.WorkerPool;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.mesh.neural.NeuralCommand;
 import io.claudeflow.swarm.mesh.neural.NeuralCommand.Series;
@@ -19,7 +20,6 @@ import io.claudeflow.swarm.neural.series.Forecaster;
 import io.claudeflow.swarm.neural.series.LoadHistory;
 import io.claudeflow.swarm.neural.series.Patterns;
 import io.claudeflow.swarm.neural.work.Deadline;
-import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.neural.inference;
 
+import io.claudeflow.swarm.kit.app.WorkerPool;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.neural.Tensor;
@@ -9,7 +10,6 @@ import io.claudeflow.swarm.neural.model.ServedModel;
 import io.claudeflow.swarm.neural.port.InferenceMetrics;
 import io.claudeflow.swarm.neural.port.ModelStore;
 import io.claudeflow.swarm.neural.work.Deadline;
-import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.HashMap;

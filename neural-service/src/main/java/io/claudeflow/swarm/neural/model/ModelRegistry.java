@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.neural.model;
 
+import io.claudeflow.swarm.kit.app.WorkerPool;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.retry.Backoff;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.mesh.neural.NeuralReply.ModelState;
 import io.claudeflow.swarm.mesh.neural.NeuralReply.ModelStatus;
-import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-/** Threads for work that computes or blocks, and the deadlines of requests. Any thread. */
+/** The deadlines of requests. Any thread. */
 @NullMarked
 package io.claudeflow.swarm.neural.work;
 

@@ -40,14 +40,14 @@ class VendorHomesTest {
                         "the bus is spoken to through typed channels"),
                 new Home(List.of("io.opentelemetry.."), List.of("..kit.trace"), "spans are declared in our own words"),
                 new Home(List.of("org.eclipse.jgit..", "org.apache.commons.compress.."),
-                        List.of("..agent.files", "..agent.document.sheet", "..operator.mesh.adapter.forge"),
+                        List.of("..workspace.files", "..documents.sheet", "..forges.adapter"),
                         "archives and patches are made in one place, and commits in another"),
                 new Home(
                         List.of("org.apache.tika..", "org.apache.pdfbox..", "org.apache.james..", "com.drew..",
                                 "net.coobird.."),
-                        List.of("..agent.document.convert"),
+                        List.of("..documents.convert"),
                         "a parser that fails must not take an agent with it"),
-                new Home(List.of("org.apache.poi.."), List.of("..agent.document.convert", "..agent.document.sheet"),
+                new Home(List.of("org.apache.poi.."), List.of("..documents.convert", "..documents.sheet"),
                         "workbooks are read and written in one place"),
                 new Home(List.of("org.bouncycastle.."), List.of("..kit.pki"), "certificates are made in one place"),
                 new Home(List.of("io.micrometer..", "io.prometheus.."), List.of("..kit.metrics"),
@@ -70,7 +70,7 @@ class VendorHomesTest {
                         "only the operator reconciles"),
                 new Home(List.of("io.fabric8.."), List.of("..kit.kube", "..swarm.api..", "..operator..",
                         "..swarm.local..", "..swarm.cli.."), "hive-mind and agents have no Kubernetes client"),
-                new Home(List.of("io.modelcontextprotocol.."), List.of("..neural.gateway.adapter.mcp", "..cli.mcp"),
+                new Home(List.of("io.modelcontextprotocol.."), List.of("..gateway.adapter.mcp", "..cli.mcp"),
                         "a tool is the same in every revision of the protocol"),
                 new Home(List.of("dev.cel.."), List.of("..swarm.local..", "..hivemind.adapter.cel.."),
                         "only the local API evaluates rules, and the hive-mind the conditions of subtasks"),
@@ -87,7 +87,7 @@ class VendorHomesTest {
     @Test
     void contractsHoldNoJson() {
         noClasses().that()
-                .resideInAPackage(House.module("mesh-api").packages())
+                .resideInAPackage(House.module("libs/mesh-api").packages())
                 .and(House.WRITTEN_BY_US)
                 .should()
                 .dependOnClassesThat()

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.task.TaskStatus;
+import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import io.claudeflow.swarm.hivemind.codec.EntryCodec;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.kit.tls.Certificates;
@@ -74,7 +74,7 @@ class SameTaskIT {
 
     /** No agent matches, so the task waits. */
     private static ObjectNode everyField() throws IOException {
-        return read("task-json/src/test/resources/io/claudeflow/swarm/taskjson/every-field.yaml");
+        return read("libs/task-json/src/test/resources/io/claudeflow/swarm/taskjson/every-field.yaml");
     }
 
     private static ObjectNode read(String file) throws IOException {

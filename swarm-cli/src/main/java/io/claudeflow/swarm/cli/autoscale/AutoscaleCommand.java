@@ -1,5 +1,6 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.autoscale;
 
+import io.claudeflow.swarm.cli.options.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code swarm autoscale}, the parent of the autoscale commands. */

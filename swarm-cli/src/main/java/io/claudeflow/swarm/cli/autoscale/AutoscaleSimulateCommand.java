@@ -1,12 +1,11 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.autoscale;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
 import io.claudeflow.swarm.autoscaler.simulation.Simulation;
 import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
-import io.claudeflow.swarm.cli.autoscale.ScalingPrinter;
-import io.claudeflow.swarm.cli.autoscale.SimulationChart;
-import io.claudeflow.swarm.cli.csv.TraceFile;
+import io.claudeflow.swarm.cli.model.input.FileOptions;
+import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.kit.config.Durations;

@@ -1,4 +1,4 @@
-/** Shows decisions of the autoscaler, and results of its simulator. */
+/** {@code swarm autoscale}: shows decisions of the autoscaler, and runs its simulator. */
 @NullMarked
 package io.claudeflow.swarm.cli.autoscale;
 

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.web;
+package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;

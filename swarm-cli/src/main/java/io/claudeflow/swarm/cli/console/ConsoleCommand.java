@@ -1,9 +1,9 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.console;
 
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.web.ConsoleServer;
-import io.claudeflow.swarm.cli.web.SwarmConnection;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.web;
+package io.claudeflow.swarm.cli.console;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /** The files of the page and of its two libraries, from the class path. Blocks. */
 final class PageFiles {
-    private static final String FOLDER = "/io/claudeflow/swarm/cli/web/";
+    private static final String FOLDER = "/io/claudeflow/swarm/cli/console/";
     private static final Pattern NAME = Pattern.compile("[a-z-]+\\.(html|js|css|svg)");
     private static final Map<String, String> TYPES = Map.of("html", "text/html", "js", "text/javascript", "css",
             "text/css", "svg", "image/svg+xml");

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.web;
+package io.claudeflow.swarm.cli.console;
 
 import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
 import io.claudeflow.swarm.cli.service.Endpoints;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.web;
+package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
@@ -9,7 +9,7 @@ import io.claudeflow.swarm.cli.decision.Explanation;
 import io.claudeflow.swarm.cli.decision.Recount;
 import io.claudeflow.swarm.cli.graph.AgentGraph;
 import io.claudeflow.swarm.cli.llm.UsageReport;
-import io.claudeflow.swarm.cli.logs.PodSearch;
+import io.claudeflow.swarm.cli.service.Endpoints;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.nio.charset.StandardCharsets;
@@ -101,7 +101,7 @@ final class SwarmEndpoints {
     private Replicas replicas() {
         var core = "api/v1/namespaces/" + swarm.namespace();
         var own = KubeApi
-                .query(Map.of("labelSelector", PodSearch.CLUSTER_LABEL + "=" + swarm.name() + ",component=hivemind"));
+                .query(Map.of("labelSelector", Endpoints.CLUSTER_LABEL + "=" + swarm.name() + ",component=hivemind"));
         return new Replicas(
                 objects(core + "/pods" + own)
                         .map(pod -> new Replica(pod.name(), pod.holds("Ready"), pod.text("spec.nodeName"),

@@ -1,14 +1,15 @@
-package io.claudeflow.swarm.cli.web;
+package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.csv.JsonCells;
-import io.claudeflow.swarm.cli.items.ItemResults;
-import io.claudeflow.swarm.cli.items.ResultTable;
-import io.claudeflow.swarm.cli.items.TableFormat;
 import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.cli.service.MemoryClient;
-import io.claudeflow.swarm.cli.task.NamedTask;
-import io.claudeflow.swarm.cli.task.TaskFinder;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.TaskFinder;
+import io.claudeflow.swarm.cli.task.table.ItemResults;
+import io.claudeflow.swarm.cli.task.table.ResultTable;
+import io.claudeflow.swarm.documents.table.JsonCells;
+import io.claudeflow.swarm.documents.table.OutputTable;
+import io.claudeflow.swarm.documents.table.TableFormat;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
@@ -33,7 +34,7 @@ final class TableEndpoints {
     private volatile @Nullable Loaded last;
 
     /** @param version changes with the status of a SwarmTask; it is empty for other tasks, whose tables are read each time */
-    private record Loaded(String uid, String version, ItemResults results, ResultTable table, List<String> warnings) {}
+    private record Loaded(String uid, String version, ItemResults results, OutputTable table, List<String> warnings) {}
 
     /** @param matching how many rows the filter leaves */
     private record Page(List<String> headings, List<Row> rows, int page, int pageRows, int matching, int total,
@@ -117,7 +118,7 @@ final class TableEndpoints {
         var warnings = new ArrayList<>(loaded.warnings());
         var bytes = new ByteArrayOutputStream();
         try {
-            format.write(loaded.results(), bytes, warnings::add);
+            format.write(loaded.table(), bytes, warnings::add);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

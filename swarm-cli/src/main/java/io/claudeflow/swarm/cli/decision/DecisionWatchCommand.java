@@ -1,6 +1,7 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.decision;
 
-import io.claudeflow.swarm.cli.decision.Decisions;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,11 +1,10 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.graph;
 
-import io.claudeflow.swarm.cli.graph.MermaidGraph;
-import io.claudeflow.swarm.cli.graph.SvgGraph;
-import io.claudeflow.swarm.cli.graph.TaskGraph;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.Tasks;
+import io.claudeflow.swarm.cli.task.client.Tasks;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

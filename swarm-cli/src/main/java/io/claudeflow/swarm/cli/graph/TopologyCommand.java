@@ -1,8 +1,7 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.graph;
 
-import io.claudeflow.swarm.cli.graph.AgentGraph;
-import io.claudeflow.swarm.cli.graph.MermaidGraph;
-import io.claudeflow.swarm.cli.graph.SvgGraph;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import java.util.concurrent.Callable;

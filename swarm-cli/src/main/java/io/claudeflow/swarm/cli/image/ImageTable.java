@@ -1,7 +1,7 @@
-package io.claudeflow.swarm.cli.up;
+package io.claudeflow.swarm.cli.image;
 
 import io.claudeflow.swarm.autoscaler.AutoscalerVerticle;
-import io.claudeflow.swarm.cli.agent.LocalAgent;
+import io.claudeflow.swarm.cli.image.agent.LocalAgent;
 import io.claudeflow.swarm.hivemind.HivemindVerticle;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -10,7 +10,6 @@ import io.claudeflow.swarm.local.process.SearchPath;
 import io.claudeflow.swarm.memory.MemoryGatewayVerticle;
 import io.claudeflow.swarm.memory.adapter.hazelcast.member.MemberVerticle;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
-import io.claudeflow.swarm.neural.NeuralVerticle;
 import io.claudeflow.swarm.operator.BackupVerticle;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import java.io.IOException;
@@ -30,7 +29,7 @@ import redis.embedded.core.ExecutableProvider;
  * Maps image names to local programs for the local kubelet: each service of this release as a verticle and a main class, and the
  * servers of the memory backends and of the local language model.
  */
-final class ImageTable {
+public final class ImageTable {
     private static final String JVM_ARGUMENTS = "/io/claudeflow/swarm/cli/jvm.args";
     private static final String LLAMA_SERVER = "llama-server";
     private static final String AOT = "-XX:AOT";
@@ -45,7 +44,7 @@ final class ImageTable {
      * @param programs where to find servers that are not bundled
      * @param arguments of this process: pods in processes of their own get its options for AOT caches too
      */
-    static Map<String, Image> of(LocalAgent agent, SearchPath programs, List<String> arguments) {
+    public static Map<String, Image> of(LocalAgent agent, SearchPath programs, List<String> arguments) {
         var jvm = jvmArguments();
         arguments.stream().filter(argument -> argument.startsWith(AOT)).forEach(jvm::add);
         var agents = new ArrayList<>(jvm);
@@ -62,12 +61,13 @@ final class ImageTable {
                 new Image.Service(MemberVerticle::new,
                         io.claudeflow.swarm.memory.adapter.hazelcast.member.Main.class.getName(), jvm),
                 "claudeflow/swarm-neural",
-                new Image.Service(NeuralVerticle::ofImage, io.claudeflow.swarm.neural.Main.class.getName(), jvm),
+                new Image.Service(io.claudeflow.swarm.cli.image.neural.Main::verticle,
+                        io.claudeflow.swarm.cli.image.neural.Main.class.getName(), jvm),
                 "claudeflow/swarm-autoscaler",
                 new Image.Service(AutoscalerVerticle::new, io.claudeflow.swarm.autoscaler.Main.class.getName(),
                         jvm),
                 "claudeflow/swarm-agent",
-                new Image.Service(agent::verticle, io.claudeflow.swarm.cli.agent.Main.class.getName(), agents)));
+                new Image.Service(agent::verticle, io.claudeflow.swarm.cli.image.agent.Main.class.getName(), agents)));
         images.put(Image.repository(Images.LLAMA_SERVER), new Image.Program(LLAMA_SERVER, () -> programs
                 .find(LLAMA_SERVER)
                 .orElseThrow(() -> new SwarmException(ErrorCode.UNAVAILABLE, "there is no " + LLAMA_SERVER
@@ -125,7 +125,7 @@ final class ImageTable {
     }
 
     /** The launcher's JVM arguments, except those that are only for this process: heap size and log. */
-    static List<String> jvmArguments() {
+    public static List<String> jvmArguments() {
         try (var in = ImageTable.class.getResourceAsStream(JVM_ARGUMENTS)) {
             if (in == null) {
                 throw new IllegalStateException(JVM_ARGUMENTS + " is not in this build");

@@ -1,5 +1,6 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.knowledge;
 
+import io.claudeflow.swarm.cli.options.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code swarm knowledge}, the parent of its commands. */

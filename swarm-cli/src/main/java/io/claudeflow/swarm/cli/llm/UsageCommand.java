@@ -1,6 +1,8 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.llm;
 
-import io.claudeflow.swarm.cli.llm.UsageReport;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.PersonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-/** Checks a swarm's language models, and reports their usage. */
+/** {@code swarm llm} and {@code swarm usage}: connect and check a swarm's language models, and report their usage. */
 @NullMarked
 package io.claudeflow.swarm.cli.llm;
 

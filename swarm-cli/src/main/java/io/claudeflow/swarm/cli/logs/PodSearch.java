@@ -5,6 +5,7 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.resource.ResourceWords;
 import io.claudeflow.swarm.cli.resource.Selection;
+import io.claudeflow.swarm.cli.service.Endpoints;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import java.util.stream.Collectors;
 /** Finds pods by name, by their owner or by labels. */
 public final class PodSearch {
     /** Label with the name of the pod's SwarmCluster. */
-    public static final String CLUSTER_LABEL = "swarm.claudeflow.io/cluster";
 
     private final KubeApi api;
     private final String namespace;
@@ -47,7 +47,7 @@ public final class PodSearch {
             case "Pod", "SwarmAgent" -> List.of(name);
             case "SwarmCluster" -> {
                 api.get(target.type().path(namespace, name));
-                yield labelled(CLUSTER_LABEL + "=" + name);
+                yield labelled(Endpoints.CLUSTER_LABEL + "=" + name);
             }
             default -> labelled(selector(api.get(target.type().path(namespace, name)).path("spec").path("selector"),
                     target.type().kind()));

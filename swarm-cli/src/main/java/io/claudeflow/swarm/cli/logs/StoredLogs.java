@@ -1,10 +1,10 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.logs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.logs.TaskLog;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.service.HivemindClient;
-import io.claudeflow.swarm.cli.task.NamedTask;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

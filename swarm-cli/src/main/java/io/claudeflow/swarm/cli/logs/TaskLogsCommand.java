@@ -1,10 +1,11 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.logs;
 
-import io.claudeflow.swarm.cli.logs.TaskLog;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.Tasks;
-import io.claudeflow.swarm.cli.task.Templates;
+import io.claudeflow.swarm.cli.task.client.Tasks;
+import io.claudeflow.swarm.cli.task.client.Templates;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,10 +1,11 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.mcp;
 
-import io.claudeflow.swarm.cli.mcp.CapturedCommand;
-import io.claudeflow.swarm.cli.mcp.McpServers;
-import io.claudeflow.swarm.cli.mcp.SwarmTools;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.task.input.PrivateOptions;
+import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;

@@ -1,5 +1,6 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.memory;
 
+import io.claudeflow.swarm.cli.options.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code swarm memory}, the parent of the memory commands. */

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.memory;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

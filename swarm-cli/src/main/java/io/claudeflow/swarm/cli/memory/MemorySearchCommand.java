@@ -1,6 +1,8 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.memory;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.terminal.Columns;

@@ -1,5 +1,6 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.model;
 
+import io.claudeflow.swarm.cli.options.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code swarm model}, the parent of the model commands. */

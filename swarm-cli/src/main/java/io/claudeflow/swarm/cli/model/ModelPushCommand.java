@@ -1,6 +1,7 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.model;
 
-import io.claudeflow.swarm.cli.model.ModelPrinter;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.service.NeuralClient;

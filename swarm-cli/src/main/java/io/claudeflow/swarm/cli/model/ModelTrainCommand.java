@@ -1,14 +1,16 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.csv.CsvTable;
-import io.claudeflow.swarm.cli.csv.SeriesFile;
-import io.claudeflow.swarm.cli.model.ModelPrinter;
+import io.claudeflow.swarm.cli.model.input.FileOptions;
+import io.claudeflow.swarm.cli.model.input.SeriesFile;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.service.NeuralClient;
+import io.claudeflow.swarm.documents.table.CsvTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;

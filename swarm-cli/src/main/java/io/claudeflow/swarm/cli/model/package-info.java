@@ -1,4 +1,4 @@
-/** Input and output of {@code swarm model}. Used on the command's thread. */
+/** {@code swarm model}: stores, runs and trains ONNX models. */
 @NullMarked
 package io.claudeflow.swarm.cli.model;
 

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.options;
 
 import io.claudeflow.swarm.cli.process.ExitCode;
 import java.util.concurrent.Callable;
@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** A command that only has subcommands. Without one it prints its help. */
-abstract class CommandGroup implements Callable<Integer> {
+public abstract class CommandGroup implements Callable<Integer> {
     @Mixin
     private CommonOptions common = new CommonOptions();
     @Spec

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.options;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
     "0:done", "1:failed", "2:the command line or a file is wrong",
     "3:no API server answers (usually: no local swarm is running)", "4:not found",
     "5:timed out", "130:interrupted by Ctrl-C"})
-final class CommonOptions {
+public final class CommonOptions {
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     boolean help;
 }

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.options;
 
 import io.claudeflow.swarm.kit.config.Durations;
 import java.time.Duration;
@@ -6,7 +6,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads durations in the format of the custom resources. */
-final class DurationConverter implements ITypeConverter<Duration> {
+public final class DurationConverter implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String value) {
         try {

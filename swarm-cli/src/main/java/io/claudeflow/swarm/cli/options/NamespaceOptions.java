@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.options;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import org.jspecify.annotations.Nullable;
@@ -6,16 +6,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options for the API server and its namespace. */
-final class NamespaceOptions {
+public final class NamespaceOptions {
     @Mixin
-    ServerOptions server = new ServerOptions();
+    public ServerOptions server = new ServerOptions();
 
     @Option(names = {"-n",
         "--namespace"}, paramLabel = "NAMESPACE", description = "The Kubernetes namespace. Default: the one in the kubeconfig, otherwise 'default'.")
     @Nullable
-    String namespace;
+    public String namespace;
 
-    String of(KubeApi api) {
+    public String of(KubeApi api) {
         return namespace == null ? api.namespace() : namespace;
     }
 }

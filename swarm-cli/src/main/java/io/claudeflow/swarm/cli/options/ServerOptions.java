@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.options;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.local.KubeTarget;
@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that select the API server. */
-final class ServerOptions {
+public final class ServerOptions {
     @Mixin
     SwarmOptions swarm = new SwarmOptions();
 
@@ -18,11 +18,11 @@ final class ServerOptions {
     @Nullable
     Path kubeconfig;
 
-    KubeApi open(CommandContext context) {
+    public KubeApi open(CommandContext context) {
         return KubeApi.open(target(context));
     }
 
-    KubeTarget target(CommandContext context) {
+    public KubeTarget target(CommandContext context) {
         return KubeTarget.choose(context, kubeconfig, swarm.name, swarm.dataDirectory);
     }
 }

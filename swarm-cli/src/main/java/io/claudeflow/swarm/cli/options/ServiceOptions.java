@@ -1,8 +1,7 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.options;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.chat.LedgerTask;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.service.AutoscalerClient;
 import io.claudeflow.swarm.cli.service.Endpoints;
@@ -12,17 +11,18 @@ import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.service.NeuralClient;
 import io.claudeflow.swarm.cli.service.ServiceClient;
 import io.claudeflow.swarm.cli.service.Tokens;
-import io.claudeflow.swarm.cli.task.Clusters;
-import io.claudeflow.swarm.cli.task.NamedTask;
-import io.claudeflow.swarm.cli.task.TaskFinder;
-import io.claudeflow.swarm.cli.task.Templates;
+import io.claudeflow.swarm.cli.task.client.Clusters;
+import io.claudeflow.swarm.cli.task.client.LedgerTask;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.TaskFinder;
+import io.claudeflow.swarm.cli.task.client.Templates;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that select a SwarmCluster, and clients for its HTTP APIs. */
-final class ServiceOptions {
+public final class ServiceOptions {
     private static final Duration TOKEN = Duration.ofHours(1);
 
     @Mixin
@@ -31,29 +31,29 @@ final class ServiceOptions {
     private @Nullable String cluster;
 
     /** Client with the token of a person. */
-    HivemindClient hivemind(CommandContext context) {
+    public HivemindClient hivemind(CommandContext context) {
         return hivemind(context, null);
     }
 
     /** @param agent whose token is used; null: that of a person */
-    HivemindClient hivemind(CommandContext context, @Nullable String agent) {
+    public HivemindClient hivemind(CommandContext context, @Nullable String agent) {
         return new HivemindClient(open(context, "hivemind", agent));
     }
 
     /** @param agent whose token is used; null: that of a person */
-    MemoryClient memory(CommandContext context, @Nullable String agent) {
+    public MemoryClient memory(CommandContext context, @Nullable String agent) {
         return new MemoryClient(open(context, "memory", agent));
     }
 
-    KnowledgeClient knowledge(CommandContext context) {
+    public KnowledgeClient knowledge(CommandContext context) {
         return new KnowledgeClient(open(context, "memory", null));
     }
 
-    AutoscalerClient autoscaler(CommandContext context) {
+    public AutoscalerClient autoscaler(CommandContext context) {
         return new AutoscalerClient(open(context, "autoscaler", null));
     }
 
-    NeuralClient neural(CommandContext context) {
+    public NeuralClient neural(CommandContext context) {
         return new NeuralClient(open(context, "neural", null));
     }
 
@@ -63,21 +63,21 @@ final class ServiceOptions {
         }
     }
 
-    KubeApi api(CommandContext context) {
+    public KubeApi api(CommandContext context) {
         return where.server.open(context);
     }
 
     /** The selected SwarmCluster, as it is now. */
-    KubeObject cluster(KubeApi api) {
+    public KubeObject cluster(KubeApi api) {
         return new Clusters(api, where.of(api)).choose(cluster);
     }
 
-    String namespace(KubeApi api) {
+    public String namespace(KubeApi api) {
         return where.of(api);
     }
 
     /** The task with that name or UID. Without --cluster, a SwarmTask's own cluster is used.  */
-    NamedTask named(KubeApi api, String name) throws InterruptedException {
+    public NamedTask named(KubeApi api, String name) throws InterruptedException {
         return new TaskFinder(api, where.of(api), (swarm, path) -> {
             try (var hivemind = hivemind(api, swarm)) {
                 return hivemind.get(path);
@@ -86,24 +86,29 @@ final class ServiceOptions {
     }
 
     /** As {@link #named}, but throws Invalid for a template with repositories, which has no steps, files or conversations. */
-    NamedTask working(KubeApi api, String name) throws InterruptedException {
+    public NamedTask working(KubeApi api, String name) throws InterruptedException {
         var task = named(api, name);
         Templates.refuse(task.resource());
         return task;
     }
 
     /** The task with that name or UID, with access to its conversations. */
-    LedgerTask task(KubeApi api, String name) throws InterruptedException {
+    public LedgerTask task(KubeApi api, String name) throws InterruptedException {
         return ledger(api, working(api, name));
     }
 
-    static LedgerTask ledger(KubeApi api, NamedTask task) {
+    public static LedgerTask ledger(KubeApi api, NamedTask task) {
         return new LedgerTask(api, task, service -> open(api, task.swarm(), service, null));
     }
 
     /** Client of that SwarmCluster's hive-mind, with the token of a person. */
-    static HivemindClient hivemind(KubeApi api, KubeObject of) {
+    public static HivemindClient hivemind(KubeApi api, KubeObject of) {
         return new HivemindClient(open(api, of, "hivemind", null));
+    }
+
+    /** Client of that SwarmCluster's shared memory, with the token of a person. */
+    public static MemoryClient memory(KubeApi api, KubeObject of) {
+        return new MemoryClient(open(api, of, "memory", null));
     }
 
     /** Client for a service of that SwarmCluster. */
@@ -113,7 +118,7 @@ final class ServiceOptions {
     }
 
     /** The same for reading events, which the hive-mind's leader has first. */
-    static ServiceClient openAtLeader(KubeApi api, KubeObject of, String service, @Nullable String agent) {
+    public static ServiceClient openAtLeader(KubeApi api, KubeObject of, String service, @Nullable String agent) {
         var token = new Tokens(api, of).mint(agent, TOKEN);
         return new ServiceClient(service, new Endpoints(api).routeToLeader(of, service), token,
                 person(api, service, agent));

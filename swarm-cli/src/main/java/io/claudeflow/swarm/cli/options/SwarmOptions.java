@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.options;
 
 import io.claudeflow.swarm.cli.local.DataDirectory;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options that select a local swarm. */
-final class SwarmOptions {
+public final class SwarmOptions {
     @Option(names = "--swarm", paramLabel = "NAME", description = "Name of the local swarm. Default: local.")
     @Nullable
     String name;
@@ -22,7 +22,7 @@ final class SwarmOptions {
         name = value;
     }
 
-    DataDirectory data(CommandContext context) {
+    public DataDirectory data(CommandContext context) {
         return DataDirectory.of(context, name, dataDirectory);
     }
 }

@@ -1,8 +1,5 @@
-/**
- * One class per command, with its options and the calls that it makes. Picocli sets the fields and calls {@code call} once, on the main
- * thread, where it may block.
- */
+/** The options that many commands share. Picocli sets their fields, and calls a command once, on the main thread, where it may block. */
 @NullMarked
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.options;
 
 import org.jspecify.annotations.NullMarked;

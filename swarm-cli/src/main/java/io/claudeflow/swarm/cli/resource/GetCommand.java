@@ -1,10 +1,8 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.resource;
 
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.resource.ListPrinter;
-import io.claudeflow.swarm.cli.resource.Output;
-import io.claudeflow.swarm.cli.resource.Selection;
-import io.claudeflow.swarm.cli.resource.WatchPrinter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

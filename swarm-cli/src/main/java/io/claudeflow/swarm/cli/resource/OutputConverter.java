@@ -1,12 +1,11 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.resource;
 
-import io.claudeflow.swarm.cli.resource.Output;
 import java.util.Arrays;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads the value of {@code -o}. */
-final class OutputConverter implements ITypeConverter<Output> {
+public final class OutputConverter implements ITypeConverter<Output> {
     @Override
     public Output convert(String value) {
         return Arrays.stream(Output.values())

@@ -1,10 +1,10 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.resource;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.resource.ResourceWords;
-import io.claudeflow.swarm.cli.resource.Selection;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.cli.service;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.logs.PodSearch;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.net.URI;
@@ -14,6 +13,7 @@ import java.util.regex.Pattern;
 
 /** Finds the addresses of a SwarmCluster's services, as seen from this machine. */
 public final class Endpoints {
+    public static final String CLUSTER_LABEL = "swarm.claudeflow.io/cluster";
     private static final String LOOPBACK = "127.";
     private static final String IN_THE_CLUSTER = ".svc";
 
@@ -112,7 +112,7 @@ public final class Endpoints {
     private List<KubeObject> pods(KubeObject cluster, String component) {
         var pods = new ArrayList<KubeObject>();
         var query = KubeApi.query(Map.of("labelSelector",
-                "component=" + component + "," + PodSearch.CLUSTER_LABEL + "=" + cluster.name()));
+                "component=" + component + "," + CLUSTER_LABEL + "=" + cluster.name()));
         api.get("api/v1/namespaces/" + cluster.namespace() + "/pods" + query)
                 .path("items")
                 .forEach(pod -> pods.add(new KubeObject(pod)));

@@ -1,5 +1,6 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task;
 
+import io.claudeflow.swarm.cli.options.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code swarm task}, the parent of the task commands. */

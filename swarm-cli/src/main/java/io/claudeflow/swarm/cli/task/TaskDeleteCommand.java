@@ -1,10 +1,13 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task;
 
-import io.claudeflow.swarm.cli.history.TaskRow;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.DurationConverter;
+import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.status.Overview;
-import io.claudeflow.swarm.cli.task.Tasks;
+import io.claudeflow.swarm.cli.task.client.Tasks;
+import io.claudeflow.swarm.cli.task.history.TaskRow;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;

@@ -1,15 +1,21 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.history.History;
-import io.claudeflow.swarm.cli.history.TaskRow;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.DurationConverter;
+import io.claudeflow.swarm.cli.options.NamespaceOptions;
+import io.claudeflow.swarm.cli.options.PersonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.resource.ListPrinter;
 import io.claudeflow.swarm.cli.resource.Output;
+import io.claudeflow.swarm.cli.resource.OutputConverter;
 import io.claudeflow.swarm.cli.resource.Selection;
 import io.claudeflow.swarm.cli.resource.WatchPrinter;
 import io.claudeflow.swarm.cli.status.Overview;
+import io.claudeflow.swarm.cli.task.history.History;
+import io.claudeflow.swarm.cli.task.history.TaskRow;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

@@ -1,18 +1,20 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
-import io.claudeflow.swarm.cli.items.TableFile;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.NamedTask;
-import io.claudeflow.swarm.cli.task.PullRequests;
-import io.claudeflow.swarm.cli.task.ScriptFile;
-import io.claudeflow.swarm.cli.task.TaskRetry;
-import io.claudeflow.swarm.cli.task.Templates;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.Templates;
+import io.claudeflow.swarm.cli.task.repository.PullRequests;
+import io.claudeflow.swarm.cli.task.result.TaskOutput;
+import io.claudeflow.swarm.cli.task.submit.ScriptFile;
+import io.claudeflow.swarm.cli.task.table.TableFile;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;

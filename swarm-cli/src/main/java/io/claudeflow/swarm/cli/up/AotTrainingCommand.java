@@ -1,7 +1,7 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.up;
 
+import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.up.AotTraining;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.agent.LocalAgent;
+import io.claudeflow.swarm.cli.image.ImageTable;
+import io.claudeflow.swarm.cli.image.agent.LocalAgent;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.local.LocalCluster;

@@ -2,15 +2,15 @@ package io.claudeflow.swarm.cli.up;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
-import io.claudeflow.swarm.cli.live.Board;
-import io.claudeflow.swarm.cli.live.LiveDisplay;
-import io.claudeflow.swarm.cli.live.Readiness;
 import io.claudeflow.swarm.cli.local.DataDirectory;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.terminal.Age;
 import io.claudeflow.swarm.cli.terminal.Paint;
 import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.cli.up.live.Board;
+import io.claudeflow.swarm.cli.up.live.LiveDisplay;
+import io.claudeflow.swarm.cli.up.live.Readiness;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

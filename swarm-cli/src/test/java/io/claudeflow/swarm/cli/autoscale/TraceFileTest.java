@@ -1,9 +1,11 @@
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.cli.autoscale;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.claudeflow.swarm.autoscaler.simulation.Trace;
+import io.claudeflow.swarm.documents.table.CsvOptions;
+import io.claudeflow.swarm.documents.table.CsvTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.nio.charset.StandardCharsets;

@@ -3,8 +3,9 @@ package io.claudeflow.swarm.cli.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.cli.csv.SeriesFile;
-import io.claudeflow.swarm.cli.csv.TimeAxis;
+import io.claudeflow.swarm.cli.model.input.JsonInput;
+import io.claudeflow.swarm.cli.model.input.SeriesFile;
+import io.claudeflow.swarm.cli.model.input.TimeAxis;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import javax.xml.parsers.DocumentBuilderFactory;

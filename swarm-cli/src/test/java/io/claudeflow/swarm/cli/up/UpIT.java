@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.cli.CapturedShell;
+import io.claudeflow.swarm.cli.image.ImageTable;
 import io.claudeflow.swarm.cli.local.RunRecord;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.agent.adapter.llm;
 
 import io.claudeflow.swarm.agent.executor.llm.Gateway;
-import io.claudeflow.swarm.agent.llm.JsonValues;
 import io.claudeflow.swarm.agent.llm.Model;
 import io.claudeflow.swarm.agent.script.GatewayRun;
 import io.claudeflow.swarm.agent.session.TokenFile;
@@ -13,6 +12,7 @@ import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
+import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;

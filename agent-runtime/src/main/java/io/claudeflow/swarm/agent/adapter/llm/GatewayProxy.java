@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.agent.adapter.llm;
 
 import io.claudeflow.swarm.agent.executor.llm.LlmExecutor;
-import io.claudeflow.swarm.agent.llm.JsonValues;
 import io.claudeflow.swarm.agent.script.GatewayRun;
 import io.claudeflow.swarm.agent.script.RunTokenRegistry;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -9,6 +8,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.BearerToken;
 import io.claudeflow.swarm.kit.http.BodyReader;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
+import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;

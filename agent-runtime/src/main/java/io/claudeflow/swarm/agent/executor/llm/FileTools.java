@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.agent.files.ConfinedFile;
-import io.claudeflow.swarm.agent.files.FileVersion;
 import io.claudeflow.swarm.agent.llm.Tool;
 import io.claudeflow.swarm.kit.text.SecretMask;
+import io.claudeflow.swarm.workspace.files.ConfinedFile;
+import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;

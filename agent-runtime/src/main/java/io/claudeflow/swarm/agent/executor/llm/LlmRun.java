@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
-import io.claudeflow.swarm.agent.document.Document;
-import io.claudeflow.swarm.agent.document.DocumentReader;
 import io.claudeflow.swarm.agent.executor.LlmStep;
 import io.claudeflow.swarm.agent.executor.Reuse;
 import io.claudeflow.swarm.agent.executor.StepListener;
@@ -9,21 +7,18 @@ import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.executor.StepRun;
 import io.claudeflow.swarm.agent.executor.shell.ModelShell;
-import io.claudeflow.swarm.agent.files.Changes;
 import io.claudeflow.swarm.agent.llm.Assignment;
 import io.claudeflow.swarm.agent.llm.Conversation;
 import io.claudeflow.swarm.agent.llm.ConversationLoop;
-import io.claudeflow.swarm.agent.llm.ConversationPart;
-import io.claudeflow.swarm.agent.llm.Entry;
-import io.claudeflow.swarm.agent.llm.JsonValues;
 import io.claudeflow.swarm.agent.llm.NoAnswerException;
 import io.claudeflow.swarm.agent.llm.PartReader;
 import io.claudeflow.swarm.agent.llm.PromptData;
 import io.claudeflow.swarm.agent.llm.Tool;
-import io.claudeflow.swarm.agent.llm.Transcript;
 import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.agent.workspace.ProtectedFileException;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
+import io.claudeflow.swarm.documents.Document;
+import io.claudeflow.swarm.documents.DocumentReader;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -33,6 +28,12 @@ import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.sandbox.Sandbox;
+import io.claudeflow.swarm.taskjson.conversation.ConversationPart;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
+import io.claudeflow.swarm.taskjson.conversation.JsonValues;
+import io.claudeflow.swarm.taskjson.conversation.Transcript;
+import io.claudeflow.swarm.workspace.files.Changes;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -240,7 +241,7 @@ final class LlmRun implements StepRun {
                 folder.prepareShell();
                 if (parts.shellConfig().offersSandbox() && !tool.approve() && !request.inputs().sandboxed()
                         && files.workspace().sandbox() == null) {
-                    listener.output().warn(ModelShell.unsandboxedWarning(parts.shellConfig().local()));
+                    listener.output().warn(Sandbox.unsandboxedWarning(parts.shellConfig().local()));
                 }
             }
         }

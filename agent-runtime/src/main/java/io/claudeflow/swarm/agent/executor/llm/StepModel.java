@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
-import io.claudeflow.swarm.agent.document.Document;
-import io.claudeflow.swarm.agent.document.DocumentMemory;
 import io.claudeflow.swarm.agent.llm.Model;
 import io.claudeflow.swarm.agent.script.GatewayRun;
+import io.claudeflow.swarm.documents.Document;
+import io.claudeflow.swarm.documents.DocumentMemory;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
-import io.claudeflow.swarm.agent.document.Document;
 import io.claudeflow.swarm.agent.executor.StepListener;
-import io.claudeflow.swarm.agent.llm.Entry;
 import io.claudeflow.swarm.agent.llm.Model;
 import io.claudeflow.swarm.agent.llm.PartReader;
+import io.claudeflow.swarm.documents.Document;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

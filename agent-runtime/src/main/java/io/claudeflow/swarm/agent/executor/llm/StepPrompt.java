@@ -1,12 +1,8 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
-import io.claudeflow.swarm.agent.document.Document;
-import io.claudeflow.swarm.agent.document.DocumentReader;
 import io.claudeflow.swarm.agent.executor.EarlierResult;
 import io.claudeflow.swarm.agent.executor.StepRequest;
-import io.claudeflow.swarm.agent.llm.Entry;
-import io.claudeflow.swarm.agent.llm.JsonValues;
 import io.claudeflow.swarm.agent.llm.LongInput;
 import io.claudeflow.swarm.agent.llm.LongPdf;
 import io.claudeflow.swarm.agent.llm.LongText;
@@ -16,10 +12,14 @@ import io.claudeflow.swarm.agent.llm.PromptTooLongException;
 import io.claudeflow.swarm.agent.llm.Prompts;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
+import io.claudeflow.swarm.documents.Document;
+import io.claudeflow.swarm.documents.DocumentReader;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
 import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
+import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import io.claudeflow.swarm.agent.environment.MachineLock;
 import io.claudeflow.swarm.kit.time.AwakeClock;
+import io.claudeflow.swarm.workspace.environment.MachineLock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,13 +1,14 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import io.claudeflow.swarm.agent.environment.FileTrees;
-import io.claudeflow.swarm.agent.environment.MachineLock;
 import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
-import io.claudeflow.swarm.agent.files.WorkingCopy;
 import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.kit.text.TextDecoder;
+import io.claudeflow.swarm.sandbox.StepFolder;
+import io.claudeflow.swarm.workspace.environment.FileTrees;
+import io.claudeflow.swarm.workspace.environment.MachineLock;
+import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -61,7 +62,7 @@ public final class ModelShell implements Closeable {
 
     ModelShell(StepEnvironment.Shared shared, StepRequest request, StepListener listener) throws IOException {
         this.request = request;
-        folder = StepFolder.create(shared.config().workspace(), request, "");
+        folder = shared.config().createFolder(request, "");
         commands = new StepCommands(request, listener);
         environment = new StepEnvironment(shared, request, folder, commands);
         presence = environment.lock();
@@ -185,13 +186,6 @@ public final class ModelShell implements Closeable {
     /** Call it once the model has answered, and its processes have ended. */
     public void warnOfEditsOutside() throws IOException {
         environment.warnOfEditsOutside();
-    }
-
-    /** For a task that has not chosen whether its shell gets a sandbox, and gets none by default. */
-    public static String unsandboxedWarning(boolean local) {
-        return "the model's shell can "
-                + (local ? "read and change all your files" : "read the agent's token and the files of other tasks")
-                + "; choose with spec.sandbox, --sandbox or --no-sandbox";
     }
 
     /** Those of $HOME and $TMPDIR that have files. */

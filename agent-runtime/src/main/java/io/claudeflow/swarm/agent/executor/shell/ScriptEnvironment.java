@@ -5,6 +5,7 @@ import io.claudeflow.swarm.agent.script.ScriptApiAccess;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
+import io.claudeflow.swarm.sandbox.StepFolder;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,12 +1,13 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
+import io.claudeflow.swarm.sandbox.Executables;
+import io.claudeflow.swarm.sandbox.Isolation;
+import io.claudeflow.swarm.sandbox.IsolationProbe;
+import io.claudeflow.swarm.sandbox.StepFolder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * What an agent prepares once for all of its scripts.
@@ -16,7 +17,7 @@ import java.util.UUID;
  * @param outgoing  a line for the start of each step's log; may be empty
  * @param bash empty: it is searched for each step
  */
-record ScriptRuntime(Optional<Path> verbs, Isolation isolation, String outgoing, Optional<Path> bash) {
+public record ScriptRuntime(Optional<Path> verbs, Isolation isolation, String outgoing, Optional<Path> bash) {
     static final String COMMAND = "swarm-agent";
     static final ScriptRuntime NONE = new ScriptRuntime(Optional.empty(), Isolation.NONE, "", Optional.empty());
     private static final String FOLDER = ".swarm";
@@ -27,27 +28,10 @@ record ScriptRuntime(Optional<Path> verbs, Isolation isolation, String outgoing,
         var folder = config.workspace().toAbsolutePath().resolve(FOLDER);
         var verbs = Files.createDirectories(folder.resolve("bin"));
         Files.createDirectories(folder.resolve("root"));
-        writeCommand(COMMAND, verbs, config.path());
-        var found = new IsolationProbe(config, folder).find();
+        Executables.install(ScriptRuntime.class, COMMAND, verbs, config.path());
+        var found = new IsolationProbe(config.sandbox(), folder).find();
         return new ScriptRuntime(Optional.of(verbs), found.isolation(), found.outgoing(),
                 Executables.find("bash", config.path()));
     }
 
-    /** Replaces the file atomically, because scripts of the agent's previous process may still read it. */
-    static void writeCommand(String name, Path verbs, String path) throws IOException {
-        String text;
-        try (var resource = ScriptRuntime.class.getResourceAsStream(name)) {
-            if (resource == null) {
-                throw new IOException("the resource " + name + " is missing from the agent");
-            }
-            text = new String(resource.readAllBytes(), StandardCharsets.UTF_8);
-        }
-        var bash = Executables.find("bash", path).map(Path::toString).orElse("/usr/bin/env bash");
-        var fresh = verbs.resolve(name + "-" + UUID.randomUUID());
-        Files.writeString(fresh, "#!" + bash + text.substring(text.indexOf('\n')));
-        if (!fresh.toFile().setExecutable(true, false)) {
-            throw new IOException(fresh + " cannot be made executable");
-        }
-        Files.move(fresh, verbs.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-    }
 }

@@ -1,6 +1,11 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import io.claudeflow.swarm.agent.volume.Volumes;
+import io.claudeflow.swarm.agent.executor.StepRequest;
+import io.claudeflow.swarm.mesh.agent.AgentVariables;
+import io.claudeflow.swarm.sandbox.SandboxConfig;
+import io.claudeflow.swarm.sandbox.StepFolder;
+import io.claudeflow.swarm.sandbox.Volumes;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -51,5 +56,16 @@ public record ShellConfig(Path workspace, String path, String language, String a
     /** Whether the steps that ask for a sandbox get one. */
     public boolean offersSandbox() {
         return local() || podSandbox;
+    }
+
+    SandboxConfig sandbox() {
+        var token = passedOn.get(AgentVariables.SCRIPT_TOKEN_FILE);
+        return new SandboxConfig(workspace, path, volumes, privateFolders, machineFolder(), CaBundle.file(workspace),
+                token == null ? null : Path.of(token));
+    }
+
+    /** Creates the folder for one run of a step. Blocking. */
+    StepFolder createFolder(StepRequest request, String script) throws IOException {
+        return StepFolder.create(workspace, request.task(), request.attempt(), StepBorrowing.layout(request), script);
     }
 }

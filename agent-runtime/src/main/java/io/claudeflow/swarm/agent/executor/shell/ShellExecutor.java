@@ -7,6 +7,7 @@ import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.executor.StepRun;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.sandbox.Sandbox;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -33,7 +34,7 @@ public final class ShellExecutor implements StepExecutor {
     ShellExecutor(Vertx vertx, ShellConfig config, ScriptRuntime scriptRuntime) {
         this.vertx = vertx;
         this.config = config;
-        sandbox = new Sandbox(config);
+        sandbox = new Sandbox(config.sandbox());
         this.scriptRuntime = scriptRuntime;
     }
 

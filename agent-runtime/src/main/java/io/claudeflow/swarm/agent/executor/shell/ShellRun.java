@@ -1,11 +1,8 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import io.claudeflow.swarm.agent.environment.MachineLock;
 import io.claudeflow.swarm.agent.executor.Reuse;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
-import io.claudeflow.swarm.agent.files.Folder;
-import io.claudeflow.swarm.agent.files.WorkingCopy;
 import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.agent.workspace.ProtectedFileException;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
@@ -13,6 +10,10 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.kit.time.AwakeClock;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.sandbox.StepFolder;
+import io.claudeflow.swarm.workspace.environment.MachineLock;
+import io.claudeflow.swarm.workspace.files.Folder;
+import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ final class ShellRun {
         }
         StepFolder folder;
         try {
-            folder = StepFolder.create(config.workspace(), request, script);
+            folder = config.createFolder(request, script);
         } catch (IOException e) {
             return StepOutcome.notStarted("no folder could be made for the step below " + config.workspace() + " ("
                     + e + "); check that the agent's workspace is there, writable and not full");

@@ -1,9 +1,10 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import io.claudeflow.swarm.agent.files.ConfinedFile;
-import io.claudeflow.swarm.agent.files.Folder;
 import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.kit.text.SecretMask;
+import io.claudeflow.swarm.sandbox.StepFolder;
+import io.claudeflow.swarm.workspace.files.ConfinedFile;
+import io.claudeflow.swarm.workspace.files.Folder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,18 +1,20 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import io.claudeflow.swarm.agent.environment.Borrowed;
-import io.claudeflow.swarm.agent.environment.BorrowedFiles;
-import io.claudeflow.swarm.agent.environment.CredentialFiles;
-import io.claudeflow.swarm.agent.environment.FileTrees;
-import io.claudeflow.swarm.agent.environment.HiddenAdvice;
-import io.claudeflow.swarm.agent.environment.Layout;
-import io.claudeflow.swarm.agent.environment.Neighbours;
-import io.claudeflow.swarm.agent.environment.StepMount;
-import io.claudeflow.swarm.agent.environment.StepView;
 import io.claudeflow.swarm.agent.executor.StepRequest;
-import io.claudeflow.swarm.agent.files.Folder;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
+import io.claudeflow.swarm.sandbox.Sandbox;
+import io.claudeflow.swarm.sandbox.StepFolder;
+import io.claudeflow.swarm.workspace.environment.Borrowed;
+import io.claudeflow.swarm.workspace.environment.BorrowedFiles;
+import io.claudeflow.swarm.workspace.environment.CredentialFiles;
+import io.claudeflow.swarm.workspace.environment.FileTrees;
+import io.claudeflow.swarm.workspace.environment.HiddenAdvice;
+import io.claudeflow.swarm.workspace.environment.Layout;
+import io.claudeflow.swarm.workspace.environment.Neighbours;
+import io.claudeflow.swarm.workspace.environment.StepMount;
+import io.claudeflow.swarm.workspace.environment.StepView;
+import io.claudeflow.swarm.workspace.files.Folder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives one attempt what its task borrows, and says where that falls short. Blocks; call it only while the step has no process. */
-final class StepBorrowing {
+public final class StepBorrowing {
     private static final Pattern NATIVE_SOURCE = Pattern.compile(".*\\.(c|cc|cpp|cxx|h|hpp|pyx|pxd|rs|f90)");
     private static final Pattern NATIVE_MODULE = Pattern.compile(".*\\.(so[.\\d]*|dylib|node|wasm)");
     /** What programs print if they delete a mount point, rename a folder below an overlay, or change a file of another group there. */

@@ -7,6 +7,8 @@ import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.time.AwakeClock;
+import io.claudeflow.swarm.sandbox.Isolation;
+import io.claudeflow.swarm.sandbox.StepFolder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

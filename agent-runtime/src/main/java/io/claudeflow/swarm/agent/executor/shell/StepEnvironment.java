@@ -1,22 +1,28 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
-import io.claudeflow.swarm.agent.environment.DownloadCache;
-import io.claudeflow.swarm.agent.environment.Layout;
-import io.claudeflow.swarm.agent.environment.MachineLock;
-import io.claudeflow.swarm.agent.environment.StepView;
 import io.claudeflow.swarm.agent.executor.StepRequest;
-import io.claudeflow.swarm.agent.files.WorkingCopy;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.sandbox.Executables;
+import io.claudeflow.swarm.sandbox.Isolation;
+import io.claudeflow.swarm.sandbox.PodSandbox;
+import io.claudeflow.swarm.sandbox.Sandbox;
+import io.claudeflow.swarm.sandbox.StepFolder;
+import io.claudeflow.swarm.workspace.environment.DownloadCache;
+import io.claudeflow.swarm.workspace.environment.Layout;
+import io.claudeflow.swarm.workspace.environment.MachineLock;
+import io.claudeflow.swarm.workspace.environment.StepView;
+import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +102,10 @@ final class StepEnvironment {
         if (request.inputs().sandboxed() && !sandboxed) {
             output.warn(
                     "its commands ran without a sandbox, and could read the agent's token; set spec.sandbox: true in the SwarmCluster, or accept this with --no-sandbox or spec.sandbox: false in the task");
+        }
+        if (sandboxed) {
+            // Without the agent's token, a step submits tasks only through its agent, and these get a sandbox too.
+            variables.keySet().removeAll(Set.of(AgentVariables.SHARED_WORKSPACE, AgentVariables.SCRIPT_TOKEN_FILE));
         }
         var isolation = sandboxed
                 ? shared.sandbox().of(folder, variables, view)

@@ -2,6 +2,8 @@ package io.claudeflow.swarm.agent.executor.shell;
 
 import io.claudeflow.swarm.kit.process.NewSession;
 import io.claudeflow.swarm.kit.retry.Backoff;
+import io.claudeflow.swarm.sandbox.Executables;
+import io.claudeflow.swarm.sandbox.Landlock;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -9,7 +9,7 @@
  * result; and the command {@code swarm-agent}, first on the PATH, calls the agent's script API.
  *
  * <p>Where the pod has no root file system of its own, each script runs in a mount namespace that shows the pod's volumes at their absolute
- * paths and otherwise the machine's own files ({@link io.claudeflow.swarm.agent.executor.shell.Isolation}). This is no sandbox. There is no
+ * paths and otherwise the machine's own files ({@link io.claudeflow.swarm.sandbox.Isolation}). This is no sandbox. There is no
  * PID namespace, so that process groups and markers identify a step's processes in the same way as without isolation.
  */
 @NullMarked

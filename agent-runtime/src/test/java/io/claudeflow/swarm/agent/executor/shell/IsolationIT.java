@@ -17,7 +17,9 @@ import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.executor.StepRun;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.script.ScriptApiAccess;
-import io.claudeflow.swarm.agent.volume.Volumes;
+import io.claudeflow.swarm.sandbox.Isolation;
+import io.claudeflow.swarm.sandbox.IsolationProbe;
+import io.claudeflow.swarm.sandbox.Volumes;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
@@ -113,7 +115,7 @@ class IsolationIT {
     void withoutAnyMeansScriptsRunAndTheirLogSaysWhatToInstall() throws Exception {
         var bare = new ShellConfig(config.workspace(), root.toString(), "C.UTF-8", "coder", Optional.empty(), Map.of(),
                 new Volumes(root, List.of(Path.of("/not-there"))));
-        var found = new IsolationProbe(bare, root.resolve("workspace/.swarm")).find();
+        var found = new IsolationProbe(bare.sandbox(), root.resolve("workspace/.swarm")).find();
 
         assertEquals(Isolation.NONE, found.isolation());
         assertTrue(found.outgoing()
@@ -131,7 +133,7 @@ class IsolationIT {
         var container = new ShellConfig(config.workspace(), config.path(), "C.UTF-8", "coder", Optional.empty(),
                 Map.of(), new Volumes(Path.of("/"), List.of(Path.of("/checkpoint"))));
 
-        var found = new IsolationProbe(container, root).find();
+        var found = new IsolationProbe(container.sandbox(), root).find();
 
         assertEquals(new IsolationProbe.Found(Isolation.NONE, ""), found);
     }
@@ -141,7 +143,7 @@ class IsolationIT {
     }
 
     private Stream<DynamicTest> byAllMeans(Case test) {
-        var probe = new IsolationProbe(config, root.resolve("workspace/.swarm"));
+        var probe = new IsolationProbe(config.sandbox(), root.resolve("workspace/.swarm"));
         var means = probe.working().toList();
         assumeFalse(means.isEmpty(), () -> "no mount namespaces here: " + probe.find().outgoing());
         return means.stream().map(isolation -> DynamicTest.dynamicTest(isolation.toString().substring(0, 10), () -> {

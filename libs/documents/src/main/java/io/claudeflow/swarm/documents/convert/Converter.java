@@ -1,7 +1,7 @@
-package io.claudeflow.swarm.agent.document.convert;
+package io.claudeflow.swarm.documents.convert;
 
-import io.claudeflow.swarm.agent.document.Conversion;
-import io.claudeflow.swarm.agent.document.Document;
+import io.claudeflow.swarm.documents.Conversion;
+import io.claudeflow.swarm.documents.Document;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.document.convert;
+package io.claudeflow.swarm.documents.convert;
 
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import java.io.ByteArrayInputStream;

@@ -1,8 +1,8 @@
-package io.claudeflow.swarm.agent.document.convert;
+package io.claudeflow.swarm.documents.convert;
 
-import io.claudeflow.swarm.agent.document.Conversion;
-import io.claudeflow.swarm.agent.environment.FileTrees;
+import io.claudeflow.swarm.documents.Conversion;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.workspace.environment.FileTrees;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

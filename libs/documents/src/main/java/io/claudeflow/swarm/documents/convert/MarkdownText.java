@@ -1,6 +1,6 @@
-package io.claudeflow.swarm.agent.document.convert;
+package io.claudeflow.swarm.documents.convert;
 
-import io.claudeflow.swarm.agent.document.Conversion;
+import io.claudeflow.swarm.documents.Conversion;
 import java.util.List;
 import java.util.stream.Collectors;
 

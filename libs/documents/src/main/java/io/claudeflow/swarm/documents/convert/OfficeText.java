@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.document.convert;
+package io.claudeflow.swarm.documents.convert;
 
 import java.io.IOException;
 import java.io.InputStream;

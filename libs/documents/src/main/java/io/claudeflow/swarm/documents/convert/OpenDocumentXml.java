@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.document.convert;
+package io.claudeflow.swarm.documents.convert;
 
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.document.convert;
+package io.claudeflow.swarm.documents.convert;
 
 import java.util.LinkedHashSet;
 import java.util.Optional;

@@ -1,6 +1,6 @@
-package io.claudeflow.swarm.agent.document.convert;
+package io.claudeflow.swarm.documents.convert;
 
-import io.claudeflow.swarm.agent.document.Conversion;
+import io.claudeflow.swarm.documents.Conversion;
 
 /** A file cannot be converted for a known reason. The message continues a sentence that begins with the file's name. */
 final class UnreadableException extends RuntimeException {

@@ -1,8 +1,8 @@
-package io.claudeflow.swarm.agent.document.convert;
+package io.claudeflow.swarm.documents.convert;
 
-import io.claudeflow.swarm.agent.document.Conversion;
-import io.claudeflow.swarm.agent.document.sheet.Sheet;
-import io.claudeflow.swarm.agent.document.sheet.Workbook;
+import io.claudeflow.swarm.documents.Conversion;
+import io.claudeflow.swarm.documents.sheet.Sheet;
+import io.claudeflow.swarm.documents.sheet.Workbook;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

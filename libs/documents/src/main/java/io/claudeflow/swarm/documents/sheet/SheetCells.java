@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.document.sheet;
+package io.claudeflow.swarm.documents.sheet;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,5 @@
 /** Reads and writes Excel workbooks, with POI. The converter and the command {@code swarm} use it; its methods block. */
 @NullMarked
-package io.claudeflow.swarm.agent.document.sheet;
+package io.claudeflow.swarm.documents.sheet;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.documents.table;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.documents.table;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -78,43 +78,43 @@ public final class CsvTable {
         rows = rows.stream().filter(row -> row.cell(column).equals(value)).toList();
     }
 
-    String examples(int column) {
+    public String examples(int column) {
         return values(column).distinct()
                 .limit(MAX_EXAMPLES)
                 .collect(Collectors.joining(", "))
                 .replaceAll("\\p{Cntrl}", " ");
     }
 
-    String cell(int row, int column) {
+    public String cell(int row, int column) {
         return rows.get(row).cell(column);
     }
 
-    int size() {
+    public int size() {
         return rows.size();
     }
 
-    IntStream columns() {
+    public IntStream columns() {
         return IntStream.range(0, width).filter(column -> values(column).findAny().isPresent());
     }
 
     /** The column's name, or else its number from 1. */
-    String name(int column) {
+    public String name(int column) {
         return column < header.size() && !header.get(column).isEmpty()
                 ? header.get(column)
                 : String.valueOf(column + 1);
     }
 
     /** Whether the column has no name although others have one, like the index that pandas writes. */
-    boolean unnamed(int column) {
+    public boolean unnamed(int column) {
         return column < header.size() && header.get(column).isEmpty();
     }
 
-    String names(IntStream columns) {
+    public String names(IntStream columns) {
         return columns.mapToObj(this::name).collect(Collectors.joining(", "));
     }
 
     /** Finds the column that the user has given to an option, by name or number. */
-    int column(String option, String given) {
+    public int column(String option, String given) {
         return IntStream
                 .concat(columns().filter(column -> name(column).equalsIgnoreCase(given)),
                         columns().filter(column -> given.equals(String.valueOf(column + 1))))
@@ -122,11 +122,11 @@ public final class CsvTable {
                 .orElseThrow(() -> invalid(option + " is '" + given + "', but the columns are " + names(columns())));
     }
 
-    boolean hasNumbers(int column) {
+    public boolean hasNumbers(int column) {
         return mostValuesMatch(column, Numbers::isNumber);
     }
 
-    boolean hasDates(int column) {
+    public boolean hasDates(int column) {
         return mostValuesMatch(column, Dates::isDate);
     }
 
@@ -140,12 +140,12 @@ public final class CsvTable {
     }
 
     /** The unit into which the column's values are converted, if its cells have units. */
-    Optional<String> unit(int column) {
+    public Optional<String> unit(int column) {
         return values(column).flatMap(cell -> Unit.of(cell).stream()).map(Unit::base).findFirst();
     }
 
     /** The column's values, with NaN for missing ones. */
-    double[] numbers(int column) {
+    public double[] numbers(int column) {
         var baseUnit = unit(column);
         var decimal = decimal(column);
         return IntStream.range(0, size()).mapToDouble(row -> {
@@ -188,7 +188,7 @@ public final class CsvTable {
     }
 
     /** The column's dates, in seconds since 1970. */
-    double[] dates(int column) {
+    public double[] dates(int column) {
         var order = dateOrder(column);
         return IntStream.range(0, size())
                 .mapToDouble(row -> Dates.seconds(rows.get(row).cell(column), order)
@@ -220,23 +220,23 @@ public final class CsvTable {
         return CsvOptions.DateOrder.DMY;
     }
 
-    int line(int row) {
+    public int line(int row) {
         return rows.get(row).line();
     }
 
-    void notice(String text) {
+    public void notice(String text) {
         notices.accept(source + ": " + text);
     }
 
-    SwarmException invalid(String problem) {
+    public SwarmException invalid(String problem) {
         return new SwarmException(ErrorCode.INVALID, source + ": " + problem);
     }
 
-    SwarmException invalid(int row, String problem) {
+    public SwarmException invalid(int row, String problem) {
         return invalid("line " + line(row) + " " + problem);
     }
 
-    SwarmException invalid(int row, int column, String problem) {
+    public SwarmException invalid(int row, int column, String problem) {
         var cell = rows.get(row).cell(column).replaceAll("\\p{Cntrl}", " ").replaceFirst("(?<=.{40}).+", "...");
         return invalid(row, "has '" + cell + "' in column " + name(column) + ", which " + problem);
     }

@@ -1,41 +1,40 @@
-package io.claudeflow.swarm.cli.items;
+package io.claudeflow.swarm.documents.table;
 
-import io.claudeflow.swarm.cli.csv.JsonCells;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes a {@link ResultTable} as CSV. Pure. */
-public final class ItemCsv {
+/** Writes a table as CSV. Pure. */
+public final class CsvWriter {
     /** What a spreadsheet would take for a formula. A number with a sign is none. */
     private static final Pattern FORMULA = Pattern
             .compile("(?![-+]([0-9][0-9., ]*([eE][-+]?[0-9]+)?)?$)\\s*[-=+@]|[\\t\\r]");
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\\t\\r\\n]");
     private static final Pattern DECIMAL_COMMA = Pattern.compile("-?[0-9][0-9. ]*,[0-9]+( ?[^0-9,]{1,3})?");
 
-    private ItemCsv() {}
+    private CsvWriter() {}
 
     /** The form of standard output, with commas. */
-    public static Stream<String> lines(ItemResults results) {
-        return lines(ResultTable.of(results), ",", JsonCells.Cell::text);
+    public static Stream<String> lines(OutputTable table) {
+        return lines(table, ",", JsonCells.Cell::text);
     }
 
     /** With the semicolons and the decimal commas of the input, if it had them, because Excel then expects them. */
-    static Stream<String> linesLikeInput(ItemResults results) {
-        if (!results.semicolons()) {
-            return lines(results);
+    static Stream<String> linesLikeInput(OutputTable table) {
+        if (!table.semicolons()) {
+            return lines(table);
         }
-        var table = ResultTable.of(results);
+
         boolean commas = table.rows()
                 .stream()
-                .flatMap(row -> row.stream().limit(results.columns().size()))
+                .flatMap(row -> row.stream().limit(table.inputColumns()))
                 .anyMatch(cell -> DECIMAL_COMMA.matcher(cell.text()).matches());
         return lines(table, ";",
                 cell -> commas && cell.type() == JsonCells.Type.NUMBER ? cell.text().replace('.', ',') : cell.text());
     }
 
-    private static Stream<String> lines(ResultTable table, String separator, Function<JsonCells.Cell, String> text) {
+    private static Stream<String> lines(OutputTable table, String separator, Function<JsonCells.Cell, String> text) {
         return Stream.concat(Stream.of(line(table.headings().stream(), separator)),
                 table.rows().stream().map(row -> line(row.stream().map(text), separator)));
     }

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.documents.table;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads dates and times as ISO 8601, spreadsheets and people write them. A time without a zone counts as UTC. */
-final class Dates {
-    static final int DAY = 86_400;
+public final class Dates {
+    public static final int DAY = 86_400;
     private static final Pattern TIME = Pattern.compile(
             "(?:^|[T ,]+)([0-9]{1,2}):([0-9]{2})(?::([0-9]{2}(?:[.,][0-9]+)?))? ?([AP]M)? ?(?:Z|UTC|GMT|([-+][0-9]{2}(?::?[0-9]{2})?))?$",
             Pattern.CASE_INSENSITIVE);
@@ -93,7 +93,7 @@ final class Dates {
     }
 
     /** Unix times from 1973 on in seconds, milliseconds, microseconds or nanoseconds, as seconds; empty for other numbers. */
-    static Optional<double[]> fromUnix(double[] values) {
+    public static Optional<double[]> fromUnix(double[] values) {
         return DoubleStream.of(1, 1e3, 1e6, 1e9)
                 .filter(unit -> Arrays.stream(values).allMatch(value -> value >= 1e8 * unit && value < 1e10 * unit))
                 .mapToObj(unit -> Arrays.stream(values).map(value -> value / unit).toArray())
@@ -101,7 +101,7 @@ final class Dates {
     }
 
     /** A spreadsheet's numbers of the days from 1982 to 2119, as seconds; empty for other numbers. */
-    static Optional<double[]> fromSpreadsheet(double[] values) {
+    public static Optional<double[]> fromSpreadsheet(double[] values) {
         return Arrays.stream(values).allMatch(value -> value >= 30_000 && value < 80_000)
                 ? Optional.of(Arrays.stream(values)
                         .map(value -> Math.round((value - SPREADSHEET_EPOCH) * DAY * 1e3) / 1e3)

@@ -1,7 +1,7 @@
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.documents.table;
 
-import io.claudeflow.swarm.agent.document.sheet.Sheet;
-import io.claudeflow.swarm.agent.document.sheet.Workbook;
+import io.claudeflow.swarm.documents.sheet.Sheet;
+import io.claudeflow.swarm.documents.sheet.Workbook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

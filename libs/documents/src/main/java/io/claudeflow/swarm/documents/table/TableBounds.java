@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.documents.table;
 
 import java.util.List;
 import java.util.regex.Pattern;

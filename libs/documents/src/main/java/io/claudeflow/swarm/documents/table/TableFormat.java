@@ -1,8 +1,7 @@
-package io.claudeflow.swarm.cli.items;
+package io.claudeflow.swarm.documents.table;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import io.claudeflow.swarm.agent.document.sheet.WorkbookWriter;
-import io.claudeflow.swarm.cli.csv.JsonCells;
+import io.claudeflow.swarm.documents.sheet.WorkbookWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;
@@ -12,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The formats of a file with the table of a task's items. */
+/** The formats in which a table is written. */
 public enum TableFormat {
     CSV, XLSX, JSONL;
 
@@ -26,23 +25,23 @@ public enum TableFormat {
                 .findFirst();
     }
 
-    public void write(ItemResults results, OutputStream out, Consumer<String> warnings) throws IOException {
+    public void write(OutputTable table, OutputStream out, Consumer<String> warnings) throws IOException {
         switch (this) {
-            case CSV -> writeCsv(results, out);
-            case XLSX -> writeWorkbook(ResultTable.of(results), out, warnings);
-            case JSONL -> writeJsonLines(ResultTable.of(results), out);
+            case CSV -> writeCsv(table, out);
+            case XLSX -> writeWorkbook(table, out, warnings);
+            case JSONL -> writeJsonLines(table, out);
         }
     }
 
-    private static void writeCsv(ItemResults results, OutputStream out) throws IOException {
+    private static void writeCsv(OutputTable table, OutputStream out) throws IOException {
         // Without the byte order mark, Excel reads UTF-8 as Windows-1252.
         out.write("\uFEFF".getBytes(StandardCharsets.UTF_8));
-        for (var lines = ItemCsv.linesLikeInput(results).iterator(); lines.hasNext();) {
+        for (var lines = CsvWriter.linesLikeInput(table).iterator(); lines.hasNext();) {
             out.write((lines.next() + "\r\n").getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    private static void writeWorkbook(ResultTable table, OutputStream out, Consumer<String> warnings)
+    private static void writeWorkbook(OutputTable table, OutputStream out, Consumer<String> warnings)
             throws IOException {
         WorkbookWriter.write(table.headings(),
                 table.rows().stream().map(row -> row.stream().map(TableFormat::excelValue).toList()).toList(), out,
@@ -58,7 +57,7 @@ public enum TableFormat {
         return cell.type() == JsonCells.Type.BOOLEAN ? Boolean.valueOf(cell.text()) : cell.text();
     }
 
-    private static void writeJsonLines(ResultTable table, OutputStream out) throws IOException {
+    private static void writeJsonLines(OutputTable table, OutputStream out) throws IOException {
         try (var json = new JsonFactory().setRootValueSeparator("").createGenerator(out)) {
             for (var row : table.rows()) {
                 json.writeStartObject();

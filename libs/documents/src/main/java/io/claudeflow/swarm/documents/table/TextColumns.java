@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.documents.table;
 
 import com.fasterxml.jackson.dataformat.csv.CsvFactory;
 import java.util.ArrayList;

@@ -1,5 +1,5 @@
-/** Reads tables as people save them, for the commands that take series, rows of numbers and traces. One thread. */
+/** Reads tables as people save them, in CSV, JSON or Excel, and writes tables in these formats. One thread. */
 @NullMarked
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.documents.table;
 
 import org.jspecify.annotations.NullMarked;

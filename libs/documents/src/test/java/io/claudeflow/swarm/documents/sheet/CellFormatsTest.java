@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.document.sheet;
+package io.claudeflow.swarm.documents.sheet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,5 +1,5 @@
 /** Tests of PDFs, pictures and texts. */
 @NullMarked
-package io.claudeflow.swarm.agent.document.sheet;
+package io.claudeflow.swarm.documents.sheet;
 
 import org.jspecify.annotations.NullMarked;

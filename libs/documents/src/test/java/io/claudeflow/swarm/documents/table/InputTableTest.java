@@ -1,13 +1,9 @@
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.documents.table;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.items.ItemCsv;
-import io.claudeflow.swarm.cli.items.ItemResults;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -81,22 +77,4 @@ class InputTableTest {
                 notices);
     }
 
-    private List<String> answered(String text) {
-        var table = read(text);
-        return ItemCsv.lines(new ItemResults(table.rows()
-                .stream()
-                .<JsonNode>map(row -> JsonNodeFactory.instance.objectNode()
-                        .put("data", row)
-                        .put("phase", "Completed")
-                        .put("result", "{\"a\": 2.50}"))
-                .toList(), table.columns(), false, false)).toList();
-    }
-
-    @Test
-    void theOutputBeginsWithTheColumnsOfTheInput() {
-        assertEquals(List.of(",a,a,error,result.a,result.error,warning", "007,'=A1,\"-1,5\",,2.50,,"),
-                answered(";a;a;error\n007;=A1;-1,5;"));
-        assertEquals(List.of("n,m,a,error,warning", "1.10,,2.50,,", ",[1],2.50,,"),
-                answered("{\"n\": 1.10}\n\n{\"m\": [1]}"));
-    }
 }

@@ -1,5 +1,5 @@
 /** Tests of the package with the same name. */
 @NullMarked
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.documents.table;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges.adapter;
 
-import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
+import io.claudeflow.swarm.forges.ForgeException;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;

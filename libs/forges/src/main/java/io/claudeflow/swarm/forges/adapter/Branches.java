@@ -1,7 +1,7 @@
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges.adapter;
 
-import io.claudeflow.swarm.operator.mesh.forge.Forge;
-import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
+import io.claudeflow.swarm.forges.Forge;
+import io.claudeflow.swarm.forges.ForgeException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges.adapter;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
+import io.claudeflow.swarm.forges.ForgeException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

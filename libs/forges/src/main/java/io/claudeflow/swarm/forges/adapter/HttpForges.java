@@ -1,8 +1,11 @@
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges.adapter;
 
+import io.claudeflow.swarm.forges.Forge;
+import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.kit.outbound.Outbound;
-import io.claudeflow.swarm.operator.mesh.forge.Forge;
-import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -35,6 +38,7 @@ public final class HttpForges implements Forge.Factory {
     @Override
     public Forge open(String url, Forge.Credentials credentials) {
         var repository = RepositoryUrl.parse(url);
+        requireOwnerAndName(repository);
         var token = credentials.token().strip();
         if (!token.matches("[!-~]+")) {
             throw ForgeException.refused("the token for " + repository.origin()
@@ -58,5 +62,22 @@ public final class HttpForges implements Forge.Factory {
             case GITLAB -> new GitLabForge(api, branches, account, name);
             case GITEA -> new GiteaForge(api, branches, account, name, repository.toString(), transport);
         };
+    }
+
+    /** Git takes any path. Here its segments become parts of the paths of an API, so none of them may lead elsewhere. */
+    private static void requireOwnerAndName(RepositoryUrl repository) {
+        try {
+            var server = new URI(repository.origin());
+            if (server.getHost() != null && server.getPort() <= 65_535 && repository.segments().size() >= 2
+                    && repository.segments()
+                            .stream()
+                            .allMatch(segment -> segment.matches("(?!\\.\\.?$)(?:[\\w.~+-]|%20)++"))) {
+                return;
+            }
+        } catch (URISyntaxException e) {
+            // It is reported below.
+        }
+        throw ForgeException.refused((repository.path().contains("@") ? "the address" : repository.text())
+                + " is not of the form https://HOST/OWNER/REPOSITORY");
     }
 }

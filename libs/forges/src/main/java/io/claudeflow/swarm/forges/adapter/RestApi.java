@@ -1,9 +1,9 @@
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges.adapter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
+import io.claudeflow.swarm.forges.ForgeException;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.util.ArrayList;

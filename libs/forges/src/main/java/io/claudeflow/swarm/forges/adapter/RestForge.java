@@ -1,8 +1,8 @@
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges.adapter;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.operator.mesh.forge.Forge;
-import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
+import io.claudeflow.swarm.forges.Forge;
+import io.claudeflow.swarm.forges.ForgeException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,7 @@
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges.adapter;
 
-import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
+import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.forges.RepositoryUrl;
 
 /**
  * The server of a repository.

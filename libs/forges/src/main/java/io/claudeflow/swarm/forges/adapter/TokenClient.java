@@ -1,8 +1,9 @@
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges.adapter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
+import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.forges.RepositoryUrl;
 import java.io.OutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,8 +1,8 @@
 /**
- * GitHub, GitLab, Gitea and Forgejo behind the port {@code mesh.forge}: their REST APIs for pull requests and issues, and git's HTTP protocol for
+ * GitHub, GitLab, Gitea and Forgejo behind the interface {@code Forge}: their REST APIs for pull requests and issues, and git's HTTP protocol for
  * branches. The mesh operator calls it on virtual threads, and all calls block.
  */
 @NullMarked
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges.adapter;
 
 import org.jspecify.annotations.NullMarked;

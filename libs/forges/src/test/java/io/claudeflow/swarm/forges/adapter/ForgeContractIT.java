@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges.adapter;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.claudeflow.swarm.forges.Forge;
+import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.kit.outbound.Outbound;
-import io.claudeflow.swarm.operator.mesh.forge.Forge;
-import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

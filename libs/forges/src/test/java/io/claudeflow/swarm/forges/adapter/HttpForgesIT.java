@@ -1,8 +1,8 @@
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges.adapter;
 
-import static io.claudeflow.swarm.operator.mesh.adapter.forge.ForgeContractIT.assertRefused;
-import static io.claudeflow.swarm.operator.mesh.adapter.forge.ForgeContractIT.commit;
-import static io.claudeflow.swarm.operator.mesh.adapter.forge.ForgeContractIT.plain;
+import static io.claudeflow.swarm.forges.adapter.ForgeContractIT.assertRefused;
+import static io.claudeflow.swarm.forges.adapter.ForgeContractIT.commit;
+import static io.claudeflow.swarm.forges.adapter.ForgeContractIT.plain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,15 +10,15 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.forges.Forge;
+import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.forges.adapter.ForgeContractIT.Project;
+import io.claudeflow.swarm.forges.adapter.MockServer.Response;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.kit.pki.CertificateSigner;
 import io.claudeflow.swarm.kit.pki.Subject;
-import io.claudeflow.swarm.operator.mesh.adapter.forge.ForgeContractIT.Project;
-import io.claudeflow.swarm.operator.mesh.adapter.forge.MockServer.Response;
-import io.claudeflow.swarm.operator.mesh.forge.Forge;
-import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetServerOptions;

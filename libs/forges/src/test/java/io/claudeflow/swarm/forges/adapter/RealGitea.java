@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges.adapter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -19,7 +19,7 @@ import java.util.UUID;
 
 /** The Gitea of qa/gitea/start. */
 final class RealGitea implements TestServer {
-    private static final Path SCRIPTS = Path.of("../qa/gitea").toAbsolutePath();
+    private static final Path SCRIPTS = Path.of("../../qa/gitea").toAbsolutePath();
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final Path folder;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges.adapter;
 
 /** A server with repositories of the user maintainer, and what people do there. The user swarm may push to them, and stranger may read them. */
 interface TestServer {

@@ -1,5 +1,5 @@
 /** Tests of the package with the same name. */
 @NullMarked
-package io.claudeflow.swarm.operator.mesh.adapter.forge;
+package io.claudeflow.swarm.forges.adapter;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.neural.work;
+package io.claudeflow.swarm.kit.app;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -14,12 +14,12 @@ import java.util.function.Supplier;
 public final class WorkerPool implements Executor, AutoCloseable {
     private final ThreadPoolExecutor threads;
 
-    public WorkerPool(String name, int size, int waiting) {
+    public WorkerPool(String service, String name, int size, int waiting) {
         threads = new ThreadPoolExecutor(size, size, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(waiting),
-                Thread.ofPlatform().daemon().name("neural-" + name + "-", 0).stackSize(8L << 20).factory(),
+                Thread.ofPlatform().daemon().name(service + "-" + name + "-", 0).stackSize(8L << 20).factory(),
                 (_, pool) -> {
                     throw pool.isShutdown()
-                            ? new SwarmException(ErrorCode.UNAVAILABLE, "the neural service is stopping")
+                            ? new SwarmException(ErrorCode.UNAVAILABLE, "the " + service + " service is stopping")
                             : new SwarmException(ErrorCode.EXHAUSTED,
                                     "the queue for " + name + " is full with " + waiting + "; try again");
                 });

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.TestFactory;
  */
 class CrdFilesTest {
     private static final Path GENERATED = Path.of(System.getProperty("crds.generated", "target/crds"));
-    private static final Path COMMITTED = Path.of("../k8s/crds");
+    private static final Path COMMITTED = Path.of("../../k8s/crds");
     private static final Pattern COLUMNS = Pattern.compile("(?m)(?<=additionalPrinterColumns:\n)(    [- ] .*\n)+");
     private static final String HEADER = "# Generated from the types in swarm-api: change those, then run\n"
-            + "# mvn test -pl qa/checks,swarm-api -am -Dtest=CrdFilesTest -Dsurefire.failIfNoSpecifiedTests=false -Dcrds.write\n";
+            + "# mvn test -pl qa/checks,libs/swarm-api -am -Dtest=CrdFilesTest -Dsurefire.failIfNoSpecifiedTests=false -Dcrds.write\n";
 
     @TestFactory
     Stream<DynamicTest> eachCommittedFileIsWhatTheTypesGenerate() {

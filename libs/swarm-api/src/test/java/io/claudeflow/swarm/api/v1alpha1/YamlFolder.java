@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the YAML files of the tests and the examples. */
 final class YamlFolder {
-    static final Path EXAMPLES = Path.of("../examples");
+    static final Path EXAMPLES = Path.of("../../examples");
     static final Map<String, Class<?>> KINDS = Map.of("SwarmCluster", SwarmCluster.class, "SwarmAgent",
             SwarmAgent.class, "SwarmTask", SwarmTask.class, "SwarmMemory", SwarmMemory.class);
     private static final Path RESOURCES = Path.of("src/test/resources");

@@ -1,6 +1,5 @@
-package io.claudeflow.swarm.agent.llm;
+package io.claudeflow.swarm.taskjson.conversation;
 
-import io.claudeflow.swarm.agent.files.SavedFolder;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.agent.AttemptLog;

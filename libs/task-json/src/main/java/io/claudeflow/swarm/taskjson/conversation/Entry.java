@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.llm;
+package io.claudeflow.swarm.taskjson.conversation;
 
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
@@ -26,12 +26,12 @@ public sealed interface Entry {
      */
     record Reply(@Nullable String raw, String text, List<Call> calls, long tokens, double spent,
             @Nullable String prefix, @Nullable Flaw flaw) implements Entry {
-        boolean has(Flaw.Kind kind) {
+        public boolean has(Flaw.Kind kind) {
             return flaw != null && flaw.kind() == kind;
         }
 
         /** Whether the model has to be asked again. */
-        boolean incomplete() {
+        public boolean incomplete() {
             return raw == null || has(Flaw.Kind.NO_TEXT);
         }
     }

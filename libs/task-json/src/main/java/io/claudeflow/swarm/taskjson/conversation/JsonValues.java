@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.llm;
+package io.claudeflow.swarm.taskjson.conversation;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
@@ -38,7 +38,7 @@ public final class JsonValues {
     }
 
     /** The whole text as JSON, or the content of its only Markdown code block, or the object or list with which it ends. */
-    static Optional<JsonNode> inAnswer(String text) {
+    public static Optional<JsonNode> inAnswer(String text) {
         int from = text.indexOf(FENCE) + FENCE.length();
         int to = text.lastIndexOf(FENCE);
         return parse(LENIENT, text)

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.files;
+package io.claudeflow.swarm.taskjson.conversation;
 
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import java.util.List;

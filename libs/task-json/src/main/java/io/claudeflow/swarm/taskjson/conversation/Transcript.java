@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.llm;
+package io.claudeflow.swarm.taskjson.conversation;
 
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,11 +1,10 @@
-package io.claudeflow.swarm.cli.borrow;
+package io.claudeflow.swarm.workspace.borrow;
 
-import io.claudeflow.swarm.agent.environment.Borrowed;
-import io.claudeflow.swarm.agent.environment.Borrowed.Kind;
-import io.claudeflow.swarm.agent.environment.CredentialFiles;
-import io.claudeflow.swarm.agent.environment.HiddenAdvice;
-import io.claudeflow.swarm.cli.files.InputFiles;
-import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.workspace.environment.Borrowed;
+import io.claudeflow.swarm.workspace.environment.Borrowed.Kind;
+import io.claudeflow.swarm.workspace.environment.CredentialFiles;
+import io.claudeflow.swarm.workspace.environment.HiddenAdvice;
+import io.claudeflow.swarm.workspace.input.InputFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +52,7 @@ public final class Borrowing {
     public record Options(List<Path> paths, List<String> variables, boolean confined, Path dataDirectory) {}
 
     /** Throws Invalid if the options name what cannot be borrowed. */
-    public Borrowing(CommandContext context, InputFiles inputs, Options options)
+    public Borrowing(ShellState context, InputFiles inputs, Options options)
             throws IOException, InterruptedException {
         var plain = new UserShell(context, _ -> false);
         named = new NamedByUser(plain, UserShell.real(context.directory()), options);

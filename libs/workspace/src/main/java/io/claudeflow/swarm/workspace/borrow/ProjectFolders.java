@@ -1,8 +1,8 @@
-package io.claudeflow.swarm.cli.borrow;
+package io.claudeflow.swarm.workspace.borrow;
 
-import io.claudeflow.swarm.agent.environment.Borrowed.Kind;
-import io.claudeflow.swarm.agent.environment.CredentialFiles;
-import io.claudeflow.swarm.agent.environment.FileTrees;
+import io.claudeflow.swarm.workspace.environment.Borrowed.Kind;
+import io.claudeflow.swarm.workspace.environment.CredentialFiles;
+import io.claudeflow.swarm.workspace.environment.FileTrees;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

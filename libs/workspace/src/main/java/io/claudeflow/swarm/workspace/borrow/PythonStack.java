@@ -1,12 +1,12 @@
-package io.claudeflow.swarm.cli.borrow;
+package io.claudeflow.swarm.workspace.borrow;
 
-import io.claudeflow.swarm.agent.environment.Borrowed;
-import io.claudeflow.swarm.agent.environment.FileTrees;
-import io.claudeflow.swarm.agent.environment.Layout;
-import io.claudeflow.swarm.agent.environment.VirtualEnvironments;
-import io.claudeflow.swarm.cli.adapter.http.Json;
+import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.workspace.environment.Borrowed;
+import io.claudeflow.swarm.workspace.environment.FileTrees;
+import io.claudeflow.swarm.workspace.environment.Layout;
+import io.claudeflow.swarm.workspace.environment.VirtualEnvironments;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -201,7 +201,7 @@ final class PythonStack {
                 .filter(line -> line.matches("\\w[^,]*\\.py,.*"))
                 .map(line -> "/" + line.substring(0, line.indexOf(',')))
                 .toList();
-        var url = Json.read(Files.readAllBytes(distribution.resolve("direct_url.json"))).path("url").asText();
+        var url = Json.MAPPER.readTree(distribution.resolve("direct_url.json").toFile()).path("url").asText();
         var origin = UserShell.real(Path.of(URLDecoder
                 .decode(url.replaceFirst("^file:(//[^/]*)?", "").replace("+", "%2B"), StandardCharsets.UTF_8)));
         return modules.stream()

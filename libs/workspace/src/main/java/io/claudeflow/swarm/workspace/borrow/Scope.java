@@ -1,12 +1,11 @@
-package io.claudeflow.swarm.cli.borrow;
+package io.claudeflow.swarm.workspace.borrow;
 
-import io.claudeflow.swarm.agent.environment.Borrowed;
-import io.claudeflow.swarm.agent.environment.FileTrees;
-import io.claudeflow.swarm.agent.environment.Layout;
-import io.claudeflow.swarm.cli.files.InputFiles;
-import io.claudeflow.swarm.cli.files.UserRepository;
-import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.workspace.environment.Borrowed;
+import io.claudeflow.swarm.workspace.environment.FileTrees;
+import io.claudeflow.swarm.workspace.environment.Layout;
+import io.claudeflow.swarm.workspace.input.InputFiles;
+import io.claudeflow.swarm.workspace.input.UserRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +49,7 @@ final class Scope {
      * @param confined whether all that is above the current folder has to be named
      * @param tools the folders that a step has to find at their own paths
      */
-    Scope(CommandContext context, InputFiles inputs, Set<Path> named, boolean confined, List<Path> tools)
+    Scope(ShellState context, InputFiles inputs, Set<Path> named, boolean confined, List<Path> tools)
             throws IOException, InterruptedException {
         this.inputs = inputs;
         this.named = named;

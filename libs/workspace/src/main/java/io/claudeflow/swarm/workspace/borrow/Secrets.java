@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.borrow;
+package io.claudeflow.swarm.workspace.borrow;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

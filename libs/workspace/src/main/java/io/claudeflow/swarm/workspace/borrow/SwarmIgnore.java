@@ -1,8 +1,8 @@
-package io.claudeflow.swarm.cli.borrow;
+package io.claudeflow.swarm.workspace.borrow;
 
-import io.claudeflow.swarm.agent.files.FolderScan;
-import io.claudeflow.swarm.cli.files.UserRepository;
 import io.claudeflow.swarm.kit.text.TextDecoder;
+import io.claudeflow.swarm.workspace.files.FolderScan;
+import io.claudeflow.swarm.workspace.input.UserRepository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

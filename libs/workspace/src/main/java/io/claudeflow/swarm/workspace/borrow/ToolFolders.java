@@ -1,9 +1,9 @@
-package io.claudeflow.swarm.cli.borrow;
+package io.claudeflow.swarm.workspace.borrow;
 
-import io.claudeflow.swarm.agent.environment.Borrowed.Item;
-import io.claudeflow.swarm.agent.environment.Borrowed.Kind;
-import io.claudeflow.swarm.agent.environment.Layout;
-import io.claudeflow.swarm.agent.environment.TemporaryRepository;
+import io.claudeflow.swarm.workspace.environment.Borrowed.Item;
+import io.claudeflow.swarm.workspace.environment.Borrowed.Kind;
+import io.claudeflow.swarm.workspace.environment.Layout;
+import io.claudeflow.swarm.workspace.environment.TemporaryRepository;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.borrow;
+package io.claudeflow.swarm.workspace.borrow;
 
 import java.nio.file.Path;
 import java.util.function.Predicate;

@@ -1,6 +1,5 @@
-package io.claudeflow.swarm.cli.borrow;
+package io.claudeflow.swarm.workspace.borrow;
 
-import io.claudeflow.swarm.cli.process.CommandContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,12 +20,12 @@ final class UserShell {
     private static final Map<String, String> XDG = Map.of(".cache/", "XDG_CACHE_HOME", ".local/share/",
             "XDG_DATA_HOME");
 
-    private final CommandContext context;
+    private final ShellState context;
     private final Map<String, String> variables;
     private final Predicate<Path> inProject;
 
     /** @param inProject the programs in these folders are never run */
-    UserShell(CommandContext context, Predicate<Path> inProject) {
+    UserShell(ShellState context, Predicate<Path> inProject) {
         this.context = context;
         this.inProject = inProject;
         variables = new TreeMap<>(context.variables());
@@ -43,11 +42,12 @@ final class UserShell {
     /** The real path of the folder in that variable, or else of the usual one. */
     Path folder(String variable, String belowHome) {
         if (!variables.getOrDefault(variable, "").isBlank()) {
-            return real(context.resolve(Path.of(Objects.requireNonNull(variables.get(variable)))));
+            return real(context.directory().resolve(Objects.requireNonNull(variables.get(variable))).normalize());
         }
         return real(XDG.entrySet()
                 .stream()
-                .filter(base -> belowHome.startsWith(base.getKey()) && context.variable(base.getValue()) != null)
+                .filter(base -> belowHome.startsWith(base.getKey())
+                        && !context.variables().getOrDefault(base.getValue(), "").isBlank())
                 .map(base -> folder(base.getValue(), "").resolve(belowHome.substring(base.getKey().length())))
                 .findFirst()
                 .orElse(home().resolve(belowHome)));

@@ -1,10 +1,10 @@
-package io.claudeflow.swarm.agent.environment;
+package io.claudeflow.swarm.workspace.environment;
 
-import io.claudeflow.swarm.agent.environment.Borrowed.Item;
-import io.claudeflow.swarm.agent.environment.Borrowed.Kind;
-import io.claudeflow.swarm.agent.environment.StepMount.Access;
-import io.claudeflow.swarm.agent.environment.StepView.Mode;
-import io.claudeflow.swarm.agent.files.Folder;
+import io.claudeflow.swarm.workspace.environment.Borrowed.Item;
+import io.claudeflow.swarm.workspace.environment.Borrowed.Kind;
+import io.claudeflow.swarm.workspace.environment.StepMount.Access;
+import io.claudeflow.swarm.workspace.environment.StepView.Mode;
+import io.claudeflow.swarm.workspace.files.Folder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,7 +1,7 @@
-package io.claudeflow.swarm.agent.environment;
+package io.claudeflow.swarm.workspace.environment;
 
-import io.claudeflow.swarm.agent.files.Folder;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.workspace.files.Folder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

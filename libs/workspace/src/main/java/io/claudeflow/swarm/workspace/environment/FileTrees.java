@@ -1,6 +1,6 @@
-package io.claudeflow.swarm.agent.environment;
+package io.claudeflow.swarm.workspace.environment;
 
-import io.claudeflow.swarm.agent.files.Folder;
+import io.claudeflow.swarm.workspace.files.Folder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.environment;
+package io.claudeflow.swarm.workspace.environment;
 
 import java.io.IOException;
 import java.nio.file.Files;

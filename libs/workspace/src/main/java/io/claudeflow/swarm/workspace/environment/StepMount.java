@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.environment;
+package io.claudeflow.swarm.workspace.environment;
 
 import io.claudeflow.swarm.kit.text.Sha256;
 import java.nio.file.Path;

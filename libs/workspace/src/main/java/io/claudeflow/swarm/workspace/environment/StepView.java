@@ -1,6 +1,6 @@
-package io.claudeflow.swarm.agent.environment;
+package io.claudeflow.swarm.workspace.environment;
 
-import io.claudeflow.swarm.agent.environment.StepMount.Access;
+import io.claudeflow.swarm.workspace.environment.StepMount.Access;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

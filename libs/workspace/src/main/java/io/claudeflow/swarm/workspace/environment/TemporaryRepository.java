@@ -1,8 +1,8 @@
-package io.claudeflow.swarm.agent.environment;
+package io.claudeflow.swarm.workspace.environment;
 
-import io.claudeflow.swarm.agent.files.FileVersion;
-import io.claudeflow.swarm.agent.files.FolderScan;
-import io.claudeflow.swarm.agent.files.Git;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.FolderScan;
+import io.claudeflow.swarm.workspace.files.Git;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,6 @@
  * downloads of a set-up. Blocks; used on a step's own thread.
  */
 @NullMarked
-package io.claudeflow.swarm.agent.environment;
+package io.claudeflow.swarm.workspace.environment;
 
 import org.jspecify.annotations.NullMarked;

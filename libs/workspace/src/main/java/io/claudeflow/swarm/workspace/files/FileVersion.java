@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.files;
+package io.claudeflow.swarm.workspace.files;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;

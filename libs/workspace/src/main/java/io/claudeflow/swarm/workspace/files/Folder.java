@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.files;
+package io.claudeflow.swarm.workspace.files;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

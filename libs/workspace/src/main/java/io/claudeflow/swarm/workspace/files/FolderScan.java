@@ -1,8 +1,7 @@
-package io.claudeflow.swarm.agent.files;
+package io.claudeflow.swarm.workspace.files;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
-import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists the files and links of a folder by the rules in its {@code .gitignore} and {@code .swarmignore} files. {@code .git} is always left out. */
 public final class FolderScan {
+    static final int MAX_FILES = 100_000;
     /** In the upload of a part of a repository: the rules of the folders above that part. */
     public static final String OUTER_RULES = ".gitignore.outer";
     /** What programs leave behind even where nobody has written a .gitignore. */
@@ -215,8 +215,8 @@ public final class FolderScan {
             throw new IOException("the name of " + path + " is not UTF-8; rename it");
         }
         stamps.put(path, stamp);
-        if (stamps.size() > ArtifactFiles.MOST_FILES) {
-            throw new IOException("there are more than " + ArtifactFiles.MOST_FILES + " files, such as " + path
+        if (stamps.size() > MAX_FILES) {
+            throw new IOException("there are more than " + MAX_FILES + " files, such as " + path
                     + "; list what is not needed in a .swarmignore");
         }
     }

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.artifact;
+package io.claudeflow.swarm.workspace.files;
 
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -15,7 +15,7 @@ public final class LatestArtifacts implements Predicate<String> {
     private final Set<String> replaced = new HashSet<>();
 
     /** The name of the entry that deletes a file. */
-    static String deletion(Path file) {
+    public static String deletion(Path file) {
         return DELETED + file + "/";
     }
 

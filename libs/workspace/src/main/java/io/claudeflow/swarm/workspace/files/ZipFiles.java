@@ -1,6 +1,5 @@
-package io.claudeflow.swarm.agent.files;
+package io.claudeflow.swarm.workspace.files;
 
-import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,7 +79,7 @@ public final class ZipFiles {
         try (var zip = ZipFile.builder().setPath(archive).get()) {
             for (var entry : Collections.list(zip.getEntries())) {
                 bytes += entry.getSize();
-                if (bytes > MAX_UNPACKED_BYTES || files.size() + folders.size() > 2 * ArtifactFiles.MOST_FILES) {
+                if (bytes > MAX_UNPACKED_BYTES || files.size() + folders.size() > 2 * FolderScan.MAX_FILES) {
                     throw new IOException("the archive has too many files, or more than 8 GiB when it is unpacked");
                 }
                 if (entry.isDirectory()) {

@@ -1,14 +1,11 @@
-package io.claudeflow.swarm.cli.files;
+package io.claudeflow.swarm.workspace.input;
 
-import io.claudeflow.swarm.agent.files.FileVersion;
-import io.claudeflow.swarm.agent.files.Folder;
-import io.claudeflow.swarm.agent.files.FolderScan;
-import io.claudeflow.swarm.agent.files.ZipFiles;
-import io.claudeflow.swarm.cli.terminal.Phrases;
-import io.claudeflow.swarm.cli.terminal.Progress;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.Folder;
+import io.claudeflow.swarm.workspace.files.FolderScan;
+import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -20,25 +17,19 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
 /** The files that {@code --input} names, by their paths in a step's working directory. */
 public final class InputFiles {
     private static final Pattern ENVIRONMENT = Pattern.compile("(.*/)?\\.env(\\.[^/]*|rc)?");
-    private static final Predicate<String> METADATA = Pattern
-            .compile("(^|/)(\\._[^/]*|~\\$[^/]*|Thumbs\\.db|desktop\\.ini)$")
-            .asPredicate();
-    private static final int NAMED = 5;
+
+    public static final int NAMED = 5;
 
     private final NavigableMap<String, FileVersion> files = new TreeMap<>();
     private final Set<String> leftOut = new TreeSet<>(
@@ -152,17 +143,15 @@ public final class InputFiles {
         return files;
     }
 
-    /** How much there is, and what is left out. */
-    public String summary() {
+    /** What is left out or needs care, for the end of a summary. Each remark begins with a semicolon. */
+    public String remarks() {
         var missing = leftOut.stream().filter(path -> !FolderScan.covers(files.navigableKeySet(), path)).toList();
         var leaving = links.entrySet()
                 .stream()
                 .filter(link -> !has(link.getValue().toString()))
                 .map(Map.Entry::getKey)
                 .toList();
-        return Phrases.counted(origins.size(), "file") + ", "
-                + Progress.size(files.values().stream().mapToLong(FileVersion::size).sum())
-                + (missing.isEmpty() ? "" : "; left out: " + some(NAMED, missing))
+        return (missing.isEmpty() ? "" : "; left out: " + some(NAMED, missing))
                 + (leaving.isEmpty() ? "" : "; links whose targets are not among the inputs: " + some(NAMED, leaving))
                 + (outside
                         ? "; a path outside this folder keeps its last name, so apply a patch in it with: git apply -p2"
@@ -180,42 +169,8 @@ public final class InputFiles {
                 + (paths.size() > limit ? " and " + (paths.size() - limit) + " more" : "");
     }
 
-    /**
-      * The paths that a pattern matches. Throws Invalid if there is none.
-    */
-    public List<String> matching(String glob, Consumer<String> notices) {
-        var paths = files.keySet()
-                .stream()
-                .filter(origins::containsKey)
-                .collect(Collectors.partitioningBy(matcher(glob)));
-        var found = paths.getOrDefault(true, List.of());
-        var anyCase = matcher(glob.toLowerCase(Locale.ROOT));
-        var otherCase = paths.getOrDefault(false, List.of())
-                .stream()
-                .filter(path -> anyCase.test(path.toLowerCase(Locale.ROOT)))
-                .toList();
-        if (!otherCase.isEmpty()) {
-            notices.accept(
-                    "swarm: warning: --each tells upper from lower case, so it leaves out " + some(NAMED, otherCase)
-                            + "; a pattern such as '*.{txt,TXT}' matches both");
-        }
-        var metadata = found.stream().filter(METADATA).toList();
-        if (!metadata.isEmpty()) {
-            notices.accept("swarm: these files hold only the data of a file manager or an editor, and are no items: "
-                    + some(NAMED, metadata));
-        }
-        if (found.size() == metadata.size()) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "--each " + glob + " matches none of the inputs, which are: " + some(NAMED, files.keySet()));
-        }
-        return found.stream().filter(METADATA.negate()).toList();
-    }
-
-    private static Predicate<String> matcher(String glob) {
-        try {
-            return ItemSettings.matcher(glob);
-        } catch (PatternSyntaxException e) {
-            throw new SwarmException(ErrorCode.INVALID, "--each " + glob + ": " + e.getDescription(), e);
-        }
+    /** False for a file that is added to the inputs, such as the ignore rules of the folders above them. */
+    public boolean isUsersFile(String path) {
+        return origins.containsKey(path);
     }
 }

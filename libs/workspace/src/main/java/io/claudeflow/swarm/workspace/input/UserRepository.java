@@ -1,6 +1,6 @@
-package io.claudeflow.swarm.cli.files;
+package io.claudeflow.swarm.workspace.input;
 
-import io.claudeflow.swarm.agent.environment.Borrowed;
+import io.claudeflow.swarm.workspace.environment.Borrowed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

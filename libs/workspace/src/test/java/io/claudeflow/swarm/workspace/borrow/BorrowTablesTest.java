@@ -1,8 +1,8 @@
-package io.claudeflow.swarm.cli.borrow;
+package io.claudeflow.swarm.workspace.borrow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.claudeflow.swarm.agent.environment.Borrowed;
+import io.claudeflow.swarm.workspace.environment.Borrowed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

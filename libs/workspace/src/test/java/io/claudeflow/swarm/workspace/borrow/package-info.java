@@ -1,5 +1,5 @@
 /** Tests of the package of the same name. */
 @NullMarked
-package io.claudeflow.swarm.cli.borrow;
+package io.claudeflow.swarm.workspace.borrow;
 
 import org.jspecify.annotations.NullMarked;

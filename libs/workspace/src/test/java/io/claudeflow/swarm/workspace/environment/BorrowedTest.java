@@ -1,9 +1,9 @@
-package io.claudeflow.swarm.agent.environment;
+package io.claudeflow.swarm.workspace.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.claudeflow.swarm.agent.environment.Borrowed.Kind;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.workspace.environment.Borrowed.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

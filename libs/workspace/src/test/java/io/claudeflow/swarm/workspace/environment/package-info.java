@@ -1,5 +1,5 @@
 /** Tests of the package with this name. */
 @NullMarked
-package io.claudeflow.swarm.agent.environment;
+package io.claudeflow.swarm.workspace.environment;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.files;
+package io.claudeflow.swarm.workspace.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,5 +1,5 @@
 /** Tests of archives, changes and patches. */
 @NullMarked
-package io.claudeflow.swarm.agent.files;
+package io.claudeflow.swarm.workspace.files;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
-package io.claudeflow.swarm.neural.gateway.adapter.http;
+package io.claudeflow.swarm.gateway.adapter.http;
 
+import io.claudeflow.swarm.gateway.port.GatewayMetrics;
 import io.claudeflow.swarm.kit.app.AlignedTimers;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
@@ -11,7 +12,6 @@ import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.llm.ModelUsage;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
-import io.claudeflow.swarm.neural.gateway.port.GatewayMetrics;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;

@@ -1,5 +1,7 @@
-package io.claudeflow.swarm.neural.gateway.adapter.http;
+package io.claudeflow.swarm.gateway.adapter.http;
 
+import io.claudeflow.swarm.gateway.port.GatewayMetrics;
+import io.claudeflow.swarm.gateway.port.ToolServer;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.BodyReader;
@@ -17,8 +19,6 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindLeader;
 import io.claudeflow.swarm.mesh.neural.NeuralReply;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
-import io.claudeflow.swarm.neural.gateway.port.GatewayMetrics;
-import io.claudeflow.swarm.neural.gateway.port.ToolServer;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

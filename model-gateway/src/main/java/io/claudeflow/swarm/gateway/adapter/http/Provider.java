@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.neural.gateway.adapter.http;
+package io.claudeflow.swarm.gateway.adapter.http;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;

@@ -1,5 +1,7 @@
-package io.claudeflow.swarm.neural.gateway.adapter.http;
+package io.claudeflow.swarm.gateway.adapter.http;
 
+import io.claudeflow.swarm.gateway.port.ToolServer;
+import io.claudeflow.swarm.kit.app.WorkerPool;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.UnreadableRequestException;
@@ -8,8 +10,6 @@ import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.llm.LlmState;
-import io.claudeflow.swarm.neural.gateway.port.ToolServer;
-import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
@@ -27,7 +27,7 @@ final class ToolCalls {
     private static final Logger LOG = LoggerFactory.getLogger(ToolCalls.class);
 
     private final ModelCall.Parts parts;
-    private final WorkerPool workers = new WorkerPool("tools", 64, 1_024);
+    private final WorkerPool workers = new WorkerPool("gateway", "tools", 64, 1_024);
     private final Map<String, Server> servers = new TreeMap<>();
 
     private record Server(GatewayConfig.ToolServer config, ToolServer client) {}

@@ -1,7 +1,7 @@
-package io.claudeflow.swarm.neural.gateway.adapter.mcp;
+package io.claudeflow.swarm.gateway.adapter.mcp;
 
+import io.claudeflow.swarm.gateway.port.ToolServer;
 import io.claudeflow.swarm.kit.outbound.Outbound;
-import io.claudeflow.swarm.neural.gateway.port.ToolServer;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
 import io.modelcontextprotocol.client.transport.HttpClientStreamableHttpTransport;

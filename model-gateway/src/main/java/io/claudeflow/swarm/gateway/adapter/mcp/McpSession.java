@@ -1,6 +1,6 @@
-package io.claudeflow.swarm.neural.gateway.adapter.mcp;
+package io.claudeflow.swarm.gateway.adapter.mcp;
 
-import io.claudeflow.swarm.neural.gateway.port.ToolServer;
+import io.claudeflow.swarm.gateway.port.ToolServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

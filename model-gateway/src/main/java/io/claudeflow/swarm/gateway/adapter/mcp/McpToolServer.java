@@ -1,14 +1,14 @@
-package io.claudeflow.swarm.neural.gateway.adapter.mcp;
+package io.claudeflow.swarm.gateway.adapter.mcp;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.claudeflow.swarm.gateway.port.ToolServer;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
-import io.claudeflow.swarm.neural.gateway.port.ToolServer;
 import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
 import java.net.ConnectException;
 import java.time.Duration;

@@ -1,5 +1,5 @@
 /** Calls the tools of MCP servers with the official SDK. */
 @NullMarked
-package io.claudeflow.swarm.neural.gateway.adapter.mcp;
+package io.claudeflow.swarm.gateway.adapter.mcp;
 
 import org.jspecify.annotations.NullMarked;

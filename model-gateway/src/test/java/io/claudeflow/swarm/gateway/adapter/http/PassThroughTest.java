@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.neural.gateway.adapter.http;
+package io.claudeflow.swarm.gateway.adapter.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

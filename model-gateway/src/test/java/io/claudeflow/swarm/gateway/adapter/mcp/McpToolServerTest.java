@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.neural.gateway.adapter.mcp;
+package io.claudeflow.swarm.gateway.adapter.mcp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.claudeflow.swarm.gateway.port.ToolServer;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
-import io.claudeflow.swarm.neural.gateway.port.ToolServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,5 +1,5 @@
 /** Tests of the clients of MCP servers. */
 @NullMarked
-package io.claudeflow.swarm.neural.gateway.adapter.mcp;
+package io.claudeflow.swarm.gateway.adapter.mcp;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.neural.adapter.bus;
 
+import io.claudeflow.swarm.kit.app.WorkerPool;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.mesh.hivemind.HivemindChannels;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
@@ -14,7 +15,6 @@ import io.claudeflow.swarm.neural.training.SeriesDataset;
 import io.claudeflow.swarm.neural.training.Training;
 import io.claudeflow.swarm.neural.training.TrainingService;
 import io.claudeflow.swarm.neural.work.Deadline;
-import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import java.time.InstantSource;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.neural.adapter.bus;
 
+import io.claudeflow.swarm.kit.app.WorkerPool;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -11,7 +12,6 @@ import io.claudeflow.swarm.neural.replication.ReplicaCommand;
 import io.claudeflow.swarm.neural.replication.ReplicaReply;
 import io.claudeflow.swarm.neural.sync.Participant;
 import io.claudeflow.swarm.neural.work.Deadline;
-import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.neural.adapter.bus;
 
+import io.claudeflow.swarm.kit.app.WorkerPool;
 import io.claudeflow.swarm.neural.sync.Aggregator;
-import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import java.time.Duration;
 import org.slf4j.Logger;

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.neural.adapter.http;
 
+import io.claudeflow.swarm.kit.app.WorkerPool;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.BodyReader;
@@ -21,7 +22,6 @@ import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
 import io.claudeflow.swarm.neural.adapter.Calls;
 import io.claudeflow.swarm.neural.command.InferenceProtocol;
 import io.claudeflow.swarm.neural.work.Deadline;
-import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

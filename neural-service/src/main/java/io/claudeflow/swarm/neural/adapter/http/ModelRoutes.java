@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.neural.adapter.http;
 
+import io.claudeflow.swarm.kit.app.WorkerPool;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.JsonFields;
 import io.claudeflow.swarm.neural.command.InferenceProtocol;
@@ -11,7 +12,6 @@ import io.claudeflow.swarm.neural.series.LoadHistory;
 import io.claudeflow.swarm.neural.training.Dataset;
 import io.claudeflow.swarm.neural.training.SeriesDataset;
 import io.claudeflow.swarm.neural.training.TrainingService;
-import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;

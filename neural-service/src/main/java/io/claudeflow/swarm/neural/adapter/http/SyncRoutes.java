@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.neural.adapter.http;
 
+import io.claudeflow.swarm.kit.app.WorkerPool;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
@@ -19,7 +20,6 @@ import io.claudeflow.swarm.neural.sync.RoundLog;
 import io.claudeflow.swarm.neural.sync.SampleStore;
 import io.claudeflow.swarm.neural.training.SeriesDataset;
 import io.claudeflow.swarm.neural.training.TrainingService;
-import io.claudeflow.swarm.neural.work.WorkerPool;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;

@@ -2,9 +2,10 @@ package io.claudeflow.swarm.operator.mesh.delivery;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestSpec;
+import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
-import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.mesh.memory.MemoryGateway;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
@@ -179,7 +180,7 @@ public final class Deliveries implements AutoCloseable {
                     .inputs()
                     .stream()
                     .flatMap(input -> Stream.ofNullable(input.git()))
-                    .map(git -> DeliveryRules.origin(git.url()))
+                    .map(git -> RepositoryUrl.originOf(git.url()))
                     .findFirst()
                     .orElse("");
             host = hosts.computeIfAbsent(origin, _ -> new Semaphore(CALLS_PER_HOST, true));

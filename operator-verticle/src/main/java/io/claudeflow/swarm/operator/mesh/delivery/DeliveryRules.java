@@ -2,9 +2,11 @@ package io.claudeflow.swarm.operator.mesh.delivery;
 
 import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
+import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import java.util.HashSet;
-import java.util.Locale;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -41,15 +43,9 @@ public final class DeliveryRules {
         if (!spec.inputs().isEmpty() || spec.continues() != null) {
             return "spec.repositories: goes with neither spec.inputs nor spec.continues, because each repository is the input of its task.";
         }
-        var seen = new HashSet<String>();
-        for (var url : repositories.urls()) {
-            if (!seen.add(url.toLowerCase(Locale.ROOT).replaceFirst("(\\.git)?/*$", ""))) {
-                return "spec.repositories.urls: " + url + " is there twice.";
-            }
-            if (ForgeAccess.secret(spec) != null && !origin(url).equals(origin(repositories.urls().getFirst()))) {
-                return "spec.repositories.urls: a Secret serves one host, but " + url + " is not on "
-                        + origin(repositories.urls().getFirst()) + "; make one task for each host.";
-            }
+        var problem = problemOfUrls(repositories.urls(), ForgeAccess.secret(spec) != null);
+        if (problem != null) {
+            return "spec.repositories.urls: " + problem;
         }
         if (repositories.issueLabel() == null) {
             return null;
@@ -68,6 +64,26 @@ public final class DeliveryRules {
                 : null;
     }
 
+    private static @Nullable String problemOfUrls(List<String> urls, boolean hasSecret) {
+        var seen = new HashSet<String>();
+        try {
+            for (var text : urls) {
+                var url = RepositoryUrl.parse(text);
+                var server = RepositoryUrl.parse(urls.getFirst()).origin();
+                if (!seen.add(url.identity())) {
+                    return text + " is there twice.";
+                }
+                if (hasSecret && !url.origin().equals(server)) {
+                    return "a Secret serves one host, but " + text + " is not on " + server
+                            + "; make one task for each host.";
+                }
+            }
+            return null;
+        } catch (ForgeException e) {
+            return e.getMessage() + ".";
+        }
+    }
+
     /** The warning for a task whose model could read the token that may write. */
     public static Optional<String> warning(SwarmTaskSpec spec, boolean sandboxes) {
         return spec.pullRequest() != null && spec.tools().contains(LlmSettings.SHELL) && sharesToken(spec)
@@ -82,7 +98,4 @@ public final class DeliveryRules {
         return Objects.equals(ForgeAccess.secret(spec), ForgeAccess.agentsSecret(spec));
     }
 
-    static String origin(String url) {
-        return url.replaceFirst("^(\\w+://[^/]*).*", "$1").toLowerCase(Locale.ROOT);
-    }
 }

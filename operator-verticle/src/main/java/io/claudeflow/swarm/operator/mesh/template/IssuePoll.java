@@ -2,10 +2,10 @@ package io.claudeflow.swarm.operator.mesh.template;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestSpec;
+import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
 import io.claudeflow.swarm.operator.mesh.delivery.DeliveryRules;
 import io.claudeflow.swarm.operator.mesh.delivery.Markdown;
-import io.claudeflow.swarm.operator.mesh.forge.Forge;
 import io.claudeflow.swarm.operator.shared.adapter.kube.TaskOutlines;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;

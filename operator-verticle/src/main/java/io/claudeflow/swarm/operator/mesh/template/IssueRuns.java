@@ -2,8 +2,8 @@ package io.claudeflow.swarm.operator.mesh.template;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesStatus;
+import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.operator.mesh.delivery.ForgeAccess;
-import io.claudeflow.swarm.operator.mesh.forge.ForgeException;
 import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
 import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
 import io.fabric8.kubernetes.client.KubernetesClientException;

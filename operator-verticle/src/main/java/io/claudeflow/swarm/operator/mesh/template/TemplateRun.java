@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
+import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
@@ -64,7 +65,7 @@ public final class TemplateRun {
 
     /** The last part of a repository's URL. */
     static String shortName(String url) {
-        return url.replaceFirst("(\\.git)?/*$", "").replaceFirst(".*/", "");
+        return RepositoryUrl.parse(url).segments().getLast();
     }
 
     public TemplateRun annotate(String key, String value) {

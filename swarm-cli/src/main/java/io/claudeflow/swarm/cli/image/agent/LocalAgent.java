@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.agent;
+package io.claudeflow.swarm.cli.image.agent;
 
 import io.claudeflow.swarm.agent.AgentVerticle;
 import io.claudeflow.swarm.kit.config.Environment;

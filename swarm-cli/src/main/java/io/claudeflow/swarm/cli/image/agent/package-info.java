@@ -3,6 +3,6 @@
  * on a cluster.
  */
 @NullMarked
-package io.claudeflow.swarm.cli.agent;
+package io.claudeflow.swarm.cli.image.agent;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,11 +1,9 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.model.input;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.csv.CsvOptions;
-import io.claudeflow.swarm.cli.csv.CsvTable;
-import io.claudeflow.swarm.cli.csv.SeriesFile;
-import io.claudeflow.swarm.cli.model.JsonInput;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.documents.table.CsvOptions;
+import io.claudeflow.swarm.documents.table.CsvTable;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -24,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options that say how to read an ambiguous table, and the reading and writing of the user's files. */
-final class FileOptions {
+public final class FileOptions {
     private static final int LARGEST = 16 << 20;
 
     @Option(names = "--decimal", paramLabel = "point|comma", description = "The decimal separator, if the file is ambiguous.")
@@ -36,19 +34,19 @@ final class FileOptions {
     private Map<String, String> where = Map.of();
 
     /** Reads a table, or for {@code -} standard input. Throws Invalid. */
-    CsvTable table(CommandContext context, String file) {
+    public CsvTable table(CommandContext context, String file) {
         return table(context, file, context.read(file, LARGEST));
     }
 
     /** Reads JSON, or a table that {@code values} turns into something that can be written as JSON. Throws Invalid. */
-    JsonNode jsonOrTable(CommandContext context, String file, Function<CsvTable, Object> values) {
+    public JsonNode jsonOrTable(CommandContext context, String file, Function<CsvTable, Object> values) {
         var saved = context.read(file, LARGEST);
         return JsonInput.read(name(file), saved)
                 .orElseGet(() -> Json.MAPPER.<JsonNode>valueToTree(values.apply(table(context, file, saved))));
     }
 
     /** Reads one series from a table or from a JSON list. Throws Invalid. */
-    SeriesFile.Series series(CommandContext context, String file, @Nullable String column) {
+    public SeriesFile.Series series(CommandContext context, String file, @Nullable String column) {
         var saved = context.read(file, LARGEST);
         var lines = JsonInput.read(name(file), saved)
                 .map(list -> list.valueStream()
@@ -82,7 +80,7 @@ final class FileOptions {
     }
 
     /** Writes the picture that {@code --svg} asks for, if it does. Throws Invalid. */
-    static void draw(CommandContext context, @Nullable Path svg, Supplier<String> picture) {
+    public static void draw(CommandContext context, @Nullable Path svg, Supplier<String> picture) {
         try {
             if (svg != null) {
                 Files.writeString(context.resolve(svg), picture.get());

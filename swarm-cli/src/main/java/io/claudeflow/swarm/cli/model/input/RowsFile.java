@@ -1,5 +1,6 @@
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.cli.model.input;
 
+import io.claudeflow.swarm.documents.table.CsvTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

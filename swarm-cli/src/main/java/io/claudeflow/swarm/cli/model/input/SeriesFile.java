@@ -1,5 +1,7 @@
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.cli.model.input;
 
+import io.claudeflow.swarm.documents.table.CsvTable;
+import io.claudeflow.swarm.documents.table.Dates;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

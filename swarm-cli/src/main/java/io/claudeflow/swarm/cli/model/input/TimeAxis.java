@@ -1,5 +1,6 @@
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.cli.model.input;
 
+import io.claudeflow.swarm.documents.table.Dates;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.DayOfWeek;

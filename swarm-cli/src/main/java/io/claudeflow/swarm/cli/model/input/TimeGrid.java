@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.cli.model.input;
 
 import java.util.Arrays;
 import java.util.stream.IntStream;

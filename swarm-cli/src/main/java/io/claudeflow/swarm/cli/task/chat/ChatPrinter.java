@@ -1,9 +1,10 @@
-package io.claudeflow.swarm.cli.chat;
+package io.claudeflow.swarm.cli.task.chat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.agent.llm.Transcript;
-import io.claudeflow.swarm.cli.task.TokenUsage;
+import io.claudeflow.swarm.cli.task.client.LedgerTask;
+import io.claudeflow.swarm.cli.task.client.TokenUsage;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.taskjson.conversation.Transcript;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -1,6 +1,7 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task.chat;
 
-import io.claudeflow.swarm.cli.chat.ChatPrinter;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.kit.error.ErrorCode;

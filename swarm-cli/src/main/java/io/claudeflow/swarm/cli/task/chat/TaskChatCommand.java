@@ -1,9 +1,10 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task.chat;
 
-import io.claudeflow.swarm.cli.chat.ChatPrinter;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.RecordedData;
+import io.claudeflow.swarm.cli.task.client.RecordedData;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import java.time.Duration;
 import java.util.concurrent.Callable;

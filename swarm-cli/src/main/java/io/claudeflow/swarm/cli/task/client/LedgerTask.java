@@ -1,22 +1,19 @@
-package io.claudeflow.swarm.cli.chat;
+package io.claudeflow.swarm.cli.task.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.agent.llm.ConversationPart;
-import io.claudeflow.swarm.agent.llm.Entry;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.service.ServiceClient;
-import io.claudeflow.swarm.cli.task.NamedTask;
-import io.claudeflow.swarm.cli.task.RecordedData;
-import io.claudeflow.swarm.cli.task.TaskPaths;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.taskjson.conversation.ConversationPart;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.task;
+package io.claudeflow.swarm.cli.task.client;
 
 /** API paths of SwarmTasks and the other three kinds. */
 public final class TaskPaths {

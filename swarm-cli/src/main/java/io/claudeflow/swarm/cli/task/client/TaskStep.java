@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.task;
+package io.claudeflow.swarm.cli.task.client;
 
 /** Describes the state of a running or waiting task in one line. Pure. */
 final class TaskStep {

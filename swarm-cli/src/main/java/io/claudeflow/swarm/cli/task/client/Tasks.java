@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.task;
+package io.claudeflow.swarm.cli.task.client;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates, changes and deletes SwarmTasks of one namespace. */
 public final class Tasks {
 
-    static final String MERGE_PATCH = "application/merge-patch+json";
+    public static final String MERGE_PATCH = "application/merge-patch+json";
 
     private final KubeApi api;
     private final String namespace;
@@ -131,7 +131,7 @@ public final class Tasks {
         return SpecScripts.corrected(task.json().path("spec"), task.map("status.corrections"));
     }
 
-    KubeObject create(ObjectNode task) {
+    public KubeObject create(ObjectNode task) {
         var running = twins == null ? Optional.<KubeObject>empty() : twins.of(task, namespace);
         if (running.isPresent()) {
             return running.get();

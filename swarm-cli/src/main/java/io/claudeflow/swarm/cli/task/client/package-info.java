@@ -1,5 +1,5 @@
-/** SwarmTasks on the command line: creates them, waits for them, and derives the exit code of a command that waits. Blocking. */
+/** Finds, creates and reads tasks, and waits for them. The commands, the console and the MCP server share it. Blocking. */
 @NullMarked
-package io.claudeflow.swarm.cli.task;
+package io.claudeflow.swarm.cli.task.client;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.history;
+package io.claudeflow.swarm.cli.task.history;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.service.EventReader;

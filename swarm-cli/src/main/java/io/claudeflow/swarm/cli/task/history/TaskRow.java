@@ -1,9 +1,9 @@
-package io.claudeflow.swarm.cli.history;
+package io.claudeflow.swarm.cli.task.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.llm.ModelCheck;
-import io.claudeflow.swarm.cli.task.Templates;
+import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import java.time.Instant;

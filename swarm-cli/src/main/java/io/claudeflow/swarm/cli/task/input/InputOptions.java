@@ -1,17 +1,20 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task.input;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.borrow.Borrowing;
-import io.claudeflow.swarm.cli.files.InputFiles;
-import io.claudeflow.swarm.cli.files.Uploader;
 import io.claudeflow.swarm.cli.local.KubeTarget;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.service.MemoryClient;
+import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.cli.terminal.Progress;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.workspace.borrow.Borrowing;
+import io.claudeflow.swarm.workspace.borrow.ShellState;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.input.InputFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -22,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options for the inputs of a task, and for what it borrows. */
-final class InputOptions {
+public final class InputOptions {
     @Option(names = "--input", paramLabel = "PATH", description = "A file or folder for the working directory of every step; may be repeated. .gitignore and .swarmignore apply.")
     private List<Path> paths = List.of();
 
@@ -36,7 +39,7 @@ final class InputOptions {
     private boolean confined;
 
     /** Throws Invalid if other options need inputs. */
-    boolean given() {
+    public boolean given() {
         if (named.given() && (paths.isEmpty() || Boolean.FALSE.equals(borrow))) {
             throw new SwarmException(ErrorCode.INVALID,
                     "--borrow-path and --env need --input, also with --from, and do not go with --no-borrow");
@@ -44,16 +47,18 @@ final class InputOptions {
         return !paths.isEmpty();
     }
 
-    InputFiles read(CommandContext context) throws InterruptedException {
+    public InputFiles read(CommandContext context) throws InterruptedException {
         return new InputFiles(context.directory(), paths);
     }
 
     /** Uploads the files, and adds them to the inputs of that spec. */
-    static void upload(InputFiles inputs, ObjectNode spec, KubeApi api, KubeObject cluster, Terminal terminal)
+    public static void upload(InputFiles inputs, ObjectNode spec, KubeApi api, KubeObject cluster, Terminal terminal)
             throws InterruptedException {
 
-        terminal.say("inputs: " + inputs.summary());
-        try (var memory = new MemoryClient(ServiceOptions.open(api, cluster, "memory", null))) {
+        terminal.say("inputs: " + Phrases.counted(inputs.origins().size(), "file") + ", "
+                + Progress.size(inputs.files().values().stream().mapToLong(FileVersion::size).sum())
+                + inputs.remarks());
+        try (var memory = ServiceOptions.memory(api, cluster)) {
             spec.withArrayProperty("inputs")
                     .addObject()
                     .put("upload", new Uploader(memory, cluster, terminal).upload(inputs.archive()));
@@ -65,7 +70,8 @@ final class InputOptions {
      *
      * @param runsCommands false for a prompt without a shell and a check
      */
-    void borrow(InputFiles inputs, ObjectNode spec, boolean runsCommands, KubeTarget target, CommandContext context)
+    public void borrow(InputFiles inputs, ObjectNode spec, boolean runsCommands, KubeTarget target,
+            CommandContext context)
             throws InterruptedException {
         var local = target.localSwarm();
         if (Boolean.TRUE.equals(borrow) && local.isEmpty()) {
@@ -83,7 +89,8 @@ final class InputOptions {
             return;
         }
         try {
-            var borrowing = new Borrowing(context, inputs,
+            var borrowing = new Borrowing(new ShellState(context.home(), context.directory(), context.variables()),
+                    inputs,
                     new Borrowing.Options(named.paths, named.variables, confined, local.get().path()));
             spec.put("borrow", borrowing.list().store(local.get().path()));
             borrowing.summary(spec.hasNonNull("setup")).forEach(context.terminal()::say);
@@ -95,7 +102,7 @@ final class InputOptions {
     }
 
     /** Whether the task must not keep what an earlier one has borrowed. */
-    boolean replacesBorrowed() {
+    public boolean replacesBorrowed() {
         return given() || Boolean.FALSE.equals(borrow);
     }
 }

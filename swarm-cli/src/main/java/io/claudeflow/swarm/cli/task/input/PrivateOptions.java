@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task.input;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options with which the owner of a local swarm lets a task borrow what is private by default. */
-final class PrivateOptions {
+public final class PrivateOptions {
     @Option(names = "--borrow-path", paramLabel = "PATH", description = "On a local swarm, also borrow this file or folder, such as an ignored .env; may be repeated. Commands get a copy.")
     List<Path> paths = List.of();
 
@@ -18,7 +18,7 @@ final class PrivateOptions {
     }
 
     /** The same options for another command. */
-    List<String> arguments() {
+    public List<String> arguments() {
         return Stream
                 .concat(paths.stream().map(path -> "--borrow-path=" + path),
                         variables.stream().map(name -> "--env=" + name))

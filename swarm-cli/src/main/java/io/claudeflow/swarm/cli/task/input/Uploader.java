@@ -1,8 +1,6 @@
-package io.claudeflow.swarm.cli.files;
+package io.claudeflow.swarm.cli.task.input;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.agent.files.FileVersion;
-import io.claudeflow.swarm.agent.files.ZipFiles;
 import io.claudeflow.swarm.cli.adapter.http.Json;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.service.MemoryClient;
@@ -12,6 +10,8 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -60,7 +60,7 @@ public record Uploader(MemoryClient memory, KubeObject cluster, Terminal termina
     }
 
     /** The same for a zip file. */
-    String upload(byte[] archive) throws IOException, InterruptedException {
+    public String upload(byte[] archive) throws IOException, InterruptedException {
         var digest = Sha256.digest();
         digest.update(archive);
         return send(digest, new ByteArrayInputStream(archive), archive.length);

@@ -1,5 +1,5 @@
-/** Uploads a user's files as the inputs of tasks, and reads what tasks have changed in them. */
+/** The inputs of a task: their options, their upload, and what is borrowed for them. */
 @NullMarked
-package io.claudeflow.swarm.cli.files;
+package io.claudeflow.swarm.cli.task.input;
 
 import org.jspecify.annotations.NullMarked;

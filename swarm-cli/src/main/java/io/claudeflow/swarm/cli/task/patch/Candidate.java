@@ -1,9 +1,10 @@
-package io.claudeflow.swarm.cli.chat;
+package io.claudeflow.swarm.cli.task.patch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.claudeflow.swarm.agent.llm.Entry;
-import io.claudeflow.swarm.agent.llm.JsonValues;
+import io.claudeflow.swarm.cli.task.client.LedgerTask;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
+import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import java.util.List;
 import java.util.Locale;
 

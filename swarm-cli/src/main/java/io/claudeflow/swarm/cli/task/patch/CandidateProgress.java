@@ -1,11 +1,11 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task.patch;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.chat.Candidate;
-import io.claudeflow.swarm.cli.chat.LedgerTask;
-import io.claudeflow.swarm.cli.task.NamedTask;
-import io.claudeflow.swarm.cli.task.TaskStatus;
-import io.claudeflow.swarm.cli.task.TaskView;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
+import io.claudeflow.swarm.cli.task.client.LedgerTask;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.TaskStatus;
+import io.claudeflow.swarm.cli.task.client.TaskView;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Shows the baseline and the candidates of a task while a command waits for it. A terminal gets lines that change, and a log each change. */
-final class CandidateProgress implements AutoCloseable {
+public final class CandidateProgress implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final int BASELINE_LINES = 10;
 
@@ -31,7 +31,7 @@ final class CandidateProgress implements AutoCloseable {
     private boolean baselinePrinted;
 
     /** @param warnings prints the warnings of the task */
-    CandidateProgress(KubeApi api, NamedTask.Lookup task, Terminal terminal, Consumer<List<String>> warnings) {
+    public CandidateProgress(KubeApi api, NamedTask.Lookup task, Terminal terminal, Consumer<List<String>> warnings) {
         this.api = api;
         this.task = task;
         this.terminal = terminal;
@@ -39,7 +39,7 @@ final class CandidateProgress implements AutoCloseable {
     }
 
     /** Begins as soon as a state of the task shows that it has candidates. */
-    void observe(TaskView state) {
+    public void observe(TaskView state) {
         if (state.status().hasCandidates() && !state.status().hasEnded() && !started.getAndSet(true)) {
             poller.start();
         }
@@ -64,7 +64,7 @@ final class CandidateProgress implements AutoCloseable {
     }
 
     /** @param last whether the task has ended, so that the lines stay */
-    synchronized void show(LedgerTask.State state, boolean last) {
+    public synchronized void show(LedgerTask.State state, boolean last) {
         if (closed && !last) {
             return;
         }

@@ -1,19 +1,19 @@
-package io.claudeflow.swarm.cli.files;
+package io.claudeflow.swarm.cli.task.patch;
 
-import io.claudeflow.swarm.agent.artifact.LatestArtifacts;
-import io.claudeflow.swarm.agent.files.Changes;
-import io.claudeflow.swarm.agent.files.FileVersion;
-import io.claudeflow.swarm.agent.files.Folder;
-import io.claudeflow.swarm.agent.files.ZipFiles;
 import io.claudeflow.swarm.cli.service.MemoryClient;
-import io.claudeflow.swarm.cli.task.ArtifactDownload;
-import io.claudeflow.swarm.cli.task.NamedTask;
+import io.claudeflow.swarm.cli.task.client.ArtifactDownload;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.workspace.files.Changes;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.Folder;
+import io.claudeflow.swarm.workspace.files.LatestArtifacts;
+import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ public final class TaskChanges implements Closeable {
     }
 
     /** Empty: no candidate has won. The status of release 0.2.0 lacks the field, but only the winner's changes were kept then. */
-    String winner(NamedTask task) throws InterruptedException {
+    public String winner(NamedTask task) throws InterruptedException {
         return ArtifactDownload.archives(memory, task, DataPiece.Kind.CHANGES)
                 .stream()
                 .map(TaskChanges::name)
@@ -80,7 +80,7 @@ public final class TaskChanges implements Closeable {
     }
 
     /** All that the task has added to its folder, because artifacts are not among the changes. */
-    Changes readWithArtifacts(NamedTask task) throws IOException, InterruptedException {
+    public Changes readWithArtifacts(NamedTask task) throws IOException, InterruptedException {
         var changes = read(task, null);
         var folder = Files.createDirectory(downloads.root().resolve("artifacts")).toRealPath();
         var latest = new LatestArtifacts();

@@ -1,17 +1,17 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task.patch;
 
-import io.claudeflow.swarm.agent.files.Changes;
-import io.claudeflow.swarm.agent.files.PatchWriter;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.files.TaskChanges;
-import io.claudeflow.swarm.cli.files.UserRepository;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.service.MemoryClient;
-import io.claudeflow.swarm.cli.task.NamedTask;
-import io.claudeflow.swarm.cli.task.PullRequests;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.repository.PullRequests;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.workspace.files.Changes;
+import io.claudeflow.swarm.workspace.files.PatchWriter;
+import io.claudeflow.swarm.workspace.input.UserRepository;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -58,7 +58,7 @@ public final class TaskDiffCommand implements Callable<Integer> {
                 throw new SwarmException(ErrorCode.INVALID,
                         name + " has not completed; --step prints the changes of a subtask or a candidate that has");
             }
-            try (var memory = new MemoryClient(ServiceOptions.open(api, task.swarm(), "memory", null));
+            try (var memory = ServiceOptions.memory(api, task.swarm());
                     var changes = new TaskChanges(memory)) {
                 print(changes.read(task, step),
                         resource != null && resource.json().at("/spec/inputs").findValue("git") != null);

@@ -1,8 +1,9 @@
-package io.claudeflow.swarm.cli.repository;
+package io.claudeflow.swarm.cli.task.repository;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
@@ -68,7 +69,7 @@ public final class GitToken {
         return Optional.of(variables.getOrDefault(name, "").strip())
                 .filter(host -> !host.isEmpty())
                 .map(host -> host.contains("://") ? host : "https://" + host)
-                .map(url -> RepositoryUrl.originOf(url.replaceFirst("(://[^/]*)/.*", "$1")));
+                .map(RepositoryUrl::originOf);
     }
 
     public String variable() {

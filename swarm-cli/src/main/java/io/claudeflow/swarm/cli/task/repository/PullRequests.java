@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.task;
+package io.claudeflow.swarm.cli.task.repository;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;

@@ -1,6 +1,8 @@
-package io.claudeflow.swarm.cli.repository;
+package io.claudeflow.swarm.cli.task.repository;
 
 import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesSpec;
+import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
@@ -12,6 +14,8 @@ import java.util.Set;
 
 /** Collects the repositories of a new task in their order, each of them once. Pure. */
 public final class RepositoryList {
+    private static final int MAX_LENGTH = 512;
+
     private final Map<String, RepositoryUrl> byIdentity = new LinkedHashMap<>();
     private final Set<String> duplicates = new LinkedHashSet<>();
 
@@ -21,13 +25,25 @@ public final class RepositoryList {
      * @param source says where the user has written it
      */
     public void add(String text, String source) {
-        var url = RepositoryUrl.of(text.strip(), source);
+        var url = parse(text.strip(), source);
         if (byIdentity.putIfAbsent(url.identity(), url) != null) {
             duplicates.add(url.text());
         }
         if (byIdentity.size() > RepositoriesSpec.MAX_URLS) {
             throw new SwarmException(ErrorCode.INVALID, source + ": a task takes at most " + RepositoriesSpec.MAX_URLS
                     + " repositories; split the list");
+        }
+    }
+
+    private static RepositoryUrl parse(String text, String source) {
+        if (text.length() > MAX_LENGTH) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    source + ": an address may have " + MAX_LENGTH + " characters, and this one has " + text.length());
+        }
+        try {
+            return RepositoryUrl.parse(text);
+        } catch (ForgeException e) {
+            throw new SwarmException(ErrorCode.INVALID, source + ": " + e.getMessage(), e);
         }
     }
 

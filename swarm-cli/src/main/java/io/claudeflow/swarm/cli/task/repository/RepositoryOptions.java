@@ -1,24 +1,21 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.files.InputFiles;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.repository.GitToken;
-import io.claudeflow.swarm.cli.repository.RepositoryFields;
-import io.claudeflow.swarm.cli.repository.RepositoryList;
-import io.claudeflow.swarm.cli.repository.RepositoryUrl;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.workspace.input.InputFiles;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of {@code swarm task submit} for git repositories, their pull requests and their issues. */
-final class RepositoryOptions {
+public final class RepositoryOptions {
     private static final int MAX_FILE_BYTES = 1 << 20;
     private static final int MAX_PARALLELISM = 100;
     private static final int NAMED_DUPLICATES = 5;
@@ -40,7 +37,7 @@ final class RepositoryOptions {
     private @Nullable String issueLabel;
 
     /** Whether the options name repositories. */
-    boolean given() {
+    public boolean given() {
         return !urls.isEmpty() || file != null;
     }
 
@@ -49,7 +46,7 @@ final class RepositoryOptions {
      *
      * @param otherInputs whether there are uploads or items
      */
-    void check(boolean copies, boolean otherInputs, boolean hasBudget, boolean waits) {
+    public void check(boolean copies, boolean otherInputs, boolean hasBudget, boolean waits) {
         require(given() || copies || !pullRequest && tokenVariable == null,
                 "--pull-request and --token-env need --repo or --repos");
         require(!otherInputs || !given() && !pullRequest && tokenVariable == null,
@@ -65,7 +62,7 @@ final class RepositoryOptions {
     }
 
     /** Reads the addresses, and throws Invalid for a wrong one. */
-    RepositoryList read(CommandContext context) {
+    public RepositoryList read(CommandContext context) {
         var list = new RepositoryList();
         urls.forEach(url -> list.add(url, "--repo"));
         if (file != null) {
@@ -84,7 +81,7 @@ final class RepositoryOptions {
      *
      * @param original the spec that is copied; a missing node if there is none
      */
-    Optional<GitToken> token(CommandContext context, RepositoryList named, JsonNode original) {
+    public Optional<GitToken> token(CommandContext context, RepositoryList named, JsonNode original) {
         boolean delivers = pullRequest || issueLabel != null || given() && original.has("pullRequest");
         if (!given() && !delivers && tokenVariable == null) {
             return Optional.empty();
@@ -118,18 +115,18 @@ final class RepositoryOptions {
     }
 
     /** @param secret null: there is no new token */
-    RepositoryFields fields(RepositoryList named, @Nullable String secret, @Nullable Integer parallelism) {
+    public RepositoryFields fields(RepositoryList named, @Nullable String secret, @Nullable Integer parallelism) {
         return new RepositoryFields(named.urls().stream().map(RepositoryUrl::text).toList(), file != null, secret,
                 pullRequest, issueLabel, parallelism);
     }
 
-    static void checkParallelism(@Nullable Integer parallelism) {
+    public static void checkParallelism(@Nullable Integer parallelism) {
         require(parallelism == null || parallelism >= 1 && parallelism <= MAX_PARALLELISM,
                 "--parallelism is " + parallelism + "; for repositories it may be 1 to " + MAX_PARALLELISM);
     }
 
     /** Stores the token, and returns the name of its Secret. */
-    static String store(GitToken token, KubeApi api, KubeObject swarm, Terminal terminal) {
+    public static String store(GitToken token, KubeApi api, KubeObject swarm, Terminal terminal) {
         var secret = token.store(api, swarm);
         terminal.say("The token from " + token.variable() + " is in the Secret " + secret + ".");
         return secret;

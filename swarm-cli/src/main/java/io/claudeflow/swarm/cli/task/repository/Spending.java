@@ -1,7 +1,7 @@
-package io.claudeflow.swarm.cli.repository;
+package io.claudeflow.swarm.cli.task.repository;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.task.Templates;
+import io.claudeflow.swarm.cli.task.client.Templates;
 import java.math.BigInteger;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,8 +1,5 @@
-/**
- * Tasks that work on git repositories: their addresses and tokens, their pull requests, and the rows of a template with
- * {@code spec.repositories}. The commands and the console call it on their own threads, and its requests block.
- */
+/** Tasks that work on git repositories: their options, their tokens and their pull requests. Its requests block. */
 @NullMarked
-package io.claudeflow.swarm.cli.repository;
+package io.claudeflow.swarm.cli.task.repository;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,10 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task.result;
 
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.service.MemoryClient;
-import io.claudeflow.swarm.cli.task.ArtifactDownload;
+import io.claudeflow.swarm.cli.task.client.ArtifactDownload;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
@@ -46,7 +47,7 @@ public final class TaskDownloadCommand implements Callable<Integer> {
                         "swarmtask/" + name + " has no spec.artifacts, so its files were not kept");
             }
             var folder = to == null ? Path.of(name) : to;
-            try (var memory = new MemoryClient(ServiceOptions.open(api, task.swarm(), "memory", null))) {
+            try (var memory = ServiceOptions.memory(api, task.swarm())) {
                 new ArtifactDownload(memory, context.terminal()).run(task, context.resolve(folder), folder);
             } catch (IOException e) {
                 throw new SwarmException(ErrorCode.EXHAUSTED, "the download into " + folder + " has failed: "

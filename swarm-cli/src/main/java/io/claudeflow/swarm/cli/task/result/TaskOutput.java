@@ -1,33 +1,34 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task.result;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.agent.executor.shell.ModelShell;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.files.TaskChanges;
-import io.claudeflow.swarm.cli.items.ItemCsv;
-import io.claudeflow.swarm.cli.items.ItemResults;
-import io.claudeflow.swarm.cli.items.Sample;
-import io.claudeflow.swarm.cli.items.TableFile;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.repository.RepositoryRows;
-import io.claudeflow.swarm.cli.repository.RepositoryTable;
-import io.claudeflow.swarm.cli.service.HivemindClient;
-import io.claudeflow.swarm.cli.service.MemoryClient;
-import io.claudeflow.swarm.cli.task.NamedTask;
-import io.claudeflow.swarm.cli.task.PullRequests;
-import io.claudeflow.swarm.cli.task.TaskEnd;
-import io.claudeflow.swarm.cli.task.TaskStatus;
-import io.claudeflow.swarm.cli.task.TaskView;
-import io.claudeflow.swarm.cli.task.TaskWait;
-import io.claudeflow.swarm.cli.task.Tasks;
-import io.claudeflow.swarm.cli.task.Templates;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.TaskEnd;
+import io.claudeflow.swarm.cli.task.client.TaskStatus;
+import io.claudeflow.swarm.cli.task.client.TaskView;
+import io.claudeflow.swarm.cli.task.client.TaskWait;
+import io.claudeflow.swarm.cli.task.client.Tasks;
+import io.claudeflow.swarm.cli.task.client.Templates;
+import io.claudeflow.swarm.cli.task.patch.CandidateProgress;
+import io.claudeflow.swarm.cli.task.patch.TaskChanges;
+import io.claudeflow.swarm.cli.task.repository.PullRequests;
+import io.claudeflow.swarm.cli.task.table.RepositoryRows;
+import io.claudeflow.swarm.cli.task.table.RepositoryTable;
+import io.claudeflow.swarm.cli.task.table.ResultTable;
+import io.claudeflow.swarm.cli.task.table.Sample;
+import io.claudeflow.swarm.cli.task.table.TableFile;
+import io.claudeflow.swarm.cli.task.table.TaskRuns;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.documents.table.CsvWriter;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
 import io.claudeflow.swarm.mesh.agent.ResultFlaws;
+import io.claudeflow.swarm.sandbox.Sandbox;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * Waits for one task, and prints its result on standard output, and all else on standard error. The commands and the MCP tools share it. Its
  * methods return the exit code, and throw {@link TaskWait#NOT_ENDED} when the timeout is over.
  */
-final class TaskOutput {
+public final class TaskOutput {
     private static final int LISTED_FILES = 10;
 
     private final KubeApi api;
@@ -52,12 +53,12 @@ final class TaskOutput {
     private final @Nullable TableFile file;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-    TaskOutput(KubeApi api, Terminal terminal) {
+    public TaskOutput(KubeApi api, Terminal terminal) {
         this(api, terminal, null, null);
     }
 
     /** @param file gets the table of the items; null: standard output does */
-    TaskOutput(KubeApi api, Terminal terminal, @Nullable Sample sample, @Nullable TableFile file) {
+    public TaskOutput(KubeApi api, Terminal terminal, @Nullable Sample sample, @Nullable TableFile file) {
         this.file = file;
         this.sample = sample;
         this.api = api;
@@ -65,11 +66,11 @@ final class TaskOutput {
     }
 
     /** An agent reports this only when its step has ended, which is too late to stop it. */
-    void warnOfUnsandboxedLocalShell(KubeObject task) {
+    public void warnOfUnsandboxedLocalShell(KubeObject task) {
         var spec = task.json().path("spec");
         if (hasShell(spec.path("tools")) && !hasShell(spec.path("approve")) && !spec.has("sandbox")
                 && spec.path("inputs").isEmpty() && spec.at("/each/data").isMissingNode()) {
-            warn(List.of(ModelShell.unsandboxedWarning(true)));
+            warn(List.of(Sandbox.unsandboxedWarning(true)));
         }
     }
 
@@ -78,7 +79,7 @@ final class TaskOutput {
     }
 
     /** Only names the task, unless it is to wait. {@code created} is false if an equal one was running already. */
-    int submitted(KubeObject swarm, KubeObject task, boolean created, boolean wait, @Nullable Duration timeout)
+    public int submitted(KubeObject swarm, KubeObject task, boolean created, boolean wait, @Nullable Duration timeout)
             throws InterruptedException {
         if (!wait) {
             terminal.line("swarmtask.swarm.claudeflow.io/" + task.name() + (created ? " created" : " unchanged"));
@@ -95,14 +96,14 @@ final class TaskOutput {
     }
 
     /** A SwarmTask needs its swarm only for details, because it may have been created before that, or have outlived it. */
-    int await(ServiceOptions where, String name, @Nullable Duration timeout) throws InterruptedException {
+    public int await(ServiceOptions where, String name, @Nullable Duration timeout) throws InterruptedException {
         var resource = new Tasks(api, where.namespace(api)).find(name).orElse(null);
         return resource == null
                 ? await(where.named(api, name), timeout)
                 : await(resource, () -> where.named(api, name), timeout);
     }
 
-    int await(NamedTask task, @Nullable Duration timeout) throws InterruptedException {
+    public int await(NamedTask task, @Nullable Duration timeout) throws InterruptedException {
         return await(task.resource(), () -> task, timeout);
     }
 
@@ -200,11 +201,11 @@ final class TaskOutput {
         List<JsonNode> rows = List.of();
         if ((file != null || sample != null || !combines && ended.hasUploadedItems())
                 && ended.status().result().hasSubtasks()) {
-            var results = whole(task.get(), runs(api, task.get(), Map.of()));
+            var results = TaskRuns.whole(api, task.get(), TaskRuns.runs(api, task.get(), Map.of()), terminal);
             if (file != null) {
                 file.write(results, ended.name(), terminal);
             } else if (sample != null || !results.columns().isEmpty()) {
-                ItemCsv.lines(results).forEach(terminal::line);
+                CsvWriter.lines(ResultTable.of(results)).forEach(terminal::line);
             }
             if (file != null || sample != null || !results.columns().isEmpty()) {
                 warned.add(ResultFlaws.RESULT_CUT);
@@ -218,49 +219,6 @@ final class TaskOutput {
             terminal.line(result);
         }
         return rows;
-    }
-
-    ItemResults whole(NamedTask task, List<JsonNode> runs) throws InterruptedException {
-        var opened = new ArrayList<MemoryClient>();
-        try {
-            return ItemResults.of(task, runs, () -> {
-                opened.add(new MemoryClient(ServiceOptions.open(api, task.swarm(), "memory", null)));
-                return opened.getLast();
-            }, warning -> terminal.say("swarm: warning: " + warning));
-        } finally {
-            opened.forEach(MemoryClient::close);
-        }
-    }
-
-    /** The items, subtasks, candidates and checks that the query selects. */
-    static List<JsonNode> runs(KubeApi api, NamedTask task, Map<String, String> query) throws InterruptedException {
-        var runs = new ArrayList<JsonNode>();
-        try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
-            try {
-                hivemind.each(task.path() + "/items", query, "items", runs::add);
-            } catch (SwarmException e) {
-                // An unknown subtask has the same error code as an unknown task.
-                if (task.resource() == null || !e.code().equals(ErrorCode.NOT_FOUND) || isInLedger(hivemind, task)) {
-                    throw e;
-                }
-                throw new SwarmException(ErrorCode.NOT_FOUND, "the hive-mind does not have the steps of " + task.name()
-                        + ": it has not been submitted yet, or is not among the last 1,000 tasks that have ended; see: swarm describe swarmtask/"
-                        + task.name(), e);
-            }
-        }
-        return runs;
-    }
-
-    private static boolean isInLedger(HivemindClient hivemind, NamedTask task) throws InterruptedException {
-        try {
-            var _ = hivemind.get(task.path());
-            return true;
-        } catch (SwarmException e) {
-            if (e.code().equals(ErrorCode.NOT_FOUND)) {
-                return false;
-            }
-            throw e;
-        }
     }
 
     /** Shows the last state of the candidates. Returns who has won and why, the changed files, the cost, and after a failure what to do next. */
@@ -295,7 +253,7 @@ final class TaskOutput {
     }
 
     private String changedFiles(NamedTask task, String winner) throws IOException, InterruptedException {
-        try (var memory = new MemoryClient(ServiceOptions.open(api, task.swarm(), "memory", null));
+        try (var memory = ServiceOptions.memory(api, task.swarm());
                 var changes = new TaskChanges(memory)) {
             var paths = changes.read(task, winner).paths();
             return "It has changed " + paths.stream().limit(LISTED_FILES).collect(Collectors.joining(", "))
@@ -323,7 +281,7 @@ final class TaskOutput {
         var reason = "a part of it was not kept";
         var kept = HeadAndTail.name(shown);
         if (kept.isPresent()) {
-            try (var memory = new MemoryClient(ServiceOptions.open(api, named.get().swarm(), "memory", null))) {
+            try (var memory = ServiceOptions.memory(api, named.get().swarm())) {
                 return new String(memory.get(AgentVariables.RESULTS + "/" + kept.get()), StandardCharsets.UTF_8);
             } catch (SwarmException e) {
                 reason = "it " + ResultFlaws.lost(String.valueOf(e.getMessage()));
@@ -333,20 +291,4 @@ final class TaskOutput {
         return shown;
     }
 
-    /** The items that have not completed. Throws Invalid if there are none. */
-    static List<String> unfinishedItems(KubeApi api, NamedTask task) throws InterruptedException {
-        if (Templates.hasRepositories(task.resource())) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "--failed is for items; to repeat the repositories that have failed: swarm task retry "
-                            + task.name());
-        }
-        var items = runs(api, task, Map.of()).stream()
-                .filter(run -> run.has("item") && !run.path("phase").asText().equals("Completed"))
-                .map(run -> run.path("item").asText())
-                .toList();
-        if (items.isEmpty()) {
-            throw new SwarmException(ErrorCode.INVALID, "--failed: no item of " + task.name() + " has failed");
-        }
-        return items;
-    }
 }

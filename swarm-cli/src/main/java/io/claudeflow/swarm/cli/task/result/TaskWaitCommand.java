@@ -1,7 +1,10 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task.result;
 
-import io.claudeflow.swarm.cli.items.TableFile;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.DurationConverter;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.task.table.TableFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;

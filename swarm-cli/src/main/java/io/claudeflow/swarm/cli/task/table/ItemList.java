@@ -1,12 +1,12 @@
-package io.claudeflow.swarm.cli.items;
+package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.agent.files.FileVersion;
 import io.claudeflow.swarm.cli.adapter.http.Json;
-import io.claudeflow.swarm.cli.csv.InputTable;
+import io.claudeflow.swarm.documents.table.InputTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,22 +1,20 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.csv.InputTable;
-import io.claudeflow.swarm.cli.files.InputFiles;
-import io.claudeflow.swarm.cli.files.Uploader;
-import io.claudeflow.swarm.cli.items.ItemList;
-import io.claudeflow.swarm.cli.items.TableFile;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.service.MemoryClient;
-import io.claudeflow.swarm.cli.task.NamedTask;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.input.Uploader;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.documents.table.InputTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import io.claudeflow.swarm.workspace.input.InputFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -26,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of {@code swarm task submit} that run its script or prompt once for each of many items. */
-final class ItemOptions {
+public final class ItemOptions {
     private static final int MAX_TABLE_BYTES = 64 << 20;
 
     @Option(names = "--each", paramLabel = "GLOB", description = "Run once for each input that matches; quote it. A prompt gets the content of the document or picture, and a script its path in $ITEM.")
     @Nullable
-    String each;
+    public String each;
 
     @Option(names = "--isolate", negatable = true, description = "With --each: an item gets only its own file and the inputs that do not match, which is much faster. Default: on with --reuse.")
     private @Nullable Boolean isolate;
@@ -50,7 +48,7 @@ final class ItemOptions {
 
     @Option(names = "--combine", paramLabel = "PROMPT", description = "Answer this question over the names and answers of all items. That answer is the task's result.")
     @Nullable
-    String combine;
+    public String combine;
 
     @Option(names = "--raw", description = "With --each: a model gets HTML, RTF and mail files unchanged, instead of their text.")
     private @Nullable Boolean raw;
@@ -66,25 +64,25 @@ final class ItemOptions {
 
     @Option(names = "--sample", paramLabel = "N", description = "Run only N items, wait for them, print their rows, and project the tokens and the cost of all.")
     @Nullable
-    Integer sample;
+    public Integer sample;
 
     @Option(names = "--reuse", paramLabel = "NAME", description = "Keep the items' results under this name for 30 days, and run only the items that are new, changed or have failed.")
     private @Nullable String reuse;
 
-    boolean given() {
+    public boolean given() {
         return each != null || rows != null || !texts.isEmpty();
     }
 
     /** Returns {@code --parallelism} for a task with repositories. It then no longer applies to items. */
     @Nullable
-    Integer takeParallelism() {
+    public Integer takeParallelism() {
         var taken = parallelism;
         parallelism = null;
         return taken;
     }
 
     /** Throws Invalid for options that do not go together. */
-    void check(boolean copies, boolean hasInputs) {
+    public void check(boolean copies, boolean hasInputs) {
         require(!failed || copies && !given(),
                 "--failed needs --from, and goes with neither --item, --each nor --rows");
         require(each == null || hasInputs, "--each needs --input");
@@ -104,7 +102,7 @@ final class ItemOptions {
 
     /** Null: the table goes to standard output. Throws Invalid. */
     @Nullable
-    TableFile outputFile(CommandContext context) {
+    public TableFile outputFile(CommandContext context) {
         if (output == null) {
             return null;
         }
@@ -115,7 +113,7 @@ final class ItemOptions {
     }
 
     /** Makes the question of --combine the task's own prompt, which runs after the items even if some have failed. */
-    void addCombine(ObjectNode spec, ObjectNode step, String executorOfItems) {
+    public void addCombine(ObjectNode spec, ObjectNode step, String executorOfItems) {
         if (combine != null) {
             spec.put("task", combine).put("executor", "llm");
             step.put("executor", step.path("executor").asText(executorOfItems)).put("optional", true);
@@ -123,11 +121,12 @@ final class ItemOptions {
     }
 
     /** The items that the options name; empty if they name none. */
-    ItemList read(CommandContext context, @Nullable InputFiles files) {
+    public ItemList read(CommandContext context, @Nullable InputFiles files) {
         if (rows == null) {
             return ItemList.of(each == null || files == null
                     ? texts
-                    : Stream.concat(texts.stream(), files.matching(each, context.terminal()::say).stream()).toList());
+                    : Stream.concat(texts.stream(), ItemPattern.matching(files, each, context.terminal()::say).stream())
+                            .toList());
         }
         Consumer<String> notices = notice -> context.terminal().say("rows: " + notice.replaceAll("\\p{Cc}", " "));
         var file = context.resolve(Path.of(rows)).normalize();
@@ -147,11 +146,11 @@ final class ItemOptions {
     }
 
     /** The items of a copy for which the options name none. New inputs are matched with the original's pattern. */
-    ItemList ofCopy(KubeApi api, NamedTask original, @Nullable InputFiles files, Terminal terminal)
+    public ItemList ofCopy(KubeApi api, NamedTask original, @Nullable InputFiles files, Terminal terminal)
             throws InterruptedException {
         var spec = Objects.requireNonNull(original.resource()).json().path("spec");
         var names = failed
-                ? TaskOutput.unfinishedItems(api, original)
+                ? TaskRuns.unfinishedItems(api, original)
                 : spec.path("subtasks").size() == 1
                         ? spec.at("/subtasks/0/items").valueStream().map(JsonNode::asText).toList()
                         : List.<String>of();
@@ -167,7 +166,7 @@ final class ItemOptions {
             }
             return ItemList.of(names);
         }
-        var matching = files.matching(pattern, terminal::say);
+        var matching = ItemPattern.matching(files, pattern, terminal::say);
         var isFile = ItemSettings.matcher(pattern);
         var items = failed
                 ? names.stream().filter(isFile.negate().or(files.files()::containsKey)).toList()
@@ -178,7 +177,8 @@ final class ItemOptions {
     }
 
     /** Uploads the data of the items, and adds them to a spec and its only subtask. */
-    void addTo(ObjectNode spec, ObjectNode step, ItemList items, KubeApi api, KubeObject swarm, Terminal terminal)
+    public void addTo(ObjectNode spec, ObjectNode step, ItemList items, KubeApi api, KubeObject swarm,
+            Terminal terminal)
             throws InterruptedException {
         spec.put("reuse", reuse);
         if (items.names().isEmpty()) {
@@ -199,7 +199,7 @@ final class ItemOptions {
                 .put("cut", cut)
                 .removeNulls();
         if (!items.data().isEmpty()) {
-            try (var memory = new MemoryClient(ServiceOptions.open(api, swarm, "memory", null))) {
+            try (var memory = ServiceOptions.memory(api, swarm)) {
                 settings.put("data", new Uploader(memory, swarm, terminal).upload(items.data()));
             }
         }

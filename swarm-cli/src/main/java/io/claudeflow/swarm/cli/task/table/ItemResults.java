@@ -1,16 +1,16 @@
-package io.claudeflow.swarm.cli.items;
+package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.agent.files.FileVersion;
-import io.claudeflow.swarm.agent.files.ZipFiles;
-import io.claudeflow.swarm.cli.csv.JsonCells;
 import io.claudeflow.swarm.cli.service.MemoryClient;
-import io.claudeflow.swarm.cli.task.NamedTask;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.documents.table.JsonCells;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.repository;
+package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -6,10 +6,10 @@ import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesSpec;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.kube.PagedList;
-import io.claudeflow.swarm.cli.task.TaskEnd;
-import io.claudeflow.swarm.cli.task.TaskPaths;
-import io.claudeflow.swarm.cli.task.Tasks;
-import io.claudeflow.swarm.cli.task.Templates;
+import io.claudeflow.swarm.cli.task.client.TaskEnd;
+import io.claudeflow.swarm.cli.task.client.TaskPaths;
+import io.claudeflow.swarm.cli.task.client.Tasks;
+import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
 import java.util.ArrayList;

@@ -1,14 +1,13 @@
-package io.claudeflow.swarm.cli.repository;
+package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.http.Json;
-import io.claudeflow.swarm.cli.items.ItemCsv;
-import io.claudeflow.swarm.cli.items.ItemResults;
-import io.claudeflow.swarm.cli.task.Templates;
+import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.documents.table.CsvWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,10 +111,10 @@ public final class RepositoryTable {
                     default -> true;
                 })
                 .forEach(field -> columns.put(field, field));
-        return ItemCsv.lines(new ItemResults(table.rows().stream().<JsonNode>map(row -> {
+        return CsvWriter.lines(ResultTable.of(new ItemResults(table.rows().stream().<JsonNode>map(row -> {
             ObjectNode run = row.deepCopy();
             return run.put("data",
                     new String(Json.bytes(run.deepCopy().retain(columns.keySet())), StandardCharsets.UTF_8));
-        }).toList(), columns, false, false));
+        }).toList(), columns, false, false)));
     }
 }

@@ -1,8 +1,9 @@
-package io.claudeflow.swarm.cli.items;
+package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.csv.JsonCells;
-import io.claudeflow.swarm.cli.csv.JsonCells.Cell;
+import io.claudeflow.swarm.documents.table.JsonCells;
+import io.claudeflow.swarm.documents.table.JsonCells.Cell;
+import io.claudeflow.swarm.documents.table.OutputTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +14,8 @@ import java.util.stream.Collectors;
 /**
  * The runs of a task as a table. Each row has the run's item (or the columns of its input row), a column for each field of the results, and any error or
  * warning. This class has no side effects.
- *
- * @param fields the column names, like {@code headings}, except that none of them is empty or repeated
- * @param rows one row for each run, in the order of the runs
  */
-public record ResultTable(List<String> headings, List<String> fields, List<List<Cell>> rows) {
+public final class ResultTable {
     /** These column names are reserved. A field of the results never gets one of them, even if the table does not have that column. */
     private static final Set<String> STATUS_COLUMNS = Set.of("error", "warning");
     private static final Set<String> ITEM_COLUMNS = Set.of("subtask", "item", "phase", "result");
@@ -48,7 +46,9 @@ public record ResultTable(List<String> headings, List<String> fields, List<List<
 
     private record Column(String heading, String field, Function<Row, Cell> cell) {}
 
-    public static ResultTable of(ItemResults results) {
+    private ResultTable() {}
+
+    public static OutputTable of(ItemResults results) {
         var rows = results.runs().stream().map(Row::of).toList();
         boolean itemsAreRows = !results.columns().isEmpty();
         var columns = itemsAreRows ? new ArrayList<Column>() : itemColumns(rows);
@@ -73,9 +73,10 @@ public record ResultTable(List<String> headings, List<String> fields, List<List<
         if (itemsAreRows || rows.stream().anyMatch(row -> !row.warning().isEmpty())) {
             addColumn(columns, "warning", row -> Cell.of(row.warning()));
         }
-        return new ResultTable(columns.stream().map(Column::heading).toList(),
+        return new OutputTable(columns.stream().map(Column::heading).toList(),
                 columns.stream().map(Column::field).toList(),
-                rows.stream().map(row -> columns.stream().map(column -> column.cell().apply(row)).toList()).toList());
+                rows.stream().map(row -> columns.stream().map(column -> column.cell().apply(row)).toList()).toList(),
+                results.columns().size(), results.semicolons());
     }
 
     private static List<Column> itemColumns(List<Row> rows) {

@@ -1,7 +1,7 @@
-package io.claudeflow.swarm.cli.items;
+package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.task.TaskStatus;
+import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;

@@ -1,7 +1,8 @@
-package io.claudeflow.swarm.cli.items;
+package io.claudeflow.swarm.cli.task.table;
 
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.documents.table.TableFormat;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.BufferedOutputStream;
@@ -37,7 +38,7 @@ public record TableFile(Path path) {
                 try (var out = new BufferedOutputStream(Files.newOutputStream(partial))) {
                     TableFormat.of(path.toString())
                             .orElseThrow()
-                            .write(results, out, warning -> terminal.say("swarm: warning: " + warning));
+                            .write(ResultTable.of(results), out, warning -> terminal.say("swarm: warning: " + warning));
                 }
                 Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
             } finally {

@@ -1,19 +1,17 @@
-package io.claudeflow.swarm.cli.command;
+package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.yaml.Documents;
-import io.claudeflow.swarm.cli.items.ItemCsv;
-import io.claudeflow.swarm.cli.items.TableFile;
+import io.claudeflow.swarm.cli.options.CommonOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.repository.RepositoryRows;
-import io.claudeflow.swarm.cli.repository.RepositoryTable;
-import io.claudeflow.swarm.cli.task.ItemTable;
-import io.claudeflow.swarm.cli.task.NamedTask;
-import io.claudeflow.swarm.cli.task.Templates;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.documents.table.CsvWriter;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.nio.file.Path;
@@ -85,14 +83,14 @@ public final class TaskItemsCommand implements Callable<Integer> {
                 printRepositories(api, task, resource);
                 return ExitCode.OK;
             }
-            var runs = TaskOutput.runs(api, task, query());
+            var runs = TaskRuns.runs(api, task, query());
             if (file != null) {
-                file.write(new TaskOutput(api, terminal).whole(task, runs), name, terminal);
+                file.write(TaskRuns.whole(api, task, runs, terminal), name, terminal);
             } else if (output == Format.json) {
                 terminal.line(Documents.json(JsonNodeFactory.instance.arrayNode()
-                        .addAll(new TaskOutput(api, terminal).whole(task, runs).runs())));
+                        .addAll(TaskRuns.whole(api, task, runs, terminal).runs())));
             } else if (output == Format.csv) {
-                ItemCsv.lines(new TaskOutput(api, terminal).whole(task, runs)).forEach(terminal::line);
+                CsvWriter.lines(ResultTable.of(TaskRuns.whole(api, task, runs, terminal))).forEach(terminal::line);
             } else if (runs.isEmpty()) {
                 terminal.say(phase == null ? name + " has no subtasks." : "No item is " + phase + ".");
             } else {
@@ -118,7 +116,7 @@ public final class TaskItemsCommand implements Callable<Integer> {
                 .stream(), template.texts("status.warnings").stream())
                 .forEach(problem -> terminal.say("swarm: warning: " + problem.replaceAll("\\p{Cc}", " ")));
         if (output == Format.json || output == Format.csv) {
-            var whole = new TaskOutput(api, terminal).whole(task, table.rows()).runs();
+            var whole = TaskRuns.whole(api, task, table.rows(), terminal).runs();
             if (output == Format.json) {
                 terminal.line(Documents.json(JsonNodeFactory.instance.arrayNode().addAll(whole)));
             } else {

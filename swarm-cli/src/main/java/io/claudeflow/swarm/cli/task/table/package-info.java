@@ -1,5 +1,5 @@
-/** The items of a task: what is sent for them, and the table of their results. One thread. */
+/** The table of a task: its items or repositories, their results, and {@code swarm task items}. One thread. */
 @NullMarked
-package io.claudeflow.swarm.cli.items;
+package io.claudeflow.swarm.cli.task.table;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.live;
+package io.claudeflow.swarm.cli.up.live;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
 

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.live;
+package io.claudeflow.swarm.cli.up.live;
 
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Paint;

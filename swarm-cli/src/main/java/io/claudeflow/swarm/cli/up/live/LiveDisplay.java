@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.live;
+package io.claudeflow.swarm.cli.up.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;

@@ -3,6 +3,6 @@
  * and a rule decides when everything is ready. The rule and the formatting are pure.
  */
 @NullMarked
-package io.claudeflow.swarm.cli.live;
+package io.claudeflow.swarm.cli.up.live;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.agent;
+package io.claudeflow.swarm.cli.image.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,5 +1,5 @@
 /** Tests of the package of the same name. */
 @NullMarked
-package io.claudeflow.swarm.cli.agent;
+package io.claudeflow.swarm.cli.image.agent;
 
 import org.jspecify.annotations.NullMarked;

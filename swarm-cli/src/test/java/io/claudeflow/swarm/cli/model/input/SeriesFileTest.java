@@ -1,10 +1,12 @@
-package io.claudeflow.swarm.cli.csv;
+package io.claudeflow.swarm.cli.model.input;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.documents.table.CsvOptions;
+import io.claudeflow.swarm.documents.table.CsvTable;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.task;
+package io.claudeflow.swarm.cli.task.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

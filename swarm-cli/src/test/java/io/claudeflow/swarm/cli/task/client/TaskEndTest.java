@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.task;
+package io.claudeflow.swarm.cli.task.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.history.TaskRow;
+import io.claudeflow.swarm.cli.task.history.TaskRow;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,5 @@
 /** Tests of the package of the same name. */
 @NullMarked
-package io.claudeflow.swarm.cli.task;
+package io.claudeflow.swarm.cli.task.client;
 
 import org.jspecify.annotations.NullMarked;

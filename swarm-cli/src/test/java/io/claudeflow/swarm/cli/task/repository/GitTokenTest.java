@@ -1,8 +1,9 @@
-package io.claudeflow.swarm.cli.repository;
+package io.claudeflow.swarm.cli.task.repository;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.claudeflow.swarm.forges.RepositoryUrl;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ class GitTokenTest {
             Map.of("GITHUB_TOKEN", "a", "GITLAB_TOKEN", "b", "GH_ENTERPRISE_TOKEN", "c"));
 
     private String variableFor(String server) {
-        return GitToken.usual(RepositoryUrl.of(server + "/a/b", "").origin(), variables)
+        return GitToken.usual(RepositoryUrl.parse(server + "/a/b").origin(), variables)
                 .map(GitToken::variable)
                 .orElse("");
     }

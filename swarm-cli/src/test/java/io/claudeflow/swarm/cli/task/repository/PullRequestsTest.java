@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.task;
+package io.claudeflow.swarm.cli.task.repository;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.task.client.Tasks;
 import org.junit.jupiter.api.Test;
 
 class PullRequestsTest {

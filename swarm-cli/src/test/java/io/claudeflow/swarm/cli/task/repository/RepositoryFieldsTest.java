@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.repository;
+package io.claudeflow.swarm.cli.task.repository;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.live;
+package io.claudeflow.swarm.cli.up.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.repository;
+package io.claudeflow.swarm.cli.task.table;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.claudeflow.swarm.cli.CapturedShell;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.task.repository.Spending;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
