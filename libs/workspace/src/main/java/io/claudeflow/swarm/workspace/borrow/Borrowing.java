@@ -19,7 +19,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Collects the list of what a task borrows. {@link ProjectFolders}, {@link ToolFolders} and {@link ToolSettings} say what to look for. */
+/**
+ * Collects the list of what a task borrows. {@link Scope} says what the project is. {@link ProjectFolders}, {@link PythonStack}, {@link ToolFolders} and
+ * {@link ToolSettings} say what to look for, and {@link NamedByUser} adds what the user asks for. The list is complete once the constructor has returned.
+ */
 public final class Borrowing {
     private static final int MAX_NAMED = 8;
     private static final int MAX_HIDDEN_PATHS = 500;
@@ -34,11 +37,16 @@ public final class Borrowing {
     final List<Path> environments = new ArrayList<>();
     private final Borrowed.Part project = new Borrowed.Part();
     private final NamedByUser named;
-    private final Borrowed.Repository repository;
+    private final GitHistories histories;
+    /** The sources of the repository that are outside the inputs, as paths below its top. */
+    private final List<String> neighbours;
+    /** The rest of the repository and its histories, if the user has to name them. */
+    private final List<Path> withheld = new ArrayList<>();
+    private final boolean directoryIsInput;
     private final Set<Path> hidden = new TreeSet<>(
             Comparator.comparingInt(Path::getNameCount).thenComparing(Comparator.naturalOrder()));
-    private final Set<Path> taken = new HashSet<>();
-    private final Set<String> names = new LinkedHashSet<>();
+    private final Set<Path> borrowedPaths = new HashSet<>();
+    private final Set<String> projectNames = new LinkedHashSet<>();
     private final Set<String> unmasked = new LinkedHashSet<>();
     private final Set<String> toolchainNames = new LinkedHashSet<>();
     /** The names of what a set-up replaces. */
@@ -52,15 +60,29 @@ public final class Borrowing {
     public record Options(List<Path> paths, List<String> variables, boolean confined, Path dataDirectory) {}
 
     /** Throws Invalid if the options name what cannot be borrowed. */
-    public Borrowing(ShellState context, InputFiles inputs, Options options)
+    public Borrowing(ShellState state, InputFiles inputs, Options options)
             throws IOException, InterruptedException {
-        var plain = new UserShell(context, _ -> false);
-        named = new NamedByUser(plain, UserShell.real(context.directory()), options);
-        scope = new Scope(context, inputs, named.paths(), options.confined(),
+        var plain = new UserShell(state, _ -> false);
+        var directory = UserShell.real(state.directory());
+        named = new NamedByUser(plain, directory, options);
+        var outer = OuterRepository.find(plain.home(), directory, inputs, named.paths(), options.confined());
+        scope = Scope.of(plain.home(), directory, inputs, outer,
                 Stream.concat(plain.path().stream(), Stream.of(options.dataDirectory())).map(UserShell::real).toList());
-        shell = new UserShell(context, scope::contains);
-        repository = scope.repository();
-        scope.ignored().forEach(this::addIgnored);
+        shell = new UserShell(state, scope::contains);
+        directoryIsInput = inputs.folders().containsKey(directory);
+        histories = GitHistories.find(scope, inputs.ignored(), named.paths());
+        neighbours = outer instanceof OuterRepository.Shared(var top, var files)
+                ? files.files().keySet().stream().filter(path -> !top.resolve(path).startsWith(directory)).toList()
+                : List.of();
+        if (outer instanceof OuterRepository.Withheld(var top)) {
+            withheld.add(top);
+        }
+        withheld.addAll(histories.withheld());
+        for (var path : scope.leftOut()) {
+            if (scope.contains(path) && (!options.confined() || scope.contains(UserShell.real(path)))) {
+                addIgnored(scope.withSourcelessParents(path));
+            }
+        }
         addNamed();
         addPath();
         new PythonStack(this).borrow();
@@ -82,11 +104,11 @@ public final class Borrowing {
         for (var path : chain) {
             var kind = ProjectFolders.kind(path)
                     .filter(found -> found != Kind.BUILD_OUTPUT && found != Kind.COPY
-                            || !scope.isSwarmIgnored(path));
+                            || !scope.swarmIgnore().namesAnyOf(path));
             if (kind.isPresent()) {
                 if (kind.get() != Kind.VIRTUAL_ENVIRONMENT) {
                     add(dependencies, kind.get(), path);
-                } else if (taken.add(path)) {
+                } else if (borrowedPaths.add(path)) {
                     environments.add(path);
                 }
                 return;
@@ -98,7 +120,7 @@ public final class Borrowing {
     }
 
     private void add(Borrowed.Part part, Kind kind, Path path) {
-        if (taken.add(path)) {
+        if (borrowedPaths.add(path)) {
             part.items().add(new Borrowed.Item(kind, UserShell.real(path).toString(), scope.place(path)));
             mention(part, shell.display(path));
         }
@@ -126,7 +148,7 @@ public final class Borrowing {
                 }
             }
         }
-        names.addAll(named.variables().stream().map(name -> "$" + name).toList());
+        projectNames.addAll(named.variables().stream().map(name -> "$" + name).toList());
     }
 
     /** A sandbox shows the folders on its PATH. Those that are ignored in the project have to be borrowed for that. */
@@ -143,7 +165,7 @@ public final class Borrowing {
                         real.endsWith("bin") && hidden.stream().anyMatch(above::startsWith) ? above : real);
             }
         }
-        hidden.removeAll(taken);
+        hidden.removeAll(borrowedPaths);
     }
 
     /** Whether the project has a file with such a name. */
@@ -154,12 +176,15 @@ public final class Borrowing {
     /** Names it in the summary. */
     @SuppressWarnings("ReferenceEquality") // All parts are equal while they are empty.
     void mention(Borrowed.Part part, String name) {
-        (part == toolchains ? toolchainNames : part == project ? names : dependencyNames).add(name);
+        (part == toolchains ? toolchainNames : part == project ? projectNames : dependencyNames).add(name);
     }
 
     public Borrowed list() throws IOException {
-        return new Borrowed(Borrowed.FORMAT, scope.projects(), scope.layout(), toolchains, project, dependencies,
-                withOverlays, withoutOverlays, repository, named.values(), hidden());
+        var projects = new TreeMap<String, String>();
+        scope.projects().forEach((folder, place) -> projects.put(folder.toString(), place));
+        return new Borrowed(Borrowed.FORMAT, projects, scope.layout(), toolchains, project, dependencies,
+                withOverlays, withoutOverlays, new Borrowed.Repository(histories.shared(), neighbours), named.values(),
+                hidden());
     }
 
     private Borrowed.Hidden hidden() throws IOException {
@@ -182,8 +207,8 @@ public final class Borrowing {
     }
 
     private Stream<String> hiddenNames() {
-        return Stream.concat(scope.withheld().stream(), hidden.stream())
-                .map(path -> (scope.withheld().contains(path)
+        return Stream.concat(withheld.stream(), hidden.stream())
+                .map(path -> (withheld.contains(path)
                         ? scope.directory().relativize(path).toString()
                         : shell.display(path))
                         + (Files.isDirectory(path) ? "/" : ""));
@@ -191,18 +216,18 @@ public final class Borrowing {
 
     /** @param setup whether a set-up replaces the dependencies */
     public List<String> summary(boolean setup) {
-        var borrowed = Stream.of(joined(names.stream()),
+        var borrowed = Stream.of(joined(projectNames.stream()),
                 InputFiles.some(MAX_NAMED,
                         Stream.concat(setup ? Stream.empty() : dependencyNames.stream(), toolchainNames.stream())
                                 .toList()),
-                repository.neighbours().isEmpty() ? "" : "the rest of the repository",
-                repository.histories().isEmpty() ? "" : "the git history", "the programs on your PATH");
+                neighbours.isEmpty() ? "" : "the rest of the repository",
+                histories.shared().isEmpty() ? "" : "the git history", "the programs on your PATH");
         var others = Stream.of(InputFiles.some(MAX_NAMED, hiddenNames().toList()),
-                scope.hasDirectory() ? "the rest of your home folder" : "all that is outside the inputs",
+                directoryIsInput ? "the rest of your home folder" : "all that is outside the inputs",
                 "your other variables");
         return Stream.of("borrowed: " + joined(borrowed) + "; --no-borrow turns that off",
                 "hidden: " + joined(others) + "; --borrow-path PATH and --env NAME add them",
-                scope.hasLargeHistory()
+                histories.anyTooLarge()
                         ? "the git history is hidden, because it has more than 1 GiB; --borrow-path .git adds it"
                         : "",
                 unmasked.isEmpty()

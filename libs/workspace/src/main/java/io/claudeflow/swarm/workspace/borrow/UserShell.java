@@ -20,15 +20,15 @@ final class UserShell {
     private static final Map<String, String> XDG = Map.of(".cache/", "XDG_CACHE_HOME", ".local/share/",
             "XDG_DATA_HOME");
 
-    private final ShellState context;
+    private final ShellState state;
     private final Map<String, String> variables;
     private final Predicate<Path> inProject;
 
     /** @param inProject the programs in these folders are never run */
-    UserShell(ShellState context, Predicate<Path> inProject) {
-        this.context = context;
+    UserShell(ShellState state, Predicate<Path> inProject) {
+        this.state = state;
         this.inProject = inProject;
-        variables = new TreeMap<>(context.variables());
+        variables = new TreeMap<>(state.variables());
     }
 
     Map<String, String> variables() {
@@ -36,18 +36,18 @@ final class UserShell {
     }
 
     Path home() {
-        return real(context.home());
+        return real(state.home());
     }
 
     /** The real path of the folder in that variable, or else of the usual one. */
     Path folder(String variable, String belowHome) {
         if (!variables.getOrDefault(variable, "").isBlank()) {
-            return real(context.directory().resolve(Objects.requireNonNull(variables.get(variable))).normalize());
+            return real(state.directory().resolve(Objects.requireNonNull(variables.get(variable))).normalize());
         }
         return real(XDG.entrySet()
                 .stream()
                 .filter(base -> belowHome.startsWith(base.getKey())
-                        && !context.variables().getOrDefault(base.getValue(), "").isBlank())
+                        && !state.variables().getOrDefault(base.getValue(), "").isBlank())
                 .map(base -> folder(base.getValue(), "").resolve(belowHome.substring(base.getKey().length())))
                 .findFirst()
                 .orElse(home().resolve(belowHome)));
@@ -55,8 +55,8 @@ final class UserShell {
 
     /** A path as the user would type it. */
     String display(Path path) {
-        return path.startsWith(context.directory()) || inProject.test(path)
-                ? context.directory().relativize(path).toString()
+        return path.startsWith(state.directory()) || inProject.test(path)
+                ? state.directory().relativize(path).toString()
                 : path.startsWith(home()) ? "~/" + home().relativize(path) : path.toString();
     }
 
@@ -95,7 +95,7 @@ final class UserShell {
                 Stream.concat(Stream.of(program.get().toString()), Stream.of(arguments)).toList())
                 .directory(directory.toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().putAll(context.variables());
+        builder.environment().putAll(state.variables());
         try {
             var process = builder.start();
             if (process.waitFor(PROGRAM_TIMEOUT_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0) {
