@@ -45,6 +45,7 @@ public final class Cli {
     private static CommandLine line(CommandContext context, Map<String, Supplier<Object>> commands) {
         var line = new CommandLine(new SwarmCommand());
         commands.forEach((name, command) -> line.addSubcommand(name, command.get()));
+        CommonOptions.addBelow(line);
         var terminal = context.terminal();
         line.setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8));

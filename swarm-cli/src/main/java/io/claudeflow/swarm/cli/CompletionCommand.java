@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import java.util.Locale;
@@ -9,7 +8,6 @@ import java.util.function.Supplier;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm completion}. */
@@ -18,8 +16,6 @@ import picocli.CommandLine.Parameters;
 public final class CompletionCommand implements Callable<Integer> {
     private final CommandContext context;
     private final Supplier<CommandLine> commandLine;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Parameters(paramLabel = "SHELL", description = "${COMPLETION-CANDIDATES}.")
     private For kind = For.BASH;
 

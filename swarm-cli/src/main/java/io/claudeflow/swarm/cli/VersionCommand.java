@@ -1,20 +1,15 @@
 package io.claudeflow.swarm.cli;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.process.Version;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code swarm version}. */
 @Command(name = "version", description = "Print the version of swarm and of its Java runtime.")
 public final class VersionCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
-
     public VersionCommand(CommandContext context) {
         this.context = context;
     }

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.access;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -15,8 +14,6 @@ import picocli.CommandLine.Parameters;
     "On a cluster the URL has the name of a Service, which pods can reach. The other swarm commands reach the API from anywhere."})
 public final class EndpointCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(index = "0", arity = "0..1", paramLabel = "SERVICE", defaultValue = "hivemind", description = "The service: hivemind (which serves /v1/tasks), memory, neural or autoscaler. Default: hivemind.")

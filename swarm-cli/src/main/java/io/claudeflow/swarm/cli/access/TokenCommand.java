@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.access;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -18,8 +17,6 @@ import picocli.CommandLine.Option;
     "Send it as 'Authorization: Bearer TOKEN', and keep it secret."})
 public final class TokenCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Option(names = "--agent", paramLabel = "NAME", description = "Print a token bound to this agent's pod. Default: a token for a human user (ServiceAccount CLUSTER-user).")

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.autoscale;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -15,8 +14,6 @@ import picocli.CommandLine.Option;
 public final class AutoscaleExplainCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Option(names = "--at", paramLabel = "TIME", description = "Explain an earlier decision: 10m for ten minutes ago, or a time such as 2030-01-31T14:05:00Z.")

@@ -5,7 +5,6 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
 import io.claudeflow.swarm.autoscaler.simulation.Simulation;
 import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
 import io.claudeflow.swarm.cli.model.input.FileOptions;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.kit.config.Durations;
@@ -27,8 +26,6 @@ import picocli.CommandLine.Option;
 public final class AutoscaleSimulateCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Option(names = "--trace", required = true, paramLabel = "FILE", description = "CSV with the arrival and duration of each step, up to 16 MiB; - for standard input.")
     private String trace = "";
     @Option(names = "--arrival", paramLabel = "COLUMN", description = "The column with the arrival times, by name or number.")

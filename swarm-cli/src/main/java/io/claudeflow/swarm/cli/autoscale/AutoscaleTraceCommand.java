@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.autoscale;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -13,8 +12,6 @@ import picocli.CommandLine.Mixin;
 public final class AutoscaleTraceCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.cli.backup;
 
 import io.claudeflow.swarm.api.v1alpha1.cluster.BackupStatus;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -23,8 +22,6 @@ import picocli.CommandLine.Option;
 public final class BackupCreateCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Option(names = "--timeout", paramLabel = "TIME", converter = DurationConverter.class, description = "How long to wait. Default: 30m.")

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.cli.backup;
 
 import io.claudeflow.swarm.api.v1alpha1.cluster.BackupStatus;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -28,8 +27,6 @@ public final class BackupDeleteCommand implements Callable<Integer> {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(paramLabel = "ID", arity = "1..*", description = "An id from 'swarm backup list', or the name of a file that you have copied there, without .zip.")

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.console;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -17,9 +16,6 @@ import picocli.CommandLine.Option;
 public final class ConsoleCommand implements Callable<Integer> {
 
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

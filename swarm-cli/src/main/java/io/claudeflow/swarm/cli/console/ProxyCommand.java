@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.console;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -17,9 +16,6 @@ import picocli.CommandLine.Option;
     "It prints its address and its secret, and runs until you press Ctrl-C. Paths begin with /hivemind, /memory, /neural or /autoscaler."})
 public final class ProxyCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

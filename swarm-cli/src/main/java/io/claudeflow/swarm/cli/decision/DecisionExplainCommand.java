@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.decision;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -18,8 +17,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "explain", description = "Explain the outcome of a decision: the rules, the tally, and each agent's vote and reason.")
 public final class DecisionExplainCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(paramLabel = "ID", description = "The id of the decision, or the name of its SwarmTask.")

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.decision;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -19,8 +18,6 @@ import picocli.CommandLine.Option;
 @Command(name = "list", aliases = "ls", description = "List decisions, newest first.")
 public final class DecisionListCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Option(names = "--state", paramLabel = "STATE", description = "List only decisions in this state: Scheduled, Open, Provisional or Closed.")

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.decision;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -20,8 +19,6 @@ import picocli.CommandLine.Parameters;
     "For example: swarm decision propose 'Deploy?' --set mode=unanimous --wait"})
 public final class DecisionProposeCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(paramLabel = "QUESTION", description = "The question to decide.")

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.cli.decision;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -24,8 +23,6 @@ import picocli.CommandLine.Parameters;
             + "vote.json"})
 public final class DecisionRecountCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(arity = "0..1", paramLabel = "ID", description = "The id of the decision.")

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.decision;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -14,8 +13,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "show", description = "Show the current state of a decision: who may vote, who has voted, and the outcome.")
 public final class DecisionShowCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(paramLabel = "ID", description = "The id of the decision.")

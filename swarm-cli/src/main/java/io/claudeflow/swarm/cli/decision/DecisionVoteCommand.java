@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.decision;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -17,8 +16,6 @@ import picocli.CommandLine.Parameters;
     "For example: swarm decision vote ID for --agent researcher-0 --reason 'the tests are green'"})
 public final class DecisionVoteCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(index = "0", paramLabel = "ID", description = "The id of the decision.")

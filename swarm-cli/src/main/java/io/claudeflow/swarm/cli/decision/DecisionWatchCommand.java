@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.decision;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import java.util.concurrent.Callable;
@@ -13,8 +12,6 @@ import picocli.CommandLine.Parameters;
     "Exits with 0 if the proposal was approved or an option was selected, and with 1 otherwise."})
 public final class DecisionWatchCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(paramLabel = "ID", description = "The id of the decision.")

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.graph;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -16,8 +15,6 @@ import picocli.CommandLine.Parameters;
     "For example: swarm task graph build -o svg > build.svg"})
 public final class TaskGraphCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
     @Parameters(paramLabel = "TASK", description = "The name or the UID of a SwarmTask.")

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.graph;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -15,8 +14,6 @@ import picocli.CommandLine.Option;
     "For example: swarm topology -o svg > swarm.svg"})
 public final class TopologyCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Option(names = {"-o",

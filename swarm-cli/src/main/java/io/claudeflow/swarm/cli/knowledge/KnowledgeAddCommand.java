@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.knowledge;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -17,8 +16,6 @@ import picocli.CommandLine.Parameters;
 public final class KnowledgeAddCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(arity = "1..*", paramLabel = "TEXT", description = "The text of the finding, at most 4 KiB.")

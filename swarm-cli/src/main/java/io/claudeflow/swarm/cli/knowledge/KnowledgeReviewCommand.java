@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.knowledge;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -16,8 +15,6 @@ public abstract sealed class KnowledgeReviewCommand implements Callable<Integer>
     private final CommandContext context;
     private final String verb;
 
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(index = "0", paramLabel = "ID", description = "The id of a finding.")

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.knowledge;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -21,8 +20,6 @@ import picocli.CommandLine.Parameters;
 public final class KnowledgeSearchCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(arity = "0..*", paramLabel = "WORDS", description = "The words to search for.")

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.cli.knowledge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -20,8 +19,6 @@ import picocli.CommandLine.Parameters;
 public final class KnowledgeShowCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(index = "0", paramLabel = "ID", description = "The id of a finding.")

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.cli.llm;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -20,9 +19,6 @@ import picocli.CommandLine.Option;
     "The call takes the same path as a task's. The tool does not run."})
 public final class LlmCheckCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.llm;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.PersonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -17,9 +16,6 @@ import picocli.CommandLine.Option;
     "It lists the 100 tasks that have used the most, of those that the hive-mind still keeps. The summary and the models are always those of the whole swarm."})
 public final class UsageCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private PersonOptions by = new PersonOptions();

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.cli.logs;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -26,8 +25,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "logs", description = "Print logs of a pod, or of all pods of a workload, an agent, a swarm or a task.")
 public final class LogsCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
     @Parameters(arity = "0..1", paramLabel = "WHAT", description = "POD, deployment/NAME, statefulset/NAME, swarmagent/NAME, swarmcluster/NAME or swarmtask/NAME.")

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.logs;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -17,8 +16,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "logs", description = "Print a task's output, attempt by attempt. A shared memory keeps it for a week.")
 public final class TaskLogsCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(paramLabel = "TASK", description = "Its name or its UID.")

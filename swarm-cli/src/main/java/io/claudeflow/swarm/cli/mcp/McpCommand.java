@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.mcp;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -21,9 +20,6 @@ import picocli.CommandLine.Spec;
 public final class McpCommand implements Callable<Integer> {
     private final CapturedCommand.Runner commands;
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

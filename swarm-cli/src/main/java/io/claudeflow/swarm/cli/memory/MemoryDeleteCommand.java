@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.memory;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -15,8 +14,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "delete", description = "Delete an entry.")
 public final class MemoryDeleteCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(paramLabel = "NAMESPACE/KEY", description = "The namespace and key of the entry.")

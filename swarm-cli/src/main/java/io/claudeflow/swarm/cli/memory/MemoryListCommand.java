@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.memory;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -22,8 +21,6 @@ import picocli.CommandLine.Option;
     "For example: swarm memory list research/findings --tag urgent"})
 public final class MemoryListCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Mixin

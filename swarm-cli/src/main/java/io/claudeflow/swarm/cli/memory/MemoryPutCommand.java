@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.memory;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -23,8 +22,6 @@ import picocli.CommandLine.Parameters;
     "For example: swarm memory put research/findings/2026 '{\"papers\": 12}' --ttl 24h"})
 public final class MemoryPutCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(index = "0", paramLabel = "NAMESPACE/KEY", description = "The namespace and key of the entry. A key may contain slashes.")

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.memory;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -24,9 +23,6 @@ import picocli.CommandLine.Parameters;
     "For example: swarm memory search team 'why did the build fail'"})
 public final class MemorySearchCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

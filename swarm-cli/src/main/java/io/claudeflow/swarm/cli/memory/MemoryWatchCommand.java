@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.memory;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -23,8 +22,6 @@ public final class MemoryWatchCommand implements Callable<Integer> {
     private static final long PAUSE_MS = 1_000;
 
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Mixin

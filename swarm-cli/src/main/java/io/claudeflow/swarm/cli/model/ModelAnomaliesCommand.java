@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.model;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -15,8 +14,6 @@ import picocli.CommandLine.Option;
 @Command(name = "anomalies", description = "List the anomalies, the seasonality and the change points of the time series in a file.")
 public final class ModelAnomaliesCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Mixin

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.model;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -14,8 +13,6 @@ import picocli.CommandLine.Option;
 @Command(name = "forecast", description = "Continue the series in a file, with a band that holds about 80 %% of the values.")
 public final class ModelForecastCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Mixin

@@ -3,7 +3,6 @@ package io.claudeflow.swarm.cli.model;
 import io.claudeflow.swarm.cli.adapter.http.Json;
 import io.claudeflow.swarm.cli.model.input.FileOptions;
 import io.claudeflow.swarm.cli.model.input.RowsFile;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -19,9 +18,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "infer", description = "Run a model, and print its outputs as JSON.")
 public final class ModelInferCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

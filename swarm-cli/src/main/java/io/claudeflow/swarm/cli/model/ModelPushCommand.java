@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.model;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -16,9 +15,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "push", description = "Add an ONNX file as a new version, or as a new model.")
 public final class ModelPushCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.model;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -15,9 +14,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "rollback", description = "Send all requests to an earlier version.")
 public final class ModelRollbackCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.model;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -12,9 +11,6 @@ import picocli.CommandLine.Mixin;
 @Command(name = "rounds", description = "Show the last rounds of synchronisation, and whether all replicas have the same versions.")
 public final class ModelRoundsCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

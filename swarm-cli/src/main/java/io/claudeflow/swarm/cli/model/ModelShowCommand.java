@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.model;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -13,9 +12,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "show", description = "Show a model: its inputs, outputs, versions and last training.")
 public final class ModelShowCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.monitoring;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code swarm monitoring dashboards}. */
@@ -21,9 +19,6 @@ import picocli.CommandLine.Option;
     "For example: swarm monitoring dashboards --to grafana/dashboards"})
 public final class MonitoringDashboardsCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Option(names = "--to", paramLabel = "DIR", description = "Write a file for each dashboard into this folder instead.")
     private @Nullable Path to;

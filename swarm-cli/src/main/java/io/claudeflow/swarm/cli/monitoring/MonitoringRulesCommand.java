@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.monitoring;
 
 import io.claudeflow.swarm.cli.adapter.yaml.Documents;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -20,9 +19,6 @@ import picocli.CommandLine.Option;
     "An invalid rule is skipped and reported, and the exit code is 1."})
 public final class MonitoringRulesCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

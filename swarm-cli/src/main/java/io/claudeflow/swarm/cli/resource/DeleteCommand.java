@@ -4,7 +4,6 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.kube.PagedList;
 import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -26,8 +25,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "delete", description = "Delete resources, and wait until they are gone.")
 public final class DeleteCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
     @Parameters(arity = "0..*", paramLabel = "WHAT", description = "The resources to delete, as 'type name…' or 'type/name…'.")

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.resource;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -14,8 +13,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "describe", description = "Show the details of a resource: spec, status, conditions and Events.")
 public final class DescribeCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
     @Parameters(arity = "1..*", paramLabel = "WHAT", description = "The resources to show, as 'type/name' or 'type name…'.")

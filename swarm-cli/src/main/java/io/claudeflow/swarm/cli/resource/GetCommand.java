@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.resource;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import java.util.List;
@@ -15,8 +14,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "get", description = "List resources of any kind in kubectl's format; -w watches for changes.")
 public final class GetCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
     @Parameters(arity = "1..*", paramLabel = "WHAT", description = "A resource type (swarmclusters or swc, pods, …), several types (swc,swa) or 'swarm' for all four swarm kinds, optionally followed by names. Also accepts type/name.")

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.resource;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -20,8 +19,6 @@ public final class ScaleCommand implements Callable<Integer> {
     private static final String MERGE_PATCH = "application/merge-patch+json";
 
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
     @Parameters(arity = "1..2", paramLabel = "WHAT", description = "The resource to scale, as type/name, for example swarmcluster/research-swarm.")

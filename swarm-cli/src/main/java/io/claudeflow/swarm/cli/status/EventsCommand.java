@@ -2,7 +2,6 @@ package io.claudeflow.swarm.cli.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.http.Json;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -36,9 +35,6 @@ public final class EventsCommand implements Callable<Integer> {
     private static final Duration KEPT = Duration.ofHours(1);
 
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.status;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -18,8 +17,6 @@ import picocli.CommandLine.Mixin;
 @Command(name = "status", description = "Show an overview: clusters, agents by type, tasks by phase, and any problems.")
 public final class StatusCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
 

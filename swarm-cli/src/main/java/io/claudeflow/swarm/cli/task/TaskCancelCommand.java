@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.task;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -16,8 +15,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "cancel", description = "Cancel unfinished tasks. This cannot be undone.")
 public final class TaskCancelCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private ServiceOptions where = new ServiceOptions();
     @Parameters(arity = "1..*", paramLabel = "TASK", description = "Their names or their UIDs.")

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.task;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -27,9 +26,6 @@ import picocli.CommandLine.Parameters;
     "For example: swarm task delete --phase Completed --older-than 7d"})
 public final class TaskDeleteCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();

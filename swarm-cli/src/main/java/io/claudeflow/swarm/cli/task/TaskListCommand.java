@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.task;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.options.PersonOptions;
@@ -40,9 +39,6 @@ public final class TaskListCommand implements Callable<Integer> {
             "Refused", "Cancelled", "Scheduled");
 
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
-
     @Mixin
     private PersonOptions by = new PersonOptions();
     @Mixin

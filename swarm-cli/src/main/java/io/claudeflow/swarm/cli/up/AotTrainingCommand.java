@@ -1,13 +1,11 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntBiFunction;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -16,8 +14,6 @@ import picocli.CommandLine.Parameters;
 public final class AotTrainingCommand implements Callable<Integer> {
     private final CommandContext context;
     private final ToIntBiFunction<CommandContext, String[]> commands;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Parameters(index = "0", paramLabel = "DIR", description = "A data directory that nobody needs afterwards.")
     private Path folder = Path.of("");
     @Parameters(index = "1..*", paramLabel = "PROGRAM", description = "Runs swarm in another process, which gives the usual commands. Without it, this one does.")

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.SwarmOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -15,8 +14,6 @@ import picocli.CommandLine.Option;
 @Command(name = "down", description = "Stop a running local swarm. Its state is kept for the next 'swarm up'.")
 public final class DownCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private SwarmOptions swarm = new SwarmOptions();
     @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "30s", description = "How long to wait for the swarm to stop before killing it. Default: 30s.", converter = DurationConverter.class)

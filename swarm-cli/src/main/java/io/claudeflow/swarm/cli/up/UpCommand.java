@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.SwarmOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -28,8 +27,6 @@ public final class UpCommand implements Callable<Integer> {
 
     private final CommandContext context;
     private final String mainClass;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private SwarmOptions swarm = new SwarmOptions();
     @Option(names = {"-f",

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.task.chat;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -18,9 +17,6 @@ import picocli.CommandLine.Parameters;
 public abstract sealed class TaskApprovalCommand implements Callable<Integer> {
     private final CommandContext context;
     private final boolean approves;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.task.chat;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -19,9 +18,6 @@ public final class TaskChatCommand implements Callable<Integer> {
     private static final Duration POLL = Duration.ofMillis(500);
 
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

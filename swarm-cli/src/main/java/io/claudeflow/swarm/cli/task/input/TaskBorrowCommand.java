@@ -2,7 +2,6 @@ package io.claudeflow.swarm.cli.task.input;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServerOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -16,9 +15,6 @@ import picocli.CommandLine.Mixin;
     "It is for programs that submit tasks over HTTP, and prints nothing on a cluster. 'swarm task submit' and the Python client do this by themselves."})
 public final class TaskBorrowCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServerOptions where = new ServerOptions();

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.task.patch;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -27,9 +26,6 @@ import picocli.CommandLine.Parameters;
     "Run it in the folder from which the task was submitted."})
 public final class TaskDiffCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.task.result;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -21,9 +20,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "download", description = "Download the files that a task has produced (spec.artifacts), and print their paths. Existing files with the same names are overwritten.")
 public final class TaskDownloadCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.task.result;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -18,9 +17,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "wait", description = "Wait until a task has ended. It prints the result and exits as 'swarm task submit --wait' does.")
 public final class TaskWaitCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.task.submit;
 
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.client.Tasks;
@@ -21,9 +20,6 @@ import picocli.CommandLine.Parameters;
     "Its diff is against the first inputs, and its commit goes to the same pull request. With --wait it prints and exits as 'swarm task submit --wait' does."})
 public final class TaskContinueCommand implements Callable<Integer> {
     private final CommandContext context;
-
-    @Mixin
-    private CommonOptions common = new CommonOptions();
 
     @Mixin
     private ServiceOptions where = new ServiceOptions();

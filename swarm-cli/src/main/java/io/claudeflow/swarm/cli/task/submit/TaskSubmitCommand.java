@@ -8,7 +8,6 @@ import io.claudeflow.swarm.cli.adapter.http.Json;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.llm.ModelSetting;
-import io.claudeflow.swarm.cli.options.CommonOptions;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.client.Clusters;
@@ -62,8 +61,6 @@ import picocli.CommandLine.Spec;
 public final class TaskSubmitCommand implements Callable<Integer> {
 
     private final CommandContext context;
-    @Mixin
-    private CommonOptions common = new CommonOptions();
     @Mixin
     private SubmitOptions where = new SubmitOptions();
     @Parameters(arity = "0..*", paramLabel = "SCRIPT-FILE or COMMAND", description = "A script file (- for standard input), or -- followed by a command and its arguments, which runs where the swarm "
