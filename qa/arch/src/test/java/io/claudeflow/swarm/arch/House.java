@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Every module of the product with its root package and what it may depend on, and all their classes, imported once. */
 final class House {
@@ -56,6 +57,13 @@ final class House {
                     50),
             new Module("benchmarks", "benchmarks", Set.of("kit", "mesh", "hivemind", "memory", "neural", "autoscaler"),
                     8));
+
+    /** The modules that run in pods. */
+    static final List<Module> SERVICES = Stream
+            .of("hivemind-service", "memory-gateway", "model-gateway", "neural-service", "autoscaler-service",
+                    "agent-runtime", "operator-verticle")
+            .map(House::module)
+            .toList();
 
     static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,6 +49,17 @@ class ModuleEdgesTest {
                 })
                 .because("services speak through mesh-api, and architecture.md names the edges")
                 .check(House.CLASSES);
+    }
+
+    @Test
+    void librariesAndServicesMayUseOnlyLibraries() {
+        var libraries = House.MODULES.stream().filter(module -> module.folder().startsWith("libs/")).toList();
+        var names = libraries.stream().map(House.Module::name).toList();
+
+        for (var module : Stream.concat(libraries.stream(), House.SERVICES.stream()).toList()) {
+            assertTrue(names.containsAll(module.uses()),
+                    module + " may use " + module.uses() + ", but the libraries are " + names);
+        }
     }
 
     @Test

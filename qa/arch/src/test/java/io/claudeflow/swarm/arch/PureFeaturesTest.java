@@ -19,12 +19,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * no JSON and no log. Who acts all the same is named here, with what it needs and why.
  */
 class PureFeaturesTest {
-    private static final List<String> SERVICES = List.of("hivemind-service", "memory-gateway", "model-gateway",
-            "neural-service",
-            "autoscaler-service",
-            "agent-runtime",
-            "operator-verticle");
-
     /** What a feature does not need to decide something. */
     private enum Means {
         VERTX("io\\.vertx\\.(?!core\\.(Future|CompositeFuture|Promise|AsyncResult|Handler)$).*"), KUBERNETES(
@@ -91,7 +85,7 @@ class PureFeaturesTest {
                     "the digest of a Pod is over its canonical form, which fabric8 writes"));
 
     static List<House.Module> services() {
-        return SERVICES.stream().map(House::module).toList();
+        return House.SERVICES;
     }
 
     @ParameterizedTest
@@ -110,7 +104,9 @@ class PureFeaturesTest {
                 impure.add(type.getName() + " uses " + used);
             }
         }
-        assertTrue(seen > 1, service + ": only " + seen + " classes were checked");
+        // The model gateway passes calls on, so nearly all of it is adapters.
+        assertTrue(seen > (service.name().equals("gateway") ? 1 : 20),
+                service + ": only " + seen + " classes were checked");
         assertEquals("", String.join("\n", impure), "features decide, adapters act");
     }
 

@@ -1,0 +1,89 @@
+package io.claudeflow.swarm.arch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** The command has the jars of all services, because it runs local swarms. This list says what it may use of them. */
+class CommandEdgesTest {
+    private static final Path SOURCES = Path.of(System.getProperty("repository.root"),
+            "swarm-cli/src/main/java/io/claudeflow/swarm/cli");
+    private static final Pattern TYPE_OF_SERVICE = Pattern.compile("io\\.claudeflow\\.swarm\\.((?:"
+            + House.SERVICES.stream().map(House.Module::name).collect(Collectors.joining("|"))
+            + ")\\.[a-z0-9.]*[A-Z*]\\w*)");
+
+    /** A file of the command names a type of a service. */
+    private record Use(String file, String type) {}
+
+    /** @param files a pattern for paths below the command's root package */
+    private record Allowed(String files, String types, String because) {
+        boolean covers(Use use) {
+            return use.file().matches(files) && use.type().matches(types);
+        }
+    }
+
+    private static final List<Allowed> ALLOWED = List.of(
+            new Allowed("image/agent/.*", "agent.AgentVerticle", "a local swarm starts agents"),
+            new Allowed("image/.*", "(?!agent).*(Verticle|Main)|operator.shared.identity.Images",
+                    "each image starts its service"),
+            new Allowed("up/.*",
+                    "operator.(cluster.MemorySecrets|shared.identity.Labels|cluster.adapter.monitoring.BundledMonitoring)",
+                    "a local swarm renews the memory's Secrets as the operator makes them, and gives its Prometheus the operator's rules"),
+            new Allowed("monitoring/.*", "operator.cluster.adapter.monitoring.*",
+                    "it prints the same rules and dashboards that the operator installs"),
+            new Allowed("autoscale/.*", "autoscaler.simulation.*|operator.mesh.autoscaling.ScalingPolicies",
+                    "the simulator runs the real autoscaler, with the policy that the operator would give it"),
+            new Allowed("decision/Recount.java", "hivemind.decision.*",
+                    "a recount uses the hive-mind's own voting rules"),
+            new Allowed("llm/.*", "operator.shared.(spec.LanguageModels|identity.ClusterNames)",
+                    "it names the Secret of a key, and recognises the gateway's new settings, as the operator does"),
+            new Allowed("task/client/Tasks.java", "operator.mesh.delivery.Deliveries",
+                    "a manual run of a schedule delivers to the branch of the scheduled runs"));
+
+    /** Reads sources, because the use of a constant leaves no dependency in a class file. */
+    private static List<Use> uses() throws IOException {
+        var uses = new ArrayList<Use>();
+        try (var files = Files.walk(SOURCES)) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                uses.addAll(uses(SOURCES.relativize(file).toString(), Files.readString(file)));
+            }
+        }
+        return uses;
+    }
+
+    private static List<Use> uses(String file, String text) {
+        return TYPE_OF_SERVICE.matcher(text).results().map(type -> new Use(file, type.group(1))).toList();
+    }
+
+    private static List<Use> forbidden(List<Use> uses) {
+        return uses.stream().filter(use -> ALLOWED.stream().noneMatch(allowed -> allowed.covers(use))).toList();
+    }
+
+    @Test
+    void theCommandUsesOnlyTheListedTypesOfServices() throws IOException {
+        assertEquals(List.of(), forbidden(uses()), "move what the command shares with a service into a library");
+    }
+
+    @Test
+    void everyEntryIsNeeded() throws IOException {
+        var uses = uses();
+
+        assertEquals(List.of(), ALLOWED.stream().filter(allowed -> uses.stream().noneMatch(allowed::covers)).toList());
+    }
+
+    @Test
+    void anyOtherUseOfTheAgentIsFound() {
+        assertEquals(List.of(new Use("image/agent/LocalAgent.java", "agent.llm.Prompts")),
+                forbidden(uses("image/agent/LocalAgent.java",
+                        "import static io.claudeflow.swarm.agent.llm.Prompts.SYSTEM;")));
+        assertEquals(List.of(new Use("task/TaskCommand.java", "agent.AgentVerticle")),
+                forbidden(uses("task/TaskCommand.java", "new io.claudeflow.swarm.agent.AgentVerticle()")));
+    }
+}
