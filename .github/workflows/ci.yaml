@@ -15,44 +15,13 @@ concurrency:
 
 jobs:
   test:
-    runs-on: ubuntu-24.04
-    # The budget of .ci/run, and the first build of its programs.
-    timeout-minutes: 120
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-      - uses: actions/setup-go@v6
-        with:
-          go-version: "1.26"
-          cache: false
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-      - uses: actions/cache@v4
-        with:
-          path: ~/.cache/swarm-*
-          key: programs-${{ hashFiles('.ci/programs', 'qa/kube/**') }}
-          restore-keys: programs-
-      - uses: actions/cache@v4
-        with:
-          path: ~/.m2/repository
-          key: maven-${{ hashFiles('**/pom.xml') }}
-          restore-keys: maven-
-      - name: Run .ci/run as root, which the cluster with real pods needs
-        run: |
-          trap 'sudo chown -R "$USER" ~/.cache ~/.m2 .' EXIT
-          mkdir -p ~/.cache ~/.m2
-          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "XDG_CACHE_HOME=$HOME/.cache" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
-      - uses: actions/upload-artifact@v4
-        if: failure()
-        with:
-          name: test-reports
-          path: "**/target/*-reports/"
+    uses: ./.github/workflows/script.yaml
+    with:
+      name: run
+      command: .ci/run
+      # The budget of .ci/run, and the first build of its programs.
+      minutes: 120
+      save-caches: true
 
   macos:
     runs-on: macos-15
