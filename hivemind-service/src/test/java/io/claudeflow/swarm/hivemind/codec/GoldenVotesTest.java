@@ -93,6 +93,24 @@ class GoldenVotesTest {
                 Objects.requireNonNull(image.tasks().getFirst().step("candidate/0")).work().failedPatches().size());
     }
 
+    /** A swarm of release 0.4.0 wrote it, while one vote waited for approval in its second round. */
+    @Test
+    void aSnapshotOfRelease040() throws IOException {
+        var image = SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-9-release.bin", null)));
+
+        assertEquals(9, FeatureLevels.level(image));
+        assertEquals(List.of("borrows", "llm-check", "long", "paused", "repairs"),
+                image.tasks().stream().map(task -> task.about().name()).sorted().toList());
+        var paused = image.tasks()
+                .stream()
+                .filter(task -> task.about().name().equals("paused"))
+                .findAny()
+                .orElseThrow();
+        assertEquals(1, Objects.requireNonNull(paused.step("candidate/0")).work().failedPatches().size());
+        assertEquals(1, image.llm().pauses().size());
+        assertEquals(image, SnapshotCodec.read(new ByteArrayInputStream(bytes(image))));
+    }
+
     @Test
     void aRerunWithCorrectionsNeedsLevel8() throws IOException {
         var entry = new LedgerEntry(8, 1, 1, 1, 1, List.of(
