@@ -102,6 +102,29 @@
             </executions>
           </plugin>
           <plugin>
+            <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.7.0</version>
+            <executions>
+              <execution>
+                <id>licenses</id><phase>prepare-package</phase><goals><goal>add-third-party</goal></goals>
+                <configuration>
+                  <skipAddThirdParty>${assembly.skipAssembly}</skipAddThirdParty>
+                  <!-- Otherwise it keeps a list that is newer than this pom, although other poms decide what is bundled. -->
+                  <force>true</force>
+                  <includedScopes>compile,runtime</includedScopes>
+                  <excludedGroups>io\.claudeflow\.swarm</excludedGroups>
+                  <licenseMergesUrl>${project.baseUri}../config/licenses/names.txt</licenseMergesUrl>
+                  <!-- A library has to offer one of these. Each has its text in config/licenses/texts. -->
+                  <includedLicenses>Apache-2.0|BSD-2-Clause|BSD-3-Clause|CC0-1.0|EPL-2.0|MIT|MIT-0|MPL-1.1</includedLicenses>
+                  <failOnBlacklist>true</failOnBlacklist>
+                  <failOnMissing>true</failOnMissing>
+                  <fileTemplate>${maven.multiModuleProjectDirectory}/config/licenses/THIRD-PARTY.ftl</fileTemplate>
+                  <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+                  <addOutputDirectoryAsResourceDir>false</addOutputDirectoryAsResourceDir>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <artifactId>maven-assembly-plugin</artifactId>
             <executions>
               <execution>

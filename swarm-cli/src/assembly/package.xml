@@ -5,12 +5,32 @@
   <formats><format>tar.gz</format></formats>
   <dependencySets>
     <dependencySet><outputDirectory>lib</outputDirectory><scope>runtime</scope></dependencySet>
+    <dependencySet>
+      <outputDirectory>licenses/jars/${artifact.artifactId}-${artifact.version}</outputDirectory>
+      <scope>runtime</scope>
+      <excludes><exclude>io.claudeflow.swarm:*</exclude></excludes>
+      <unpack>true</unpack>
+      <unpackOptions>
+        <includes>
+          <include>%regex[(?i)(.*/)?[^/]*(licen[cs]e|notice|copying|third-?party[.]|about[.]html)[^/]*]</include>
+        </includes>
+        <excludes><exclude>**/*.class</exclude><exclude>**/*.xsb</exclude></excludes>
+      </unpackOptions>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </dependencySet>
   </dependencySets>
   <files>
     <file><source>${project.build.outputDirectory}/io/claudeflow/swarm/cli/jvm.args</source><outputDirectory>lib</outputDirectory></file>
+    <file><source>${project.build.directory}/licenses/THIRD-PARTY.txt</source><outputDirectory>licenses</outputDirectory><filtered>true</filtered></file>
   </files>
   <fileSets>
     <fileSet><directory>${project.build.directory}</directory><outputDirectory>lib</outputDirectory><includes><include>bom.json</include></includes></fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../config/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+      <includes><include>texts/*</include><include>notices/*</include></includes>
+    </fileSet>
     <fileSet>
       <directory>${project.basedir}/..</directory>
       <outputDirectory>.</outputDirectory>

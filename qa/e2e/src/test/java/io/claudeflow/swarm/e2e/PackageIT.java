@@ -96,6 +96,14 @@ class PackageIT {
     }
 
     @Test
+    void everyBundledLibraryHasItsLicenceAndItsNotices() throws IOException {
+        assertEquals(List.of(), new BundledLicenses(folder.resolve("my programs")).gaps());
+        // The build cannot find these, because they are inside the project's own jars.
+        bash("cd 'my programs'; cat LICENSE; grep -E '^(info.picocli:picocli:[0-9]|ONNX Runtime Web)' licenses/THIRD-PARTY.txt")
+                .inOrder("MIT License", "picocli", "ONNX Runtime Web");
+    }
+
+    @Test
     @Tag("thorough")
     void downAlsoStopsTheTrainingOfTheClassCache() {
         bash("""
