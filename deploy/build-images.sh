@@ -49,7 +49,7 @@ maven() { # FOLDER ARGUMENT...: in a container if this machine has no Maven or n
 }
 
 prepare_context() {
-  local lib=$root/lib jar
+  local lib=$root/lib list=$app/licenses/THIRD-PARTY.txt jar
   if [ ! -r "$lib/jvm.args" ]; then
     echo "Building the package, which takes a few minutes the first time"
     maven "$root" package -Dmaven.test.skip -pl swarm-cli -am
@@ -59,12 +59,20 @@ prepare_context() {
   mkdir -p "$app/libs" "$app/resources"
   cp "$lib"/*.jar "$app/libs"
   [ ! -r "$lib/bom.json" ] || cp "$lib/bom.json" "$app/resources"
-  rm -f "$app"/libs/embedded-redis-*
+  cp -R "$lib/../licenses" "$lib/../LICENSE" "$app"
+  # The package may be read-only.
+  chmod -R u+w "$app"
+  rm -f "$app"/libs/embedded-redis-* "$app/licenses/notices/com.github.codemonstur.txt"
+  sed /embedded-redis/d "$lib/../licenses/THIRD-PARTY.txt" >"$list"
   if [[ ${names[*]} == *gpu* ]]; then
     [ ${#names[@]} = 1 ] || die "neural-gpu has other jars and another base; build it alone"
     jar=$(basename "$app"/libs/onnxruntime-[0-9]*.jar .jar)
     rm -f "$app/libs/$jar.jar"
     maven "$app" dependency:copy "-Dartifact=com.microsoft.onnxruntime:onnxruntime_gpu:${jar#*-}" -DoutputDirectory=libs
+    # Both jars are built from the same sources, and have the same notices.
+    mv "$app/licenses/jars/$jar" "$app/licenses/jars/onnxruntime_gpu-${jar#*-}"
+    sed 's/:onnxruntime:/:onnxruntime_gpu:/' "$list" >"$work/list"
+    mv "$work/list" "$list"
   fi
   cp "$root"/k8s/images/{train,inject} "$app"
   cp "$root/k8s/images/Dockerfile" "$context"

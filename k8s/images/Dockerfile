@@ -1,5 +1,6 @@
 # All images of the project, one for each target. deploy/build-images.sh prepares the context. They share all layers but their class cache, so a
 # node stores the system, Java and the jars once.
+# The licences have to stay in every image: /usr/share/doc/*/copyright, /opt/java/openjdk/legal, uv's dist-info and /app/licenses.
 ARG BASE=docker.io/library/debian:bookworm-slim
 ARG JAVA=docker.io/library/eclipse-temurin:25-jre
 

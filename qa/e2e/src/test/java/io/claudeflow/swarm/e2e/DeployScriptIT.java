@@ -37,8 +37,8 @@ class DeployScriptIT {
 
     private Command.Answer deploy(String variables, String options) {
         var script = """
-                mkdir bin lib; cp -r "$1/deploy" "$1/k8s" .
-                echo --add-opens >lib/jvm.args; touch lib/one.jar
+                mkdir bin lib licenses; cp -r "$1/deploy" "$1/k8s" "$1/LICENSE" .
+                echo --add-opens >lib/jvm.args; touch lib/one.jar licenses/THIRD-PARTY.txt
                 for name in kubectl docker podman kind k3d minikube; do echo "$2" >bin/$name; done; chmod +x bin/*
                 mkdir snap; cp -r bin snap
                 . deploy/images.sh

@@ -56,6 +56,23 @@ class RealImagesIT {
                 "python 42", "uv 42", "PONG", "/app/swarm.aot", ":5000/swarm-operator@sha256:");
     }
 
+    /** All images have the layers that this checks in the agent's, except that those of Redis and etcd have no folder /app. */
+    @Test
+    void theImagesHaveTheLicencesOfWhatTheyBundle() {
+        prints("""
+                swarm task submit -n images --wait - <<'END'
+                set -e; cd /app
+                listed=$(sed -nE 's/^[^ :]+:([^ :]+):([^ :]+) .*/\\1-\\2/p' licenses/THIRD-PARTY.txt)
+                echo "unlisted: [$(grep -L META-INF/maven/io.claudeflow.swarm/ libs/*.jar | grep -vF "$listed")]"
+                ls LICENSE licenses/texts/Apache-2.0.txt licenses/jars/onnxruntime-*/ThirdPartyNotices.txt licenses/notices/io.netty.txt >/dev/null
+                ls -L /opt/java/openjdk/legal/java.base/LICENSE /usr/share/doc/{busybox-static,git,redis-server}/copyright >/dev/null
+                ls /usr/local/lib/python3*/dist-packages/uv-*.dist-info/licenses/LICENSE-MIT >/dev/null
+                echo "all files are there"
+                END
+                """,
+                "unlisted: []", "all files are there");
+    }
+
     @Test
     void theResumableExampleRuns() {
         prints("k apply -f " + LocalSwarm.REPOSITORY
