@@ -10,16 +10,19 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Data directories of local swarms as the releases 7bfbc09, dd4c9eb, c98a341c and 2bc9ff61 left them after {@code swarm down}, opened at another path. They
- * have the folders {@code journal} and {@code volumes}, and not the certificates, which would expire. Deadlines of decisions do not: they
- * count the ledger's time, which stands still while a swarm is down.
+ * Data directories of local swarms as the releases 7bfbc09, dd4c9eb, c98a341c, 2bc9ff61 and fdf905eb left them after {@code swarm down}, opened at another
+ * path. They have the folders {@code journal}, {@code volumes} and {@code borrowed}, and not the certificates, which would expire. Deadlines of decisions
+ * do not: they count the ledger's time, which stands still while a swarm is down.
  */
 class StoredSwarmIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -101,6 +104,51 @@ class StoredSwarmIT {
                     .inOrder("01067", "-wrong\n+right", "2 reused, 1 run", "Dresden,01067,01067", "Köln,50667,50667",
                             "Ulm,,Ulm");
         }
+    }
+
+    /**
+     * It has a task with a borrowed variable, a vote whose three rounds have failed its check, one that waits for approval in its second round, and a
+     * document of which two parts were read before the budget was spent. Its clock and its journal were treated like those of 2bc9ff61.
+     */
+    @Tag("fault")
+    @Test
+    void aSwarmOfFdf905ebKeepsItsBorrowedListRepairsAndParts(@TempDir Path folder)
+            throws URISyntaxException, IOException {
+        try (var provider = new ScriptedProvider(); var swarm = start("swarm-fdf905eb.zip", folder)) {
+            provider.model = StoredSwarmIT::addRoundOrRepeatFacts;
+            replaceAgents(swarm, true);
+
+            swarm.bash("""
+                    exec 2>&1; KEY=%s swarm llm use scripted --endpoint %s --key-env KEY --wait-timeout 2m
+                    kubectl wait --for=condition=Ready swarmcluster/kept --timeout=2m
+                    swarm task logs borrows; swarm task retry borrows --all --wait
+                    swarm task retry repairs --wait --repairs 1; swarm task diff repairs
+                    swarm task approve paused; swarm task wait paused; swarm task diff paused
+                    swarm task retry long --wait --tokens 9999
+                    """.formatted(ScriptedProvider.KEY, provider.endpoint()))
+                    .ok()
+                    .inOrder("MANY HANDS", "runs again", "MANY HANDS", "repairs is complete",
+                            "+round 1\n+round 2\n+round 3\n+round 4\n", "paused is complete", "+round 1\n+round 2\n",
+                            "Facts: FACTfirst FACTmiddle FACTlast");
+            assertFalse(provider.served.stream().anyMatch(turn -> turn.prompt().contains("FACTfirst\n1\n2\n")),
+                    "the first part was read again");
+        }
+    }
+
+    /** Repeats the words of a document that begin with FACT. For any other prompt, it adds one line to a file in each round. */
+    private static String addRoundOrRepeatFacts(ScriptedProvider.Turn turn) {
+        if (turn.prompt().contains("FACT")) {
+            return Pattern.compile("FACT\\w+")
+                    .matcher(turn.prompt())
+                    .results()
+                    .map(MatchResult::group)
+                    .distinct()
+                    .collect(Collectors.joining(" ", "SAY Facts: ", ""));
+        }
+        int round = turn.request().toString().split("has failed the check", -1).length;
+        return turn.outputs().size() < round
+                ? UserFilesScenarios.shell("echo round " + round + " >> rounds")
+                : "SAY Done.";
     }
 
     /**
