@@ -1,6 +1,5 @@
 # All images of the project, one for each target. deploy/build-images.sh prepares the context. They share all layers but their class cache, so a
 # node stores the system, Java and the jars once.
-# The licences have to stay in every image: /usr/share/doc/*/copyright, /opt/java/openjdk/legal, uv's dist-info and /app/licenses.
 ARG BASE=docker.io/library/debian:bookworm-slim
 ARG JAVA=docker.io/library/eclipse-temurin:25-jre
 
@@ -52,13 +51,13 @@ FROM memory-gateway AS memory-member
 ENTRYPOINT ["java", "@/app/jvm.args", "@/app/aot.args", "-cp", "@/app/classpath", "io.claudeflow.swarm.memory.adapter.hazelcast.member.Main"]
 
 FROM memory-gateway AS neural
-ENTRYPOINT ["java", "@/app/jvm.args", "@/app/aot.args", "-cp", "@/app/classpath", "io.claudeflow.swarm.cli.image.neural.Main"]
+ENTRYPOINT ["java", "@/app/jvm.args", "@/app/aot.args", "-cp", "@/app/classpath", "io.claudeflow.swarm.neural.Main"]
 
 FROM memory-gateway AS autoscaler
 ENTRYPOINT ["java", "@/app/jvm.args", "@/app/aot.args", "-XX:TieredStopAtLevel=1", "-cp", "@/app/classpath", "io.claudeflow.swarm.autoscaler.Main"]
 
 FROM app AS neural-gpu
-ENTRYPOINT ["java", "@/app/jvm.args", "-cp", "@/app/classpath", "io.claudeflow.swarm.cli.image.neural.Main"]
+ENTRYPOINT ["java", "@/app/jvm.args", "-cp", "@/app/classpath", "io.claudeflow.swarm.neural.Main"]
 
 # The memory's servers, for clusters that cannot get their makers' images.
 FROM system AS redis

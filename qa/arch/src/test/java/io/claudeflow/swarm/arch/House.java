@@ -53,7 +53,7 @@ final class House {
             // The one module that depends on every service: it hands the table of images to the kubelet.
             new Module("swarm-cli", "cli",
                     Set.of("api", "kit", "mesh", "hivemind", "memory", "neural", "autoscaler", "agent", "operator",
-                            "local", "taskjson", "gateway", "workspace", "documents", "sandbox", "forges"),
+                            "local", "taskjson", "workspace", "documents", "sandbox", "forges"),
                     50),
             new Module("benchmarks", "benchmarks", Set.of("kit", "mesh", "hivemind", "memory", "neural", "autoscaler"),
                     8));

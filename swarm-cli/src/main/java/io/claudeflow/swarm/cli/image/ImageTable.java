@@ -10,6 +10,7 @@ import io.claudeflow.swarm.local.process.SearchPath;
 import io.claudeflow.swarm.memory.MemoryGatewayVerticle;
 import io.claudeflow.swarm.memory.adapter.hazelcast.member.MemberVerticle;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
+import io.claudeflow.swarm.neural.NeuralVerticle;
 import io.claudeflow.swarm.operator.BackupVerticle;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import java.io.IOException;
@@ -61,8 +62,7 @@ public final class ImageTable {
                 new Image.Service(MemberVerticle::new,
                         io.claudeflow.swarm.memory.adapter.hazelcast.member.Main.class.getName(), jvm),
                 "claudeflow/swarm-neural",
-                new Image.Service(io.claudeflow.swarm.cli.image.neural.Main::verticle,
-                        io.claudeflow.swarm.cli.image.neural.Main.class.getName(), jvm),
+                new Image.Service(NeuralVerticle::ofImage, io.claudeflow.swarm.neural.Main.class.getName(), jvm),
                 "claudeflow/swarm-autoscaler",
                 new Image.Service(AutoscalerVerticle::new, io.claudeflow.swarm.autoscaler.Main.class.getName(),
                         jvm),

@@ -1,4 +1,4 @@
-/** Says which program each image runs, for the local kubelet. Its subpackages have the entry points that need more than one service's code. */
+/** Says which program each image runs, for the local kubelet. */
 @NullMarked
 package io.claudeflow.swarm.cli.image;
 
