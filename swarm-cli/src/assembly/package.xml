@@ -51,7 +51,7 @@
         <include>benchmarks/**</include>
         <include>qa/kube/README.md</include>
         <include>hivemind-service/src/main/java/**/DESIGN.md</include>
-        <include>mesh-api/src/main/protobuf/swarm/task/**</include>
+        <include>libs/mesh-api/src/main/protobuf/swarm/task/**</include>
         <include>neural-service/src/main/resources/**/download/pattern-v1.onnx</include>
         <include>neural-service/src/main/resources/**/download/task-predictor-v2.onnx</include>
       </includes>
@@ -60,5 +60,7 @@
         <exclude>benchmarks/src/**</exclude><exclude>benchmarks/pom.xml</exclude>
       </excludes>
     </fileSet>
+    <!-- Programs that generate a gRPC client read the protocol from this path of the package. -->
+    <fileSet><directory>${project.basedir}/../libs</directory><outputDirectory>.</outputDirectory><includes><include>mesh-api/src/main/protobuf/swarm/task/**</include></includes></fileSet>
   </fileSets>
 </assembly>
