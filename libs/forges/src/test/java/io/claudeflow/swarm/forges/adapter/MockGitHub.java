@@ -106,7 +106,8 @@ final class MockGitHub extends MockServer {
     private Map<String, ?> pull(MockRepository.Item item) {
         return Map.of("id", item.number + 1_000, "number", item.number, "html_url", origin() + "/pull/" + item.number,
                 "state", item.open ? "open" : "closed",
-                "body", item.body, "draft", item.draft, "labels", labels(item), "merged_at", Reply.JSON.nullNode(),
+                "body", item.body, "draft", item.draft, "labels", labels(item), "merged_at",
+                item.merged ? time(item.updated) : Reply.JSON.nullNode(),
                 "head", Map.of("ref", item.branch, "sha", item.tip, "repo", Map.of("id", item.fromFork ? 2 : 1)),
                 "base", Map.of("ref", item.base, "repo", Map.of("id", 1)));
     }

@@ -106,7 +106,8 @@ final class MockGitLab extends MockServer {
     private Map<String, ?> mergeRequest(MockRepository.Item item) {
         var json = new HashMap<String, Object>(Map.of("id", item.number + 1_000, "iid", item.number, "web_url",
                 origin() + "/merge_requests/" + item.number,
-                "state", item.open ? "opened" : "closed", "description", item.body, "draft", item.draft, "labels",
+                "state", item.open ? "opened" : item.merged ? "merged" : "closed", "description", item.body, "draft",
+                item.draft, "labels",
                 item.labels, "sha", item.tip));
         json.putAll(Map.of("source_branch", item.branch, "target_branch", item.base, "source_project_id",
                 item.fromFork ? 2 : 1, "target_project_id", 1));

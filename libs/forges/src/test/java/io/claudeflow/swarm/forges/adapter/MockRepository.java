@@ -33,6 +33,7 @@ final class MockRepository {
         String base = "";
         String tip = "";
         boolean open = true;
+        boolean merged;
         boolean draft;
         boolean fromFork;
         Instant updated = Instant.now();

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * What the mocks of GitHub and GitLab share: tokens, pages, ETags, and the real git program behind HTTP. With the system property
  * {@code forge.exchanges}, it appends each exchange with the API to that file, so that it can be checked against the OpenAPI descriptions.
  */
-abstract class MockServer implements TestServer {
+abstract class MockServer implements HttpTestServer {
     static final List<String> USERS = List.of("swarm", "maintainer", "stranger");
 
     /** The method, the address and the status of each exchange. */
@@ -227,6 +227,12 @@ abstract class MockServer implements TestServer {
     }
 
     @Override
+    public synchronized void mergePullRequest(String repository, long number) {
+        closePullRequest(repository, number);
+        repository(repository).item(number).merged = true;
+    }
+
+    @Override
     public synchronized String pullRequestTitle(String repository, long number) {
         return repository(repository).item(number).title;
     }
@@ -246,6 +252,16 @@ abstract class MockServer implements TestServer {
         var item = repository(repository).item(issue);
         item.labels.add("swarm");
         item.add("labeled", "maintainer", "swarm");
+    }
+
+    @Override
+    public synchronized void unlabel(String repository, long issue) {
+        repository(repository).item(issue).labels.remove("swarm");
+    }
+
+    @Override
+    public synchronized void closeIssue(String repository, long issue) {
+        repository(repository).item(issue).open = false;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.forges.adapter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,13 +13,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
 /** The Gitea of qa/gitea/start. */
-final class RealGitea implements TestServer {
+final class RealGitea implements HttpTestServer {
     private static final Path SCRIPTS = Path.of("../../qa/gitea").toAbsolutePath();
 
     private final HttpClient client = HttpClient.newHttpClient();
@@ -28,6 +30,11 @@ final class RealGitea implements TestServer {
     RealGitea(Path folder) {
         this.folder = folder;
         this.url = Programs.text(SCRIPTS, SCRIPTS.resolve("start").toString(), folder.toString(), "127.0.0.1");
+    }
+
+    @Override
+    public String draftMark() {
+        return "WIP:";
     }
 
     @Override
@@ -73,6 +80,14 @@ final class RealGitea implements TestServer {
         call("maintainer", "PATCH", path(repository) + "/pulls/" + number, Map.of("state", "closed"));
     }
 
+    /** Gitea refuses to merge until it has looked for conflicts in the background. */
+    @Override
+    public void mergePullRequest(String repository, long number) {
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> call("maintainer", "POST", path(repository) + "/pulls/" + number + "/merge",
+                        Map.of("Do", "merge")));
+    }
+
     @Override
     public String pullRequestTitle(String repository, long number) {
         return call("maintainer", "GET", path(repository) + "/pulls/" + number, Map.of()).path("title").asText();
@@ -92,9 +107,19 @@ final class RealGitea implements TestServer {
 
     @Override
     public void label(String repository, long issue) {
-        var labels = path(repository) + "/issues/" + issue + "/labels";
-        call("maintainer", "DELETE", labels, Map.of());
-        call("maintainer", "POST", labels, Map.of("labels", List.of("swarm")));
+        unlabel(repository, issue);
+        call("maintainer", "POST", path(repository) + "/issues/" + issue + "/labels",
+                Map.of("labels", List.of("swarm")));
+    }
+
+    @Override
+    public void unlabel(String repository, long issue) {
+        call("maintainer", "DELETE", path(repository) + "/issues/" + issue + "/labels", Map.of());
+    }
+
+    @Override
+    public void closeIssue(String repository, long issue) {
+        call("maintainer", "PATCH", path(repository) + "/issues/" + issue, Map.of("state", "closed"));
     }
 
     @Override

@@ -1,0 +1,21 @@
+package io.claudeflow.swarm.forges.adapter;
+
+import io.claudeflow.swarm.forges.Forge;
+import io.claudeflow.swarm.forges.contract.Clone;
+import io.claudeflow.swarm.forges.contract.TestServer;
+import io.claudeflow.swarm.kit.outbound.Outbound;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** A server that the adapters and the git program reach over HTTP. */
+interface HttpTestServer extends TestServer {
+    @Override
+    default Forge.Factory forges(Path scratch) {
+        return new HttpForges(Outbound.DIRECT, scratch, Duration.ZERO);
+    }
+
+    @Override
+    default Clone cloneOf(String url, Path folder) {
+        return new GitClone(folder, url, token("maintainer"));
+    }
+}

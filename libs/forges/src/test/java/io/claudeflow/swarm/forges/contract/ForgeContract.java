@@ -1,0 +1,268 @@
+package io.claudeflow.swarm.forges.contract;
+
+import static io.claudeflow.swarm.forges.contract.Clone.File.plain;
+import static io.claudeflow.swarm.forges.contract.Project.BRANCH;
+import static io.claudeflow.swarm.forges.contract.Project.commit;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.claudeflow.swarm.forges.Forge;
+import io.claudeflow.swarm.forges.ForgeException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@link Forge} promises. Each kind of server has a subclass, and each test has a repository of its own. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+public abstract class ForgeContract {
+    private @Nullable TestServer running;
+
+    protected abstract TestServer start(Path folder) throws IOException;
+
+    @BeforeAll
+    void startServer(@TempDir Path folder) throws IOException {
+        running = start(folder);
+    }
+
+    @AfterAll
+    void stopServer() {
+        Optional.ofNullable(running).ifPresent(TestServer::stop);
+    }
+
+    protected TestServer server() {
+        return Objects.requireNonNull(running);
+    }
+
+    @Test
+    void theCommitHasTheTreeThatGitMakesAlsoAfterTheBaseBranchHasMoved(@TempDir Path folder) throws IOException {
+        var project = new Project(server(), "trees", folder);
+        var clone = project.clone;
+        var base = clone.push("main", plain("run", "run"), plain("old/only", "gone"), plain("turns", "file"),
+                plain("a.b", "x"),
+                plain("a/deep/kept", "kept"), plain("becomes/file", "x"));
+        clone.push("main", plain("later", "later"));
+        var binary = plain("bilder/größe 日本.bin", "\0\1\377\r\n");
+        var first = clone.changes(plain("a/run", "run"), new Clone.File("b/run", 0100755, "run"),
+                plain("a/old/only", "gone"),
+                plain("a/turns", "file"), plain("b/turns/folder", "x"),
+                plain("b/" + binary.path(), binary.content()),
+                new Clone.File("b/a/link", 0120000, "../run"), plain("b/a-", "1"), plain("a/becomes/file", "x"),
+                plain("b/becomes", ""));
+        var second = clone.changes(plain("a/a-", "1"), plain("b/a-", "2"), plain("a/old/only", "gone"),
+                plain("conversation.json", "{}"));
+        var tree = clone.stage(deleted("later"), new Clone.File("run", 0100755, "run"), deleted("old/only"),
+                deleted("turns"), plain("turns/folder", "x"),
+                binary, new Clone.File("a/link", 0120000, "../run"), plain("a-", "2"), deleted("becomes/file"),
+                plain("becomes", ""));
+
+        assertFalse(project.forge.hasBranch(BRANCH));
+        var commit = project.push(base, false, first, second);
+
+        assertEquals(List.of(commit, tree, base), clone.fetch(BRANCH));
+        assertEquals(commit, project.push(base, false, first, second));
+        assertTrue(project.forge.hasBranch(BRANCH));
+        assertFalse(project.forge.hasBranch("swarm/fi"));
+        try (var left = Files.list(folder.resolve("scratch"))) {
+            assertEquals(List.of(), left.toList());
+        }
+    }
+
+    @Test
+    void onlyTheSwarmsOwnCommitsAreReplaced(@TempDir Path folder) throws IOException {
+        var project = new Project(server(), "branches", folder);
+        var clone = project.clone;
+        var one = clone.changes(plain("b/new", "1"));
+        var two = clone.changes(plain("b/new", "2"));
+        project.push(clone.push("main", plain("file", "1")), false, one);
+        var base = clone.push("main", plain("file", "2"));
+
+        var replaced = project.push(base, false, one);
+        assertEquals(base, clone.fetch(BRANCH).getLast());
+        var appended = project.push(base, true, two);
+        assertEquals(appended, project.push(base, true, two));
+        assertEquals(replaced, clone.fetch(BRANCH).getLast());
+        assertFalse(project.forge.isChangedByPerson(BRANCH));
+
+        clone.reset(appended);
+        var byPerson = clone.push(BRANCH, plain("review", "x"));
+        assertTrue(project.forge.isChangedByPerson(BRANCH));
+        assertEquals(new Forge.Pushed.ChangedByPerson(byPerson), project.forge.push(commit(base, false, "", one)));
+        assertEquals(new Forge.Pushed.ChangedByPerson(byPerson), project.forge.push(commit(base, true, appended, one)));
+        assertEquals(byPerson, clone.fetch(BRANCH).getFirst());
+        assertEquals(new Forge.Pushed.Done(replaced), project.forge.push(commit(base, false, byPerson, one)));
+
+        assertEquals(new Forge.Pushed.Unchanged(),
+                project.forge.push(commit(base, false, "", one, clone.changes(plain("a/new", "1")))));
+        assertRefused("a".repeat(40), () -> project.push("a".repeat(40), false, one));
+    }
+
+    @Test
+    void aPullRequestIsOpenedOnceAndFoundAfterItsBranchIsGone(@TempDir Path folder) throws IOException {
+        var project = new Project(server(), "pulls", folder);
+        var forge = project.forge;
+        var tip = project.push(project.clone.push("main", plain("file", "1")), false,
+                project.clone.changes(plain("b/new", "1")));
+        project.awaitFirstPush();
+        assertEquals("main", forge.defaultBranch());
+        assertEquals(Optional.empty(), forge.newestPullRequest(BRANCH));
+
+        var opened = forge.open(new Forge.Proposal(BRANCH, "main", "Fix", "Größe", true, List.of("swarm")));
+        var first = opened.pullRequest();
+        assertEquals(new Forge.Opened(new Forge.PullRequest(first.number(), first.url(),
+                Forge.PullRequest.State.OPEN, "main", tip, "Größe"), List.of()), opened);
+        assertTrue(server().isDraft("pulls", first.number()));
+        assertEquals(opened, forge.open(new Forge.Proposal(BRANCH, "main", "Again", "", true, List.of("swarm"))));
+        assertEquals(List.of(1, 0),
+                List.of(forge.countOpenPullRequests("swarm/"), forge.countOpenPullRequests("other/")));
+        assertEquals(List.of(), forge.issues("swarm"));
+
+        server().closePullRequest("pulls", first.number());
+        var title = server().draftMark() + " no";
+        long second = forge.open(new Forge.Proposal(BRANCH, "main", title + "\n/close", "", false, List.of()))
+                .pullRequest()
+                .number();
+        assertFalse(server().isDraft("pulls", second));
+        assertEquals('"' + title + " /close\"", server().pullRequestTitle("pulls", second));
+        forge.describe(second, "Evidence");
+        server().closePullRequest("pulls", second);
+        project.clone.delete(BRANCH);
+
+        var newest = forge.newestPullRequest(BRANCH).orElseThrow();
+        assertEquals(new Forge.PullRequest(second, newest.url(), Forge.PullRequest.State.CLOSED, "main", tip,
+                "Evidence"), newest);
+        assertEquals(0, forge.countOpenPullRequests("swarm/"));
+    }
+
+    @Test
+    void aMergedPullRequestIsToldFromAClosedOne(@TempDir Path folder) throws IOException {
+        var project = new Project(server(), "merges", folder);
+        var tip = project.push(project.clone.push("main", plain("file", "1")), false,
+                project.clone.changes(plain("b/new", "1")));
+        project.awaitFirstPush();
+        var opened = project.forge.open(new Forge.Proposal(BRANCH, "main", "Fix", "Evidence", false, List.of()))
+                .pullRequest();
+
+        server().mergePullRequest("merges", opened.number());
+
+        assertEquals(
+                Optional.of(new Forge.PullRequest(opened.number(), opened.url(), Forge.PullRequest.State.MERGED, "main",
+                        tip, "Evidence")),
+                project.forge.newestPullRequest(BRANCH));
+        assertEquals(0, project.forge.countOpenPullRequests("swarm/"));
+    }
+
+    @Test
+    void anIssueThatIsClosedOrHasLostItsLabelIsNotListed(@TempDir Path folder) {
+        var project = new Project(server(), "lists", folder);
+        var numbers = Stream.of("closed", "unlabelled", "labelled")
+                .map(title -> server().openIssue("lists", title))
+                .toList();
+        numbers.forEach(number -> server().label("lists", number));
+
+        server().closeIssue("lists", numbers.getFirst());
+        server().unlabel("lists", numbers.get(1));
+
+        assertEquals(List.of("labelled"), project.forge.issues("swarm").stream().map(Forge.Issue::title).toList());
+    }
+
+    @Test
+    void anEditAfterTheLabelIsNoticedAndACommentIsNone(@TempDir Path folder) {
+        var project = new Project(server(), "issues", folder);
+        var forge = project.forge;
+        var numbers = Stream.of("commented", "rewritten", "renamed", "unlabelled")
+                .map(title -> server().openIssue("issues", title))
+                .toList();
+        numbers.subList(0, 3).forEach(number -> server().label("issues", number));
+        long commented = numbers.getFirst();
+        long rewritten = numbers.get(1);
+        var before = forge.issues("swarm");
+        assertEquals(List.of("commented text", "rewritten text", "renamed text"),
+                before.stream().map(issue -> issue.title() + " " + issue.text()).toList());
+        assertEquals(List.of(), forge.issues("unknown"));
+        assertEquals(Optional.empty(), forge.labeling(numbers.getLast(), "swarm"));
+
+        var stranger = project.open(server().token("stranger"));
+        forge.comment(commented, "Started");
+        stranger.comment(commented, "changed the description");
+        forge.comment(commented, "Third");
+        forge.editComment(commented, forge.comments(commented).getFirst().id(), "Done");
+        server().edit("issues", rewritten, "body", "other");
+        stranger.comment(rewritten, "This comment hides nothing.");
+        server().edit("issues", numbers.get(2), "title", "other");
+
+        assertEquals(List.of("swarm true Done", "stranger false changed the description", "swarm true Third"),
+                forge.comments(commented)
+                        .stream()
+                        .map(comment -> comment.user() + " " + comment.own() + " " + comment.text())
+                        .toList());
+        assertEquals(1, forge.comments(rewritten).size());
+        var labelings = numbers.subList(0, 3)
+                .stream()
+                .map(number -> forge.labeling(number, "swarm").orElseThrow())
+                .toList();
+        assertEquals(List.of("maintainer false", "maintainer true", "maintainer true"),
+                labelings.stream().map(labeling -> labeling.user() + " " + labeling.editedSince()).toList());
+        assertNotEquals(before.getFirst().version(), forge.issues("swarm").getFirst().version());
+        assertEquals(List.of(true, true, false, false),
+                Stream.of("maintainer", "swarm", "stranger", "nobody").map(forge::mayWrite).toList());
+
+        awaitSeconds(1);
+        server().label("issues", rewritten);
+        var again = forge.labeling(rewritten, "swarm").orElseThrow();
+        assertFalse(again.editedSince());
+        assertNotEquals(labelings.get(1).id(), again.id());
+    }
+
+    @Test
+    void aMissingRightIsFoundWithoutAChange(@TempDir Path folder) {
+        var project = new Project(server(), "rights", folder);
+        project.clone.push("main", plain("file", "1"));
+        project.forge.checkAccess(true);
+
+        assertRefused("needs the ", () -> project.open(server().readOnlyToken()).checkAccess(false));
+        assertRefused("needs the ", () -> project.open(server().token("stranger")).checkAccess(false));
+        assertRefused("is valid", () -> project.open("0".repeat(40)).checkAccess(false));
+        server().configure("rights", "has_issues", false);
+        project.forge.checkAccess(false);
+        assertRefused("issues are turned off", () -> project.forge.checkAccess(true));
+        server().configure("rights", "has_pull_requests", false);
+        assertRefused("requests are turned off", () -> project.forge.checkAccess(false));
+        server().configure("rights", "archived", true);
+        assertRefused("is archived", () -> project.forge.checkAccess(false));
+    }
+
+    private static Clone.File deleted(String path) {
+        return new Clone.File(path, 0, "");
+    }
+
+    /** Servers record times in whole seconds. */
+    protected static void awaitSeconds(int count) {
+        var end = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(count);
+        await().atMost(Duration.ofMinutes(1)).until(() -> Instant.now().isAfter(end));
+    }
+
+    public static void assertRefused(String words, Executable request) {
+        var failure = assertThrows(ForgeException.class, request);
+        var message = String.valueOf(failure.getMessage());
+        assertTrue(message.contains(words) && !message.contains("secret-"), message);
+        assertEquals(Optional.empty(), failure.retryAfter(), message);
+    }
+}
