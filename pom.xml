@@ -129,6 +129,7 @@
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>documents</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>sandbox</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>forges</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>forges</artifactId><type>test-jar</type><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>model-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>hivemind-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>memory-gateway</artifactId><version>${project.version}</version></dependency>

@@ -18,6 +18,11 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <!-- The fake forge, for the tests of the operator. Maven resolves this jar also when tests are skipped, so it is always made. -->
+        <executions><execution><goals><goal>test-jar</goal></goals><configuration><skip>false</skip></configuration></execution></executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
           <!-- The builders of commons-compress extend its classes. -->

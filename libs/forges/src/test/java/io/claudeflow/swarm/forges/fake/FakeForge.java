@@ -1,0 +1,223 @@
+package io.claudeflow.swarm.forges.fake;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.claudeflow.swarm.forges.Forge;
+import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.forges.contract.Clone;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+
+/**
+ * A {@link FakeRepository} as the owner of one token sees it. It leaves the checks of a patch's paths and old versions to the tests with real git.
+ *
+ * @param user empty if the token is not valid
+ */
+record FakeForge(FakeServer server, FakeRepository repository, String user, boolean readOnly) implements Forge {
+    @Override
+    public void checkAccess(boolean issues) {
+        run("checkAccess", () -> {
+            require(!repository.has("archived"), "the repository is archived");
+            require(repository.has("has_pull_requests"), "pull requests are turned off");
+            require(!issues || repository.has("has_issues"), "issues are turned off");
+            requireRightToPush();
+        });
+    }
+
+    @Override
+    public String defaultBranch() {
+        return call("defaultBranch", () -> repository.defaultBranch);
+    }
+
+    @Override
+    public boolean hasBranch(String name) {
+        return call("hasBranch", () -> repository.branches.containsKey(name));
+    }
+
+    @Override
+    public boolean isChangedByPerson(String branch) {
+        return call("isChangedByPerson",
+                () -> repository.branches.containsKey(branch) && !repository.tip(branch).bySwarm());
+    }
+
+    @Override
+    public Pushed push(Commit commit) {
+        return call("push", () -> {
+            requireRightToPush();
+            var base = repository.commits.get(commit.base());
+            if (base == null) {
+                throw ForgeException.refused("the repository has no commit " + commit.base());
+            }
+            var files = new HashMap<>(base.files());
+            commit.changes().forEach(archive -> apply(archive, files));
+            return files.equals(base.files()) ? new Pushed.Unchanged() : move(commit, Map.copyOf(files));
+        });
+    }
+
+    private Pushed move(Commit commit, Map<String, Clone.File> files) {
+        var tip = repository.branches.get(commit.branch());
+        var parent = commit.base();
+        if (tip != null && tip.bySwarm()) {
+            if (tip.files().equals(files) && (commit.appends() || tip.parent().equals(parent))) {
+                return new Pushed.Done(tip.id());
+            }
+            parent = commit.appends() ? tip.id() : parent;
+        } else if (tip != null && !tip.id().equals(commit.replaceable())) {
+            return new Pushed.ChangedByPerson(tip.id());
+        }
+        return new Pushed.Done(repository.move(commit.branch(),
+                new FakeRepository.Commit(parent, files, commit.message().strip(), commit.time().toString(), true)));
+    }
+
+    private static void apply(Path archive, Map<String, Clone.File> files) {
+        try (var zip = ZipFile.builder().setPath(archive).get()) {
+            var entries = Collections.list(zip.getEntries());
+            entries.stream()
+                    .filter(entry -> entry.getName().startsWith("a/"))
+                    .forEach(entry -> files.remove(entry.getName().substring(2)));
+            for (var entry : entries) {
+                if (entry.getName().startsWith("b/")) {
+                    var path = entry.getName().substring(2);
+                    try (var content = zip.getInputStream(entry)) {
+                        files.put(path, new Clone.File(path, entry.getUnixMode(),
+                                new String(content.readAllBytes(), ISO_8859_1)));
+                    }
+                }
+            }
+        } catch (IOException e) {
+            throw ForgeException.refused("the changes cannot be read as a zip file: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public Optional<PullRequest> newestPullRequest(String branch) {
+        return call("newestPullRequest", () -> newestFirst(branch).findFirst().map(FakeForge::view));
+    }
+
+    @Override
+    public int countOpenPullRequests(String branchPrefix) {
+        return call("countOpenPullRequests",
+                () -> (int) repository.pullRequests.stream()
+                        .filter(one -> one.isOpen() && one.branch.startsWith(branchPrefix))
+                        .count());
+    }
+
+    @Override
+    public Opened open(Proposal proposal) {
+        return call("open", () -> {
+            requireRightToPush();
+            var opened = newestFirst(proposal.branch()).filter(FakeRepository.PullRequest::isOpen)
+                    .findFirst()
+                    .orElseGet(() -> create(proposal));
+            var warnings = new ArrayList<String>();
+            for (var label : proposal.labels()) {
+                if (!repository.labels.contains(label)) {
+                    warnings.add(
+                            "The server has not taken the label '" + label + "'; check that the repository has it.");
+                } else if (!opened.labels.contains(label)) {
+                    opened.labels.add(label);
+                }
+            }
+            return new Opened(view(opened), List.copyOf(warnings));
+        });
+    }
+
+    private FakeRepository.PullRequest create(Proposal proposal) {
+        Stream.of(proposal.branch(), proposal.base())
+                .forEach(name -> require(repository.branches.containsKey(name), "there is no branch " + name));
+        var created = repository.openPullRequest(proposal.branch(), proposal.base());
+        var line = proposal.title().replaceAll("\\s+", " ").strip();
+        created.title = line.startsWith(server.draftMark()) ? '"' + line + '"' : line;
+        created.description = proposal.description();
+        created.draft = proposal.draft();
+        created.tip = repository.tip(proposal.branch()).id();
+        return created;
+    }
+
+    private Stream<FakeRepository.PullRequest> newestFirst(String branch) {
+        return repository.pullRequests.reversed().stream().filter(one -> one.branch.equals(branch));
+    }
+
+    private static PullRequest view(FakeRepository.PullRequest stored) {
+        return new PullRequest(stored.number, stored.url(), stored.state, stored.base, stored.tip, stored.description);
+    }
+
+    @Override
+    public void describe(long pullRequest, String description) {
+        run("describe", () -> repository.pullRequest(pullRequest).description = description);
+    }
+
+    @Override
+    public List<Issue> issues(String label) {
+        return call("issues", () -> repository.issues.stream()
+                .filter(issue -> issue.open && issue.present.contains(label))
+                .map(issue -> new Issue(issue.number, issue.title, issue.text, String.valueOf(issue.version),
+                        issue.confidential))
+                .toList());
+    }
+
+    @Override
+    public Optional<Labeling> labeling(long issue, String label) {
+        return call("labeling", () -> Optional.ofNullable(repository.issue(issue).labelings.get(label)));
+    }
+
+    @Override
+    public boolean mayWrite(String name) {
+        return call("mayWrite", () -> repository.writers.contains(name));
+    }
+
+    @Override
+    public List<Comment> comments(long issue) {
+        return call("comments", () -> repository.issue(issue).comments.stream()
+                .map(comment -> new Comment(comment.id(), comment.user(), comment.user().equals(user), comment.text()))
+                .toList());
+    }
+
+    @Override
+    public void comment(long issue, String text) {
+        run("comment", () -> repository.issue(issue).comment(user, text));
+    }
+
+    @Override
+    public void editComment(long issue, long comment, String text) {
+        run("editComment", () -> repository.issue(issue).comments
+                .replaceAll(stored -> stored.id() == comment
+                        ? new FakeRepository.Comment(comment, stored.user(), text)
+                        : stored));
+    }
+
+    private void run(String method, Runnable action) {
+        var _ = call(method, () -> {
+            action.run();
+            return true;
+        });
+    }
+
+    /** Every method goes through here, so that a test can count the calls and make them fail. */
+    private <T> T call(String method, Supplier<T> action) {
+        server.receive(method);
+        synchronized (repository) {
+            require(!user.isEmpty(), "check that the token is valid");
+            return action.get();
+        }
+    }
+
+    private void requireRightToPush() {
+        require(!readOnly && repository.writers.contains(user), "the token needs the right to push");
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw ForgeException.refused(problem);
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package io.claudeflow.swarm.forges.fake;
+
+import io.claudeflow.swarm.forges.Forge;
+import io.claudeflow.swarm.forges.contract.Clone;
+import io.claudeflow.swarm.kit.text.Sha256;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The state of a repository on a {@link FakeServer}. A test changes it to play the part of a person, and reads it to see what the swarm has done. The
+ * calls of a {@link FakeForge} lock this object, so a test may use the fields whenever no call is under way.
+ */
+public final class FakeRepository {
+    public final String url;
+    /** The users who may push. */
+    public final Set<String> writers = new HashSet<>(Set.of("maintainer", "swarm"));
+    /** The labels that a pull request can get. */
+    public final Set<String> labels = new HashSet<>(Set.of("swarm"));
+    public final List<Issue> issues = new ArrayList<>();
+    public final List<PullRequest> pullRequests = new ArrayList<>();
+    public String defaultBranch = "main";
+
+    final Map<String, Boolean> settings = new HashMap<>(
+            Map.of("archived", false, "has_pull_requests", true, "has_issues", true));
+    final Map<String, Commit> commits = new HashMap<>();
+    final Map<String, Commit> branches = new HashMap<>();
+    private long lastId;
+
+    /**
+     * A commit with all files of its tree, by their paths.
+     *
+     * @param parent empty for the first commit
+     * @param time in RFC 3339, or empty for a person's commit
+     */
+    public record Commit(String parent, Map<String, Clone.File> files, String message, String time, boolean bySwarm) {
+        public String tree() {
+            return hash(new TreeMap<>(files).toString());
+        }
+
+        public String id() {
+            return hash(List.of(parent, tree(), message, time, bySwarm).toString());
+        }
+
+        private static String hash(String text) {
+            return Sha256.hex(text).substring(0, 40);
+        }
+    }
+
+    /** A comment on an issue. */
+    public record Comment(long id, String user, String text) {}
+
+    /** An issue, with what people can do to it. */
+    public final class Issue {
+        public final long number = nextNumber();
+        public final List<Comment> comments = new ArrayList<>();
+        /** The last event of each label that the issue has or had. */
+        public final Map<String, Forge.Labeling> labelings = new HashMap<>();
+        public boolean open = true;
+        public boolean confidential;
+
+        final Set<String> present = new HashSet<>();
+        String title = "";
+        String text = "";
+        long version;
+
+        public Issue label(String label, String user) {
+            present.add(label);
+            labelings.put(label, new Forge.Labeling(String.valueOf(++lastId), user, false));
+            version++;
+            return this;
+        }
+
+        public void unlabel(String label) {
+            present.remove(label);
+        }
+
+        public void comment(String user, String content) {
+            comments.add(new Comment(++lastId, user, content));
+            version++;
+        }
+
+        public void edit(String newTitle, String newText) {
+            title = newTitle;
+            text = newText;
+            labelings.replaceAll((_, last) -> new Forge.Labeling(last.id(), last.user(), true));
+            version++;
+        }
+    }
+
+    /** A pull request. Its tip follows its branch while it is open. */
+    public final class PullRequest {
+        public final long number = nextNumber();
+        public final List<String> labels = new ArrayList<>();
+        public Forge.PullRequest.State state = Forge.PullRequest.State.OPEN;
+        public String branch = "";
+        public String base = "";
+        public String tip = "";
+        public String title = "";
+        public String description = "";
+        public boolean draft;
+
+        public String url() {
+            return url + "/pulls/" + number;
+        }
+
+        boolean isOpen() {
+            return state == Forge.PullRequest.State.OPEN;
+        }
+    }
+
+    FakeRepository(String url) {
+        this.url = url;
+    }
+
+    /** Issues and pull requests share their numbers. */
+    private long nextNumber() {
+        return issues.size() + pullRequests.size() + 1L;
+    }
+
+    public Issue openIssue(String title, String text) {
+        var issue = new Issue();
+        issue.edit(title, text);
+        issues.add(issue);
+        return issue;
+    }
+
+    public PullRequest openPullRequest(String branch, String base) {
+        var pullRequest = new PullRequest();
+        pullRequest.branch = branch;
+        pullRequest.base = base;
+        pullRequests.add(pullRequest);
+        return pullRequest;
+    }
+
+    public Issue issue(long number) {
+        return issues.stream().filter(issue -> issue.number == number).findFirst().orElseThrow();
+    }
+
+    public PullRequest pullRequest(long number) {
+        return pullRequests.stream().filter(pullRequest -> pullRequest.number == number).findFirst().orElseThrow();
+    }
+
+    public Set<String> branchNames() {
+        return Set.copyOf(branches.keySet());
+    }
+
+    public Commit tip(String branch) {
+        return Objects.requireNonNull(branches.get(branch), branch);
+    }
+
+    /** Points the branch to the commit, and returns the commit's id. */
+    String move(String branch, Commit commit) {
+        commits.put(commit.id(), commit);
+        branches.put(branch, commit);
+        pullRequests.stream()
+                .filter(one -> one.isOpen() && one.branch.equals(branch))
+                .forEach(one -> one.tip = commit.id());
+        return commit.id();
+    }
+
+    boolean has(String setting) {
+        return settings.getOrDefault(setting, false);
+    }
+}
