@@ -23,6 +23,13 @@
         <executions><execution><goals><goal>test-jar</goal></goals><configuration><skip>false</skip></configuration></execution></executions>
       </plugin>
       <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <!-- Every build checks the rules of a push with the real git program. -->
+          <includes combine.children="append"><include>GitHubContractIT</include><include>BranchesIT</include></includes>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
           <!-- The builders of commons-compress extend its classes. -->
