@@ -1,11 +1,12 @@
 package io.claudeflow.swarm.operator.mesh.task;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
-import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.forges.fake.FakeServer;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.SubmitTask;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
+import io.claudeflow.swarm.operator.CallingThread;
 import io.claudeflow.swarm.operator.Golden;
 import io.claudeflow.swarm.operator.TestSwarm;
 import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
@@ -19,16 +20,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A reconciler of SwarmTasks with its swarm. */
 abstract class ReconcilerFixture {
+    @TempDir
+    static Path scratch;
+
     final TestSwarm swarm = new TestSwarm("{topology: mesh}");
     final Acknowledgements acknowledgements = new Acknowledgements(swarm.ledger, swarm.ledger.states,
             swarm.threads);
     Function<MemoryCommand, MemoryReply> memory = _ -> new MemoryReply.Kept(0, 0, 1, 0);
-    private final ForgeAccess forges = new ForgeAccess((url, _) -> {
-        throw ForgeException.refused(url + " is not reached in these tests");
-    }, swarm.client);
+    final FakeServer server = new FakeServer();
+    private final ForgeAccess forges = new ForgeAccess(server, swarm.client);
     final SwarmTaskReconciler reconciler = new SwarmTaskReconciler(
             new SwarmTaskParts(swarm.id, Golden.IMAGES,
                     new TaskJobs(new TaskJobsParts(swarm.id, Golden.IMAGES, swarm.ledger, swarm.ledger.declarations,
@@ -38,9 +42,9 @@ abstract class ReconcilerFixture {
                     swarm.ledger.gate, () -> false, swarm.ledger.drain,
                     swarm.pacing, swarm.eventRecorder, Tracer.none(), swarm.clock,
                     new Deliveries(new Deliveries.Parts(forges, command -> memory.apply(command), swarm.ledger,
-                            Path.of("unused"), swarm.threads, _ -> {})),
+                            scratch, new CallingThread(), _ -> {})),
                     new IssueRuns(new IssueRuns.Parts(forges, swarm.cache(SwarmTask.class), swarm.eventRecorder,
-                            swarm.id.cluster(), swarm.threads, _ -> {})),
+                            swarm.id.cluster(), new CallingThread(), _ -> {})),
                     false),
             swarm.nanos::get);
 
