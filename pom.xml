@@ -93,7 +93,7 @@
     <!-- The tags of tests are explained in CONTRIBUTING.md. -->
     <excludedGroups>thorough,fault</excludedGroups>
     <!-- One short run of each main path. The profiles below run the other integration tests. -->
-    <integration.tests>WalkingSkeletonIT,FirstJobsIT,ConsoleAccessIT,KnowledgeIT,MemoryGatewayIT,ModelsIT,AutoscalerIT,HivemindVerticleIT</integration.tests>
+    <integration.tests>WalkingSkeletonIT,FirstJobsIT,ConsoleAccessIT,KnowledgeIT,MemoryGatewayIT,ModelsIT,AutoscalerIT,HivemindVerticleIT,GitHubContractIT,BranchesIT</integration.tests>
     <sim.seeds>6</sim.seeds>
     <!-- A test is interrupted after the first time. If that does not end it, its module's JVM is killed after the second. -->
     <tests.timeout>5m</tests.timeout>

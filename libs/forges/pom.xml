@@ -21,14 +21,7 @@
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <!-- The fake forge, for the tests of the operator. Maven resolves this jar also when tests are skipped, so it is always made. -->
-        <executions><execution><goals><goal>test-jar</goal></goals><configuration><skip>false</skip></configuration></execution></executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- Every build checks the rules of a push with the real git program. -->
-          <includes combine.children="append"><include>GitHubContractIT</include><include>BranchesIT</include></includes>
-        </configuration>
+        <executions><execution><goals><goal>test-jar</goal></goals><configuration><skip>false</skip><excludes><exclude>junit-platform.properties</exclude></excludes></configuration></execution></executions>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
