@@ -155,6 +155,11 @@ public record RepositoryRuns(PrimaryResourceCache<SwarmTask> tasks, EventRecorde
         var all = KubernetesClients.JSON.convertValue(template, ObjectNode.class);
         var patch = all.objectNode();
         Stream.of("suspend", "priority", "budget").forEach(field -> patch.set(field, all.get(field)));
-        return all.has("pullRequest") ? patch.set("pullRequest", all.get("pullRequest")) : patch;
+        if (all.get("pullRequest") instanceof ObjectNode pullRequest) {
+            // A merge patch removes only the fields that it sets to null.
+            Stream.of("allowCiChanges", "draft", "title", "labels").forEach(field -> pullRequest.set(field, pullRequest.get(field)));
+            patch.set("pullRequest", pullRequest);
+        }
+        return patch;
     }
 }

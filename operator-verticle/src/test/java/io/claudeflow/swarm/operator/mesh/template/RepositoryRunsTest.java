@@ -212,6 +212,20 @@ class RepositoryRunsTest {
     }
 
     @Test
+    void aPermissionThatIsRemovedFromTheTemplateIsRemovedFromItsRunningTasks() {
+        var template = template(1, "", "");
+        advance(template);
+        TestTasks.patch(swarm, template, "spec: {pullRequest: {allowCiChanges: true}}");
+        assertEquals(true, Objects.requireNonNull(runsAfterAdvance(template).getFirst().getSpec().pullRequest()).allowCiChanges());
+
+        TestTasks.patch(swarm, template, "spec: {pullRequest: {allowCiChanges: null}}");
+
+        var run = runsAfterAdvance(template).getFirst();
+        assertNull(Objects.requireNonNull(run.getSpec().pullRequest()).allowCiChanges());
+        assertEquals(Deliveries.branch(template), Deliveries.branch(run));
+    }
+
+    @Test
     void aRetryRepeatsEachFailedRunOnceWithTheNewSettings() {
         var template = template(3, "", "");
         advance(template);
