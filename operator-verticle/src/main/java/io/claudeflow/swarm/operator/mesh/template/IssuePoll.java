@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -41,15 +42,15 @@ final class IssuePoll {
     private final Forge forge;
     private final Map<Long, String> settled;
     private final List<SwarmTask> runs;
-    private int free;
+    private final AtomicInteger free;
 
     /**
      * @param settled maps an issue number to the version of the issue when it last needed no action. This saves requests, and the poll updates the map
      * @param runs the runs of this repository
-     * @param free how many more runs may begin
+     * @param free how many more runs may begin, in all repositories together. The poll updates it
      */
     IssuePoll(IssueRuns.Parts parts, SwarmTask template, String url, Map<Long, String> settled, List<SwarmTask> runs,
-            int free) {
+            AtomicInteger free) {
         this.parts = parts;
         this.template = template;
         this.url = url;
@@ -72,8 +73,7 @@ final class IssuePoll {
         return Optional.ofNullable(run.getSpec().pullRequest()).map(PullRequestSpec::issue).orElse(0L);
     }
 
-    /** Returns how many further runs may begin. */
-    int run(boolean firstPoll, Instant due) {
+    void run(boolean firstPoll, Instant due) {
         if (firstPoll) {
             forge.checkAccess(true);
         }
@@ -87,7 +87,6 @@ final class IssuePoll {
                 settled.put(issue.number(), issue.version());
             }
         }
-        return free;
     }
 
     /** Updates the comments of the runs whose state has changed. A run that a later label event has replaced does not change the comment. */
@@ -142,7 +141,7 @@ final class IssuePoll {
         }
         int maxOpen = Objects.requireNonNullElse(Objects.requireNonNull(template.getSpec().pullRequest()).maxOpen(),
                 DEFAULT_MAX_OPEN);
-        if (free <= 0) {
+        if (free.get() <= 0) {
             return false;
         }
         if (forge.countOpenPullRequests(Deliveries.BRANCH_PREFIX)
@@ -201,7 +200,7 @@ final class IssuePoll {
             run.spec().put("sandbox", true);
         }
         run.create(client(), parts.events());
-        free--;
+        free.decrementAndGet();
         runs.add(run.build());
         return runs.getLast();
     }

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.operator.mesh.template;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesStatus;
 import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.operator.mesh.delivery.ForgeAccess;
 import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
 import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -75,6 +77,10 @@ public final class IssueRuns implements AutoCloseable {
         byUid.values().forEach(poller -> poller.stopped = true);
     }
 
+    private static List<String> urls(SwarmTask template) {
+        return Objects.requireNonNull(template.getSpec().repositories()).urls();
+    }
+
     private final class Poller {
         private final AtomicBoolean busy = new AtomicBoolean();
         private final Map<String, String> problems = new ConcurrentHashMap<>();
@@ -93,12 +99,14 @@ public final class IssueRuns implements AutoCloseable {
                     .filter(own -> !problems.containsKey(own.getKey())
                             && !own.getValue().stream().allMatch(IssueRuns::isReported))
                     .map(Map.Entry::getKey)
+                    // The template's token must not reach the server that it had before.
+                    .filter(url -> RepositoryUrl.originOf(url).equals(RepositoryUrl.originOf(urls(template).getFirst())))
                     .toList();
             if ((all || !news.isEmpty()) && busy.compareAndSet(false, true)) {
                 polled = round;
                 parts.threads().newThread(() -> {
                     try {
-                        poll(template, all ? Objects.requireNonNull(template.getSpec().repositories()).urls() : news,
+                        poll(template, all ? urls(template) : news,
                                 runs, due, paused);
                     } finally {
                         busy.set(false);
@@ -115,15 +123,17 @@ public final class IssueRuns implements AutoCloseable {
                     .flatMap(List::stream)
                     .filter(run -> !Runs.phase(run).terminal())
                     .count();
-            int free = paused ? 0 : RepositoryRuns.parallelism(template) - (int) active;
-            problems.keySet().retainAll(Objects.requireNonNull(template.getSpec().repositories()).urls());
+            var free = new AtomicInteger(paused ? 0 : RepositoryRuns.parallelism(template) - (int) active);
+            var watched = urls(template);
+            problems.keySet().retainAll(watched);
             for (var url : urls) {
                 if (stopped) {
                     return;
                 }
                 try {
                     var known = settled.getOrDefault(url, new HashMap<>());
-                    free = new IssuePoll(parts, template, url, known, runs.getOrDefault(url, List.of()), free)
+                    // A repository that was removed from the template only learns how its runs have ended.
+                    new IssuePoll(parts, template, url, known, runs.getOrDefault(url, List.of()), watched.contains(url) ? free : new AtomicInteger())
                             .run(!settled.containsKey(url), due);
                     settled.put(url, known);
                     problems.remove(url);

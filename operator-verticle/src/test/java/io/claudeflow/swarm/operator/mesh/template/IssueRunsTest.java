@@ -31,6 +31,47 @@ class IssueRunsTest extends IssueFixture {
     }
 
     @Test
+    void aTaskCountsEvenIfItsCommentFails() {
+        watch(repositories("parallelism: 1"));
+        labelled(shop);
+        labelled(cart);
+        server.fail("comment", ForgeException.unavailable("it is away", Duration.ZERO));
+
+        tryPoll();
+
+        assertEquals(1, runs().size());
+    }
+
+    @Test
+    void aRemovedRepositoryLearnsHowItsTaskHasEndedAndStartsNoOther() {
+        var issue = labelled(shop);
+        var run = onlyRun();
+        watch("repositories: {urls: ['" + cart.url + "'], secretRef: {name: forge}, issueLabel: swarm}");
+        poll();
+        labelled(shop);
+        TestTasks.setStatus(swarm, run, "phase: Failed");
+
+        issues.advance(template(), due, false);
+
+        assertContains("has failed", said(issue));
+        assertEquals(1, runs().size());
+    }
+
+    @Test
+    void theTokenForANewServerDoesNotReachTheOldOne() {
+        labelled(shop);
+        var run = onlyRun();
+        watch("repositories: {urls: ['https://other.test/acme/new'], secretRef: {name: forge}, issueLabel: swarm}");
+        tryPoll();
+        TestTasks.setStatus(swarm, run, "phase: Failed");
+        server.calls.clear();
+
+        issues.advance(template(), due, false);
+
+        assertEquals(List.of(), server.calls);
+    }
+
+    @Test
     void aFullSwarmStartsNoTaskButStillCancels() {
         var first = labelled(shop);
         var run = onlyRun();
