@@ -18,7 +18,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Assembles the commands, runs one, and turns each failure into a message and an exit code. */
-public final class Cli {
+final class Cli {
     /** Environment variable: if it is set, unexpected failures print their stack trace. */
     static final String TRACE = "SWARM_TRACE";
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm completion}. */
 @Command(name = "completion", description = {"Print a completion script.", "bash: source <(swarm completion bash)",
     "zsh: source <(swarm completion zsh)"})
-public final class CompletionCommand implements Callable<Integer> {
+final class CompletionCommand implements Callable<Integer> {
     private final CommandContext context;
     private final Supplier<CommandLine> commandLine;
     @Parameters(paramLabel = "SHELL", description = "${COMPLETION-CANDIDATES}.")

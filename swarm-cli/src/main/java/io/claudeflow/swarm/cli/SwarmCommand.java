@@ -2,17 +2,14 @@ package io.claudeflow.swarm.cli;
 
 import io.claudeflow.swarm.cli.access.EndpointCommand;
 import io.claudeflow.swarm.cli.access.TokenCommand;
-import io.claudeflow.swarm.cli.autoscale.AutoscaleCommand;
 import io.claudeflow.swarm.cli.autoscale.AutoscaleExplainCommand;
 import io.claudeflow.swarm.cli.autoscale.AutoscaleSimulateCommand;
 import io.claudeflow.swarm.cli.autoscale.AutoscaleTraceCommand;
-import io.claudeflow.swarm.cli.backup.BackupCommand;
 import io.claudeflow.swarm.cli.backup.BackupCreateCommand;
 import io.claudeflow.swarm.cli.backup.BackupDeleteCommand;
 import io.claudeflow.swarm.cli.backup.BackupListCommand;
 import io.claudeflow.swarm.cli.console.ConsoleCommand;
 import io.claudeflow.swarm.cli.console.ProxyCommand;
-import io.claudeflow.swarm.cli.decision.DecisionCommand;
 import io.claudeflow.swarm.cli.decision.DecisionExplainCommand;
 import io.claudeflow.swarm.cli.decision.DecisionListCommand;
 import io.claudeflow.swarm.cli.decision.DecisionProposeCommand;
@@ -23,19 +20,16 @@ import io.claudeflow.swarm.cli.decision.DecisionWatchCommand;
 import io.claudeflow.swarm.cli.graph.TaskGraphCommand;
 import io.claudeflow.swarm.cli.graph.TopologyCommand;
 import io.claudeflow.swarm.cli.knowledge.KnowledgeAddCommand;
-import io.claudeflow.swarm.cli.knowledge.KnowledgeCommand;
 import io.claudeflow.swarm.cli.knowledge.KnowledgeReviewCommand;
 import io.claudeflow.swarm.cli.knowledge.KnowledgeSearchCommand;
 import io.claudeflow.swarm.cli.knowledge.KnowledgeShowCommand;
 import io.claudeflow.swarm.cli.knowledge.KnowledgeVoteCommand;
 import io.claudeflow.swarm.cli.llm.LlmCheckCommand;
-import io.claudeflow.swarm.cli.llm.LlmCommand;
 import io.claudeflow.swarm.cli.llm.LlmUseCommand;
 import io.claudeflow.swarm.cli.llm.UsageCommand;
 import io.claudeflow.swarm.cli.logs.LogsCommand;
 import io.claudeflow.swarm.cli.logs.TaskLogsCommand;
 import io.claudeflow.swarm.cli.mcp.McpCommand;
-import io.claudeflow.swarm.cli.memory.MemoryCommand;
 import io.claudeflow.swarm.cli.memory.MemoryDeleteCommand;
 import io.claudeflow.swarm.cli.memory.MemoryGetCommand;
 import io.claudeflow.swarm.cli.memory.MemoryListCommand;
@@ -43,7 +37,6 @@ import io.claudeflow.swarm.cli.memory.MemoryPutCommand;
 import io.claudeflow.swarm.cli.memory.MemorySearchCommand;
 import io.claudeflow.swarm.cli.memory.MemoryWatchCommand;
 import io.claudeflow.swarm.cli.model.ModelAnomaliesCommand;
-import io.claudeflow.swarm.cli.model.ModelCommand;
 import io.claudeflow.swarm.cli.model.ModelDeleteCommand;
 import io.claudeflow.swarm.cli.model.ModelForecastCommand;
 import io.claudeflow.swarm.cli.model.ModelInferCommand;
@@ -53,11 +46,9 @@ import io.claudeflow.swarm.cli.model.ModelRollbackCommand;
 import io.claudeflow.swarm.cli.model.ModelRoundsCommand;
 import io.claudeflow.swarm.cli.model.ModelShowCommand;
 import io.claudeflow.swarm.cli.model.ModelTrainCommand;
-import io.claudeflow.swarm.cli.monitoring.MonitoringCommand;
 import io.claudeflow.swarm.cli.monitoring.MonitoringDashboardsCommand;
 import io.claudeflow.swarm.cli.monitoring.MonitoringRulesCommand;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.resource.ApplyCommand;
 import io.claudeflow.swarm.cli.resource.DeleteCommand;
 import io.claudeflow.swarm.cli.resource.DescribeCommand;
@@ -66,7 +57,6 @@ import io.claudeflow.swarm.cli.resource.ScaleCommand;
 import io.claudeflow.swarm.cli.status.EventsCommand;
 import io.claudeflow.swarm.cli.status.StatusCommand;
 import io.claudeflow.swarm.cli.task.TaskCancelCommand;
-import io.claudeflow.swarm.cli.task.TaskCommand;
 import io.claudeflow.swarm.cli.task.TaskDeleteCommand;
 import io.claudeflow.swarm.cli.task.TaskListCommand;
 import io.claudeflow.swarm.cli.task.TaskRetryCommand;
@@ -84,13 +74,9 @@ import io.claudeflow.swarm.cli.up.DownCommand;
 import io.claudeflow.swarm.cli.up.UpCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The command {@code swarm} and its verbs. Without a verb it prints help. */
 @Command(name = "swarm", synopsisSubcommandLabel = "COMMAND", description = {
@@ -102,18 +88,9 @@ import picocli.CommandLine.Spec;
         "3:no API server answers (usually: no local swarm is running)", "4:not found",
         "5:timed out", "124:a task that was waited for ran into its timeout",
         "130:interrupted by Ctrl-C"})
-final class SwarmCommand implements Callable<Integer> {
+final class SwarmCommand extends CommandGroup {
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     private boolean help;
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getOut());
-        return ExitCode.USAGE;
-    }
-
     /** Factories of the commands by name, in the order of the help page. */
     static Map<String, Supplier<Object>> verbs(CommandContext context) {
         var commands = new LinkedHashMap<String, Supplier<Object>>();
@@ -128,74 +105,49 @@ final class SwarmCommand implements Callable<Integer> {
         commands.put("apply", () -> new ApplyCommand(context));
         commands.put("delete", () -> new DeleteCommand(context));
         commands.put("scale", () -> new ScaleCommand(context));
-        commands.put("autoscale", () -> new CommandLine(new AutoscaleCommand())
-                .addSubcommand(new AutoscaleExplainCommand(context))
-                .addSubcommand(new AutoscaleTraceCommand(context))
-                .addSubcommand(new AutoscaleSimulateCommand(context)));
+        commands.put("autoscale",
+                () -> CommandGroup.of("Explain the autoscaler's decisions, and try a policy on a trace.",
+                        new AutoscaleExplainCommand(context), new AutoscaleTraceCommand(context),
+                        new AutoscaleSimulateCommand(context)));
         commands.put("logs", () -> new LogsCommand(context));
         commands.put("events", () -> new EventsCommand(context));
-        commands.put("task", () -> new CommandLine(new TaskCommand())
-                .addSubcommand(new TaskSubmitCommand(context))
-                .addSubcommand(new TaskWaitCommand(context))
-                .addSubcommand(new TaskListCommand(context))
-                .addSubcommand(new TaskItemsCommand(context))
-                .addSubcommand(new TaskLogsCommand(context))
-                .addSubcommand(new TaskRetryCommand(context))
-                .addSubcommand(new TaskContinueCommand(context))
-                .addSubcommand(new TaskDiffCommand(context))
-                .addSubcommand(new TaskDownloadCommand(context))
-                .addSubcommand(new TaskBorrowCommand(context))
-                .addSubcommand(new TaskGraphCommand(context))
-                .addSubcommand(new TaskChatCommand(context))
-                .addSubcommand(new TaskApprovalCommand.Approve(context))
-                .addSubcommand(new TaskApprovalCommand.Reject(context))
-                .addSubcommand(new TaskCancelCommand(context))
-                .addSubcommand(new TaskDeleteCommand(context)));
-        commands.put("decision", () -> new CommandLine(new DecisionCommand())
-                .addSubcommand(new DecisionProposeCommand(context))
-                .addSubcommand(new DecisionVoteCommand(context))
-                .addSubcommand(new DecisionListCommand(context))
-                .addSubcommand(new DecisionShowCommand(context))
-                .addSubcommand(new DecisionWatchCommand(context))
-                .addSubcommand(new DecisionExplainCommand(context))
-                .addSubcommand(new DecisionRecountCommand(context)));
-        commands.put("memory", () -> new CommandLine(new MemoryCommand())
-                .addSubcommand(new MemoryGetCommand(context))
-                .addSubcommand(new MemoryPutCommand(context))
-                .addSubcommand(new MemoryListCommand(context))
-                .addSubcommand(new MemorySearchCommand(context))
-                .addSubcommand(new MemoryWatchCommand(context))
-                .addSubcommand(new MemoryDeleteCommand(context)));
-        commands.put("knowledge", () -> new CommandLine(new KnowledgeCommand())
-                .addSubcommand(new KnowledgeAddCommand(context))
-                .addSubcommand(new KnowledgeSearchCommand(context))
-                .addSubcommand(new KnowledgeShowCommand(context))
-                .addSubcommand(new KnowledgeReviewCommand.Confirm(context))
-                .addSubcommand(new KnowledgeReviewCommand.Dispute(context))
-                .addSubcommand(new KnowledgeReviewCommand.Retract(context))
-                .addSubcommand(new KnowledgeVoteCommand(context)));
-        commands.put("backup", () -> new CommandLine(new BackupCommand())
-                .addSubcommand(new BackupCreateCommand(context))
-                .addSubcommand(new BackupListCommand(context))
-                .addSubcommand(new BackupDeleteCommand(context)));
-        commands.put("model", () -> new CommandLine(new ModelCommand())
-                .addSubcommand(new ModelListCommand(context))
-                .addSubcommand(new ModelShowCommand(context))
-                .addSubcommand(new ModelPushCommand(context))
-                .addSubcommand(new ModelInferCommand(context))
-                .addSubcommand(new ModelForecastCommand(context))
-                .addSubcommand(new ModelAnomaliesCommand(context))
-                .addSubcommand(new ModelTrainCommand(context))
-                .addSubcommand(new ModelRoundsCommand(context))
-                .addSubcommand(new ModelRollbackCommand(context))
-                .addSubcommand(new ModelDeleteCommand(context)));
-        commands.put("llm", () -> new CommandLine(new LlmCommand()).addSubcommand(new LlmUseCommand(context))
-                .addSubcommand(new LlmCheckCommand(context)));
+        commands.put("task", () -> CommandGroup.of(
+                "Submit, list, follow, retry, draw, approve, cancel and delete tasks, and download their files.",
+                new TaskSubmitCommand(context), new TaskWaitCommand(context), new TaskListCommand(context),
+                new TaskItemsCommand(context), new TaskLogsCommand(context), new TaskRetryCommand(context),
+                new TaskContinueCommand(context), new TaskDiffCommand(context), new TaskDownloadCommand(context),
+                new TaskBorrowCommand(context), new TaskGraphCommand(context), new TaskChatCommand(context),
+                new TaskApprovalCommand.Approve(context), new TaskApprovalCommand.Reject(context),
+                new TaskCancelCommand(context), new TaskDeleteCommand(context)));
+        commands.put("decision",
+                () -> CommandGroup.of("Put questions to a vote of the agents, and inspect the votes and outcomes.",
+                        new DecisionProposeCommand(context), new DecisionVoteCommand(context),
+                        new DecisionListCommand(context), new DecisionShowCommand(context),
+                        new DecisionWatchCommand(context), new DecisionExplainCommand(context),
+                        new DecisionRecountCommand(context)));
+        commands.put("memory", () -> CommandGroup.of("Read and write the shared memory of a swarm.",
+                new MemoryGetCommand(context), new MemoryPutCommand(context), new MemoryListCommand(context),
+                new MemorySearchCommand(context), new MemoryWatchCommand(context), new MemoryDeleteCommand(context)));
+        commands.put("knowledge",
+                () -> CommandGroup.of("Read and review the findings that the agents of a swarm have shared.",
+                        new KnowledgeAddCommand(context), new KnowledgeSearchCommand(context),
+                        new KnowledgeShowCommand(context), new KnowledgeReviewCommand.Confirm(context),
+                        new KnowledgeReviewCommand.Dispute(context), new KnowledgeReviewCommand.Retract(context),
+                        new KnowledgeVoteCommand(context)));
+        commands.put("backup", () -> CommandGroup.of("Create, list and delete the backups of a swarm.",
+                new BackupCreateCommand(context), new BackupListCommand(context), new BackupDeleteCommand(context)));
+        commands.put("model", () -> CommandGroup.of("List, push, run, train and roll back the models of a swarm.",
+                new ModelListCommand(context), new ModelShowCommand(context), new ModelPushCommand(context),
+                new ModelInferCommand(context), new ModelForecastCommand(context), new ModelAnomaliesCommand(context),
+                new ModelTrainCommand(context), new ModelRoundsCommand(context), new ModelRollbackCommand(context),
+                new ModelDeleteCommand(context)));
+        commands.put("llm", () -> CommandGroup.of("Connect a language model to a swarm, and check it.",
+                new LlmUseCommand(context), new LlmCheckCommand(context)));
         commands.put("usage", () -> new UsageCommand(context));
         commands.put("topology", () -> new TopologyCommand(context));
-        commands.put("monitoring", () -> new CommandLine(new MonitoringCommand())
-                .addSubcommand(new MonitoringRulesCommand(context))
-                .addSubcommand(new MonitoringDashboardsCommand(context)));
+        commands.put("monitoring",
+                () -> CommandGroup.of("Print alert rules and dashboards for your own Prometheus and Grafana.",
+                        new MonitoringRulesCommand(context), new MonitoringDashboardsCommand(context)));
         commands.put("token", () -> new TokenCommand(context));
         commands.put("endpoint", () -> new EndpointCommand(context));
         commands.put("completion", () -> new CompletionCommand(context, () -> Cli.commandLine(context)));

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 
 /** {@code swarm version}. */
 @Command(name = "version", description = "Print the version of swarm and of its Java runtime.")
-public final class VersionCommand implements Callable<Integer> {
+final class VersionCommand implements Callable<Integer> {
     private final CommandContext context;
     public VersionCommand(CommandContext context) {
         this.context = context;

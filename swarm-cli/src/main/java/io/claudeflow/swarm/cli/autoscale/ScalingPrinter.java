@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Prints decisions and simulations as tables. */
-public final class ScalingPrinter {
+final class ScalingPrinter {
     private ScalingPrinter() {}
 
     public static void decision(Terminal terminal, JsonNode entry) {

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** One panel per policy, all to the same scales: agents as an area, queued steps as a line. */
-public final class SimulationChart {
+final class SimulationChart {
     private static final int WIDTH = 760;
     private static final int PLOT = 100;
     private static final int PANEL = 140;

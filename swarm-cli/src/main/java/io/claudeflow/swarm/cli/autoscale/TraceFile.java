@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the steps of a trace from a table that has their arrival, and their duration or end. */
-public final class TraceFile {
+final class TraceFile {
     private static final Pattern ARRIVAL = Pattern
             .compile("(?i).*(arriv|timestamp|start|begin|submit|creat|date).*|time|t|ts");
     private static final Pattern DURATION = Pattern

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Serves the console on loopback. It has no rights of its own: all requests to the swarm use the kubeconfig of whoever has started it. */
-public final class ConsoleServer {
+final class ConsoleServer {
 
     private static final Map<String, String> HEADERS = Map.of("Content-Security-Policy",
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none'; "

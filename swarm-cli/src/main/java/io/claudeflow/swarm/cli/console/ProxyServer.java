@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Passes {@code /SERVICE/PATH} on to the pods of that service, with a token and the name of whoever has started it. */
-public final class ProxyServer {
+final class ProxyServer {
     private static final Pattern TARGET = Pattern.compile("/(hivemind|memory|neural|autoscaler)(/.*)");
     private static final Pattern OF_ONE_CONNECTION = Pattern.compile(
             "(?i)host|authorization|swarm-person|connection|keep-alive|content-length|transfer-encoding|te|expect|upgrade|http2-settings|origin|cookie|proxy-.*");

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The connections to one swarm that all requests of the console share. Blocks; any thread. */
-public final class SwarmConnection {
+final class SwarmConnection {
     /** A client is replaced well before its token expires. */
     private static final Duration CLIENT_LIFE = Duration.ofMinutes(30);
     /** A replaced client stays open for this long, because other requests may still use its port forwarding. */

@@ -3,7 +3,7 @@ package io.claudeflow.swarm.cli.graph;
 import java.util.Locale;
 
 /** Draws a graph in Mermaid's language, which GitHub and many editors show as a diagram. */
-public final class MermaidGraph {
+final class MermaidGraph {
     private static final String STYLES = """
               classDef completed fill:#d3f0d9,stroke:#2e7d32,color:#1b1b1b
               classDef running fill:#d6e6fb,stroke:#1565c0,color:#1b1b1b

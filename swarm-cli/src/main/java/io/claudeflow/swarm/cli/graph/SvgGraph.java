@@ -7,7 +7,7 @@ import java.util.Map;
  * Draws a graph as an SVG document, with a colour for each phase. Directed graphs are laid out in columns by layer, rings and meshes on an
  * ellipse.
  */
-public final class SvgGraph {
+final class SvgGraph {
     private static final int WIDTH = 190;
     private static final int HEIGHT = 58;
     private static final int GAP_X = 70;

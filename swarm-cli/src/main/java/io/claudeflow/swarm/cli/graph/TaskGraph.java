@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 
 /** Builds the graph of a SwarmTask: its subtasks in the order of the spec, then its own script if it has one. */
-public final class TaskGraph {
+final class TaskGraph {
     private TaskGraph() {}
 
     /** The graph of a SwarmTask, with or without a status. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Reads the options {@code --header} of {@code swarm llm use}. */
-public final class ModelHeaders {
+final class ModelHeaders {
     /** It also takes the form of curl, with a colon. */
     private static final Pattern HEADER = Pattern.compile("([\\w.-]+) *[=:]([ -~]*)");
     private static final Pattern KEY_HEADER = Pattern.compile("(?i)authorization|(x-(goog-)?)?api-key");

@@ -16,7 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Copies pods' logs to the terminal. */
-public final class PodLogs {
+final class PodLogs {
     private static final int CHUNK = 1 << 14;
     private static final long LOOK_MILLIS = 500;
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Finds pods by name, by their owner or by labels. */
-public final class PodSearch {
+final class PodSearch {
     /** Label with the name of the pod's SwarmCluster. */
 
     private final KubeApi api;

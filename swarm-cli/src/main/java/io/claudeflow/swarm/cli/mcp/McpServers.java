@@ -20,7 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the tools in the revision of the protocol that the client's first message shows. The SDK has a server for each. */
-public final class McpServers {
+final class McpServers {
     static final String NAME = "swarm";
     static final String INSTRUCTIONS = "Hands long or parallel work to a swarm of agents. Tasks survive restarts, and never change the project's own files.";
 

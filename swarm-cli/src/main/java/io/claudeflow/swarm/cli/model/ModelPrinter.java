@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Prints models as the neural service describes them. */
-public final class ModelPrinter {
+final class ModelPrinter {
     private static final int DIGEST = 12;
 
     private final Terminal terminal;

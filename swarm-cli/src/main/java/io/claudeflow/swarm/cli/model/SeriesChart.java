@@ -10,7 +10,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** Draws a series as SVG, with its forecast or its anomalies. */
-public final class SeriesChart {
+final class SeriesChart {
     private static final int WIDTH = 820;
     private static final int HEIGHT = 280;
     /** A forecast is drawn after this many horizons of the past at most, so that it stays visible. */

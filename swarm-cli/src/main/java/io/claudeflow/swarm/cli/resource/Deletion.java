@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Deletes an object and waits until it is gone, by UID, so that a new object of the same name does not count. One thread. */
-public final class Deletion {
+final class Deletion {
     private static final long LOOK_MILLIS = 150;
 
     private final ResourceType type;

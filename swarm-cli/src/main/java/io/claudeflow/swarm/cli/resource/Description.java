@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Prints one object for people: metadata, spec, status, conditions and Events. */
-public final class Description {
+final class Description {
     private final KubeApi api;
     private final Terminal terminal;
     private final Clock clock;

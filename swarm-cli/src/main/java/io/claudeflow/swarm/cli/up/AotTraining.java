@@ -36,7 +36,7 @@ import java.util.function.ToIntBiFunction;
  * the usual commands, so that the cache for commands has only the classes that they need. Also starts a bus of two members, which a swarm
  * in one process does not need.
  */
-public final class AotTraining {
+final class AotTraining {
     private static final Duration READY = Duration.ofMinutes(3);
     private static final List<String> MEMBERS = List.of("127.0.0.1", "127.0.0.2");
     private static final Duration MESH = Duration.ofSeconds(20);

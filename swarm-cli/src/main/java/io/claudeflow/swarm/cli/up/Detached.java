@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs a swarm in a background process that outlives this one. */
-public final class Detached {
+final class Detached {
     /** The API server first reads all its objects, which may be gigabytes. */
     private static final Duration SERVED_WITHIN = Duration.ofMinutes(5);
     private static final long LOOK_MILLIS = 30;

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Runs a swarm in this process until Ctrl-C or SIGTERM. */
-public final class Foreground {
+final class Foreground {
     private final CommandContext context;
     private final UpRequest request;
 

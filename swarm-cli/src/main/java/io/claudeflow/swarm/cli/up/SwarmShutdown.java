@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Stops the process of a local swarm, by force if necessary. */
-public final class SwarmShutdown {
+final class SwarmShutdown {
     private static final Duration FORCED = Duration.ofSeconds(10);
 
     private final DataDirectory data;

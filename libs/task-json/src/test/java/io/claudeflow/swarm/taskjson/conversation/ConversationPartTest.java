@@ -12,9 +12,16 @@ import org.junit.jupiter.api.Test;
 class ConversationPartTest {
     @Test
     void theNotesOnALongDocumentThatRelease040HasStoredAreRead() throws IOException {
-        var stored = ConversationPart.parse(Files.readString(Path.of("src/test/resources/golden/conversation-1-parts-release.json")));
+        var stored = ConversationPart
+                .parse(Files.readString(Path.of("src/test/resources/golden/conversation-1-parts-release.json")));
 
         assertNotNull(stored.earlier());
-        assertEquals(List.of("0 to 14973", "14973 to 29942"), stored.entries().stream().filter(Entry.Part.class::isInstance).map(Entry.Part.class::cast).map(part -> part.from() + " to " + part.to()).toList());
+        assertEquals(List.of("0 to 14973", "14973 to 29942"),
+                stored.entries()
+                        .stream()
+                        .filter(Entry.Part.class::isInstance)
+                        .map(Entry.Part.class::cast)
+                        .map(part -> part.from() + " to " + part.to())
+                        .toList());
     }
 }

@@ -100,7 +100,8 @@ public final class IssueRuns implements AutoCloseable {
                             && !own.getValue().stream().allMatch(IssueRuns::isReported))
                     .map(Map.Entry::getKey)
                     // The template's token must not reach the server that it had before.
-                    .filter(url -> RepositoryUrl.originOf(url).equals(RepositoryUrl.originOf(urls(template).getFirst())))
+                    .filter(url -> RepositoryUrl.originOf(url)
+                            .equals(RepositoryUrl.originOf(urls(template).getFirst())))
                     .toList();
             if ((all || !news.isEmpty()) && busy.compareAndSet(false, true)) {
                 polled = round;
@@ -133,7 +134,8 @@ public final class IssueRuns implements AutoCloseable {
                 try {
                     var known = settled.getOrDefault(url, new HashMap<>());
                     // A repository that was removed from the template only learns how its runs have ended.
-                    new IssuePoll(parts, template, url, known, runs.getOrDefault(url, List.of()), watched.contains(url) ? free : new AtomicInteger())
+                    new IssuePoll(parts, template, url, known, runs.getOrDefault(url, List.of()),
+                            watched.contains(url) ? free : new AtomicInteger())
                             .run(!settled.containsKey(url), due);
                     settled.put(url, known);
                     problems.remove(url);

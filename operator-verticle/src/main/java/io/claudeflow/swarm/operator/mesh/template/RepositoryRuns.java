@@ -157,7 +157,8 @@ public record RepositoryRuns(PrimaryResourceCache<SwarmTask> tasks, EventRecorde
         Stream.of("suspend", "priority", "budget").forEach(field -> patch.set(field, all.get(field)));
         if (all.get("pullRequest") instanceof ObjectNode pullRequest) {
             // A merge patch removes only the fields that it sets to null.
-            Stream.of("allowCiChanges", "draft", "title", "labels").forEach(field -> pullRequest.set(field, pullRequest.get(field)));
+            Stream.of("allowCiChanges", "draft", "title", "labels")
+                    .forEach(field -> pullRequest.set(field, pullRequest.get(field)));
             patch.set("pullRequest", pullRequest);
         }
         return patch;

@@ -216,7 +216,8 @@ class RepositoryRunsTest {
         var template = template(1, "", "");
         advance(template);
         TestTasks.patch(swarm, template, "spec: {pullRequest: {allowCiChanges: true}}");
-        assertEquals(true, Objects.requireNonNull(runsAfterAdvance(template).getFirst().getSpec().pullRequest()).allowCiChanges());
+        assertEquals(true,
+                Objects.requireNonNull(runsAfterAdvance(template).getFirst().getSpec().pullRequest()).allowCiChanges());
 
         TestTasks.patch(swarm, template, "spec: {pullRequest: {allowCiChanges: null}}");
 

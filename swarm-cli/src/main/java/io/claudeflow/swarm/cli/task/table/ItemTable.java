@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Prints the runs of a task's subtasks, as the hive-mind lists them. */
-public final class ItemTable {
+final class ItemTable {
     private ItemTable() {}
 
     /** @param wide false: cells are cut to fit, and agents have their short names */

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.documents.table.CsvWriter;
+import io.claudeflow.swarm.forges.RepositoryUrl;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,11 +31,11 @@ public final class RepositoryTable {
     public static void print(Terminal terminal, RepositoryRows table, boolean wide) {
         var rows = table.rows();
         boolean paths = !wide
-                && rows.stream().map(row -> server(row.path("repository").asText())).distinct().count() == 1;
+                && rows.stream().map(row -> RepositoryUrl.originOf(row.path("repository").asText())).distinct().count() == 1;
         var columns = new LinkedHashMap<String, Function<JsonNode, String>>();
         columns.put("REPOSITORY", row -> {
             var url = row.path("repository").asText();
-            return paths ? url.substring(server(url).length()) : url;
+            return paths ? url.replaceFirst(".*?://[^/]*/", "") : url;
         });
         if (Templates.watchesIssues(table.round())) {
             columns.put("ISSUE", row -> row.path("issue").asText());
@@ -58,10 +59,6 @@ public final class RepositoryTable {
             terminal.say(
                     "Deleted tasks may have opened pull requests or used tokens, which these sums do not include.");
         }
-    }
-
-    private static String server(String url) {
-        return url.replaceFirst("(://[^/]*/).*", "$1");
     }
 
     private static boolean delivers(RepositoryRows table) {
