@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.e2e;
 
 import static io.claudeflow.swarm.e2e.ScriptedProvider.call;
+import static io.claudeflow.swarm.e2e.ScriptedProvider.shell;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
@@ -14,9 +15,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What docs/environments.md says about borrowing, with the small projects of projects.sh. Only a local swarm borrows. */
-abstract class BorrowingScenarios extends PullRequestScenarios {
-    BorrowingScenarios() throws IOException {
-        super(InetAddress.getLoopbackAddress());
+abstract class BorrowingScenarios {
+    private final FilesSwarm files;
+    private final ScriptedProvider provider;
+
+    BorrowingScenarios(FilesSwarm files) {
+        this.files = files;
+        provider = files.provider;
     }
 
     /** A user with an empty home folder, in a project of that shape. */
@@ -32,11 +37,11 @@ abstract class BorrowingScenarios extends PullRequestScenarios {
         "built, bash, --sandbox"})
     void aCheckUsesTheInstalledDependenciesAndTheCopysSources(String shape, String program, String sandbox)
             throws IOException {
-        Assumptions.assumeTrue(bash("command -v " + program + " || true").out().contains(program),
+        Assumptions.assumeTrue(files.prints("command -v " + program).contains(program),
                 program + " is not installed");
 
-        try (var packages = new PackageServer(InetAddress.getLoopbackAddress(), folder)) {
-            prints("server=" + packages.url() + "\n" + project(shape)
+        try (var packages = new PackageServer(InetAddress.getLoopbackAddress(), files.folder())) {
+            files.prints("server=" + packages.url() + "\n" + project(shape)
                     + """
                             try() { swarm task submit --wait --input . %1$s --check "$check" --name %2$s%1$s-$1 -- sed -i "$2" $source; }
                             all() { find "$HOME/.." -printf '%%p %%s %%T@\\n' | sort; }
@@ -63,13 +68,13 @@ abstract class BorrowingScenarios extends PullRequestScenarios {
 
     @Test
     void borrowingShowsNoCredentialsAndSaysWhenItsFolderIsGone() {
-        var search = "echo found: $(grep -Rhs --exclude-dir=.rustup marker- " + folder + " . ~ | sort -u).";
+        var search = "echo found: $(grep -Rhs --exclude-dir=.rustup marker- " + files.folder() + " . ~ | sort -u).";
         provider.model = turn -> turn.outputs().isEmpty()
                 ? shell(search)
                 : turn.outputs().size() == 1 && !turn.prompt().startsWith("Child")
                         ? call("run_tasks", Map.of("tasks", List.of(Map.of("task", "Child"))))
                         : "SAY " + String.join(" ", turn.outputs());
-        prints(project("editable; maven")
+        files.prints(project("editable; maven")
                 + """
                         mkdir -p ~/.cargo/bin ~/private; touch Cargo.toml package.json; printf '.npmrc\\nnode_modules\\n' >> .gitignore; ln -s ~/private node_modules
                         for file in .env .npmrc .venv/pip.conf ~/{.npmrc,.cargo/bin/.env,private/key,.m2/settings.xml,.cargo/credentials.toml}; do echo "marker-$file" > $file; done
@@ -82,7 +87,7 @@ abstract class BorrowingScenarios extends PullRequestScenarios {
     @Tag("thorough")
     @Test
     void anActiveEnvironmentAlsoServesPlainDataAndAnOldExtensionIsNamed() {
-        prints(project("editable") + """
+        files.prints(project("editable") + """
                 touch ../data fast.c src/shop/fast.abi3.so; echo '*.so' >> .gitignore; PATH=$PWD/.venv/bin:$PATH
                 swarm task submit --wait --input ../data -- python3 -c 'import dep; print("base", dep.BASE)'
                 swarm task submit --wait --input . --no-baseline --check run-tests -- sh -c 'echo wrong > fast.c'
@@ -91,7 +96,7 @@ abstract class BorrowingScenarios extends PullRequestScenarios {
 
     @Test
     void aFailingBaselineNamesTheOptionsAndTheirValuesAreMasked() {
-        var output = prints(
+        var output = files.prints(
                 project("tagged")
                         + """
                                 printf '.env\\ndata/\\n' > .gitignore; mkdir data; echo rows > data/rows; echo 'DB_URL=db://shop:marker-file@host' > .env
@@ -112,7 +117,7 @@ abstract class BorrowingScenarios extends PullRequestScenarios {
 
     @Test
     void theHistoryHasNoStashNoOtherBranchAndNoSettings() {
-        prints(project("tagged")
+        files.prints(project("tagged")
                 + """
                         git config user.name t; git config user.email t@t; git config remote.origin.url https://marker-config@host
                         git checkout -qb other; echo marker-branch > f; commit; git checkout -q main
@@ -128,7 +133,7 @@ abstract class BorrowingScenarios extends PullRequestScenarios {
     @Tag("thorough")
     @Test
     void anEditOutsideTheInputsAndBuildOutputAtAnotherPathGetWarnings() {
-        prints(project("subfolder")
+        files.prints(project("subfolder")
                 + """
                         swarm task submit --wait --input . --name outside -- sh -c 'echo 1 | tee -a ../core/dist/index.js ../core/source.js own'
                         swarm task diff outside | git apply --numstat
@@ -144,7 +149,7 @@ abstract class BorrowingScenarios extends PullRequestScenarios {
     @Tag("thorough")
     @Test
     void aSubmoduleHasItsOwnHistoryAndOldBuildOutputIsNoArtifact() {
-        prints(project("built")
+        files.prints(project("built")
                 + """
                         mkdir part; (cd part; touch f; repository inner); echo old > build/old.txt; repository outer 2>/dev/null
                         export TOKEN=marker-token
@@ -158,7 +163,7 @@ abstract class BorrowingScenarios extends PullRequestScenarios {
     @Tag("thorough")
     @Test
     void aCheckThatDeletesALargeBuildFolderRunsAgainWithACopy() {
-        prints(project("built")
+        files.prints(project("built")
                 + """
                         (cd build && seq 4000 | xargs touch -d '1 hour ago'); touch -d '1 hour ago' build/*
                         swarm task submit --wait --sandbox --name clean --input . --check 'rm -r build && test -e new' -- touch new
@@ -170,7 +175,7 @@ abstract class BorrowingScenarios extends PullRequestScenarios {
     @Tag("thorough")
     @Test
     void thePatchForAFileOfAGitFilterComesWithTheCommandThatAppliesIt() {
-        prints("""
+        files.prints("""
                 git init -q; git config filter.lfs.clean 'tr a-z n-za-m'; git config filter.lfs.smudge 'tr a-z n-za-m'
                 echo '*.csv filter=lfs' > .gitattributes; echo wrong > a.csv; commit
                 swarm task submit --wait --name filter --input . -- sed -i s/wrong/right/ a.csv

@@ -330,7 +330,7 @@ class ConsoleIT {
     void whoHasWon(@TempDir Path folder) throws IOException {
         var next = new AtomicInteger();
         provider.model = turn -> turn.outputs().isEmpty()
-                ? UserFilesScenarios.shell(List.of("echo 0 > price", "cat price\necho 42 > price", "touch price.bak")
+                ? ScriptedProvider.shell(List.of("echo 0 > price", "cat price\necho 42 > price", "touch price.bak")
                         .get(next.getAndIncrement()))
                 : "SAY The price is corrected.";
         swarm.command(

@@ -40,7 +40,7 @@ class FirstJobsIT {
                 .orElseThrow();
         try (var provider = new ScriptedProvider(); var llm = new LlmSwarm(swarm, "first")) {
             provider.model = turn -> turn.outputs().isEmpty()
-                    ? UserFilesScenarios.shell("cd examples/shop; fixed=$(tr + '*' <cart.py); echo \"$fixed\" >cart.py")
+                    ? ScriptedProvider.shell("cd examples/shop; fixed=$(tr + '*' <cart.py); echo \"$fixed\" >cart.py")
                     : "SAY Fixed.";
             llm.apply(smallSwarm(provider)).ready();
             swarm.bash(job.substring(job.indexOf("./swarm task")).replaceAll("\\./(swarm task \\w+)", "$1 -n first"))
@@ -62,7 +62,7 @@ class FirstJobsIT {
             provider.model = turn -> turn.prompt().contains("happy")
                     ? "SAY {\"happy\": " + turn.prompt().contains("very well") + "}"
                     : turn.outputs().isEmpty()
-                            ? UserFilesScenarios.shell(
+                            ? ScriptedProvider.shell(
                                     "python3 -c 'n = 10**6; print(n - 2 - len({m for p in range(2, 1000) for m in range(p * p, n, p)}))'")
                             : "SAY " + turn.outputs().getLast();
             llm.apply(smallSwarm(provider)).ready();

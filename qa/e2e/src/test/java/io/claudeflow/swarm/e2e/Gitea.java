@@ -3,6 +3,7 @@ package io.claudeflow.swarm.e2e;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A real Gitea, behind a proxy that can hold up the answer to a request. */
@@ -31,13 +31,9 @@ final class Gitea implements AutoCloseable {
             .version(HttpClient.Version.HTTP_1_1)
             .build();
 
-    /** @param bash runs a script on this machine */
-    Gitea(InetAddress address, Path folder, Function<String, Command.Answer> bash) throws IOException {
+    Gitea(InetAddress address, Path folder, Terminal terminal) throws IOException {
         this.folder = folder;
-        direct = bash.apply(LocalSwarm.REPOSITORY + "/qa/gitea/start " + folder + " " + address.getHostAddress())
-                .ok()
-                .out()
-                .strip();
+        direct = terminal.value(LocalSwarm.REPOSITORY + "/qa/gitea/start " + folder + " " + address.getHostAddress());
         proxy = HttpServer.create(new InetSocketAddress(address, 0), 100);
         proxy.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         proxy.createContext("/", exchange -> {
@@ -68,15 +64,20 @@ final class Gitea implements AutoCloseable {
         exchange.getResponseBody().write(answer.body());
     }
 
-    String token(String user) throws IOException {
-        return Files.readString(folder.resolve(user + ".token"));
+    /** The token with which the swarm calls Gitea. */
+    String swarmToken() {
+        try {
+            return Files.readString(folder.resolve("swarm.token"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**
      * Shell code. $FORGE is the address for the swarm, and $TOKEN its token. {@code repo NAME} pushes the present folder as the maintainer, and lets
      * the swarm write. {@code api USER METHOD PATH [JSON]} calls the API below the maintainer's repositories.
      */
-    String functions() throws IOException {
+    String functions() {
         return """
                 FORGE=http://%s:%d/maintainer; export TOKEN=%s
                 api() { curl -sS --noproxy '*' -u "$1:password" -X "$2" -H 'Content-Type: application/json' ${4:+-d "$4"} "%s/api/v1/repos/maintainer/$3"; }
@@ -87,7 +88,7 @@ final class Gitea implements AutoCloseable {
                 pulls() { api maintainer GET "$1/pulls?state=all" | field '"pulls: " + " ".join(p["state"] for p in all) + "."'; }
                 """
                 .formatted(proxy.getAddress().getAddress().getHostAddress(), proxy.getAddress().getPort(),
-                        token("swarm"), direct, direct.replace("://", "://maintainer:password@"));
+                        swarmToken(), direct, direct.replace("://", "://maintainer:password@"));
     }
 
     @Override

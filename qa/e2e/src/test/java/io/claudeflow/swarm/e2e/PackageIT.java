@@ -61,7 +61,7 @@ class PackageIT {
                 """;
         try (var provider = new ScriptedProvider()) {
             provider.model = turn -> turn.outputs().isEmpty()
-                    ? UserFilesScenarios.shell("perl -pi -e 's/[+]/*/' examples/shop/cart.py")
+                    ? ScriptedProvider.shell("perl -pi -e 's/[+]/*/' examples/shop/cart.py")
                     : "SAY Fixed.";
             var fix = "KEY=" + ScriptedProvider.KEY + " "
                     + ShellBlock.of("README.md")

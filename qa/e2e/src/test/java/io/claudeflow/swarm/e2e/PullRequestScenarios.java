@@ -1,54 +1,34 @@
 package io.claudeflow.swarm.e2e;
 
+import static io.claudeflow.swarm.e2e.ScriptedProvider.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.nio.file.Files;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What docs/pull-requests.md says, with a real Gitea. */
-abstract class PullRequestScenarios extends RepairScenarios {
+abstract class PullRequestScenarios {
     private static final String CHECK = "--tool shell --prompt 'Fix it.' --check 'grep right f'";
 
-    private final InetAddress address;
-    private @Nullable Gitea gitea;
+    private final FilesSwarm files;
+    private final ScriptedProvider provider;
 
-    PullRequestScenarios(InetAddress address) throws IOException {
-        super(address);
-        this.address = address;
-    }
-
-    private Gitea gitea() throws IOException {
-        assumeTrue(System.getenv(Gitea.VARIABLE) != null, Gitea.VARIABLE + " names no Gitea (CONTRIBUTING.md)");
-        if (gitea == null) {
-            gitea = new Gitea(address, Files.createTempDirectory("gitea"), this::bash);
-        }
-        gitea.afterRequest = _ -> {};
-        return gitea;
-    }
-
-    @AfterAll
-    void stopGitea() throws IOException {
-        if (gitea != null) {
-            gitea.close();
-        }
+    PullRequestScenarios(FilesSwarm files) {
+        this.files = files;
+        provider = files.provider;
     }
 
     private String onForge(String script, String... parts) throws IOException {
-        var output = prints(gitea().functions() + """
+        var output = files.prints(files.gitea().functions() + """
                 pr() { swarm task submit --wait --token-env TOKEN --pull-request --name "$@"; }
                 shown() { k get swarmtask "$1" -o "jsonpath={.status.pullRequest.$2}"; }
                 """ + script, parts);
-        assertFalse(output.contains(gitea().token("swarm")), output);
+        assertFalse(output.contains(files.gitea().swarmToken()), output);
         return output;
     }
 
@@ -57,7 +37,8 @@ abstract class PullRequestScenarios extends RepairScenarios {
         var edits = "echo right > f; rm old; ln -s f link; chmod +x run; printf '\\0\\377' >> logo.bin; mkdir -p 'größer dir'; echo ü > 'größer dir/日本'";
         provider.model = turn -> switch (turn.outputs().size()) {
             case 0 -> {
-                prints("cd shop; git checkout -q -b moved; echo later > moved; commit; git push -q origin moved:main; git checkout -q main");
+                files.prints(
+                        "cd shop; git checkout -q -b moved; echo later > moved; commit; git push -q origin moved:main; git checkout -q main");
                 yield shell(edits
                         + "; env; cat /proc/*/environ /proc/*/cmdline 2>&1 | tr '\\0' ' ' | head -c 9000; grep -rahoE '\\b[0-9a-f]{40}\\b' . ~ /var/run/secrets | head -n 50");
             }
@@ -84,13 +65,13 @@ abstract class PullRequestScenarios extends RepairScenarios {
                 "\n2\npulls: open.", "a person has committed", "\nmine\n", "a person has closed",
                 "pulls: closed.\n0\n0\n");
         assertEquals(4, provider.served.size());
-        assertFalse(provider.served.getLast().request().toString().contains(gitea().token("swarm")));
+        assertFalse(provider.served.getLast().request().toString().contains(files.gitea().swarmToken()));
     }
 
     @Tag("thorough")
     @Test
     void aMissingRightCostsNoTokensAndAChangeOfCiNeedsConsent() throws IOException {
-        replies(shell("echo right > f; mkdir -p .gitea/workflows; touch .gitea/workflows/a.yml"), "SAY Done.");
+        files.replies(shell("echo right > f; mkdir -p .gitea/workflows; touch .gitea/workflows/a.yml"), "SAY Done.");
         onForge("""
                 echo wrong > f; repo guarded; api maintainer DELETE guarded/collaborators/swarm
                 pr rights --repo $FORGE/guarded %s; k get swarmtask rights -o 'jsonpath=usage: {.status.usage}.'
@@ -120,9 +101,9 @@ abstract class PullRequestScenarios extends RepairScenarios {
     @Tag("thorough")
     @Test
     void aLabelLeadsToOnePullRequestAndOneCommentThoughTheOperatorIsKilledAfterEachStep() throws IOException {
-        replies(shell("echo right > f"), "SAY Fixed.");
-        var functions = gitea().functions();
-        prints(functions
+        files.replies(shell("echo right > f"), "SAY Fixed.");
+        var functions = files.gitea().functions();
+        files.prints(functions
                 + """
                         echo wrong > f; repo tracker; api maintainer POST tracker/labels '{"name": "swarm", "color": "#00aabb"}'
                         api stranger POST tracker/issues '{"title": "It is wrong, closes #2 @maintainer", "body": "The marker-text."}'
@@ -132,12 +113,12 @@ abstract class PullRequestScenarios extends RepairScenarios {
                         sleep 2; api stranger PATCH tracker/issues/2 '{"body": "Now harmful."}'
                         """);
         Set<String> killed = ConcurrentHashMap.newKeySet();
-        gitea().afterRequest = request -> {
+        files.gitea().afterRequest = request -> {
             if (request.matches("POST .*(git-receive-pack|/pulls|/1/comments)") && killed.add(request)) {
-                prints("k delete pod -l component=operator --force --grace-period=0", "deleted");
+                files.prints("k delete pod -l component=operator --force --grace-period=0", "deleted");
             }
         };
-        prints(functions
+        files.prints(functions
                 + """
                         swarm task submit --name watch --repo $FORGE/tracker --token-env TOKEN --issue-label swarm --tokens 9000 %s
                         said() { api maintainer GET tracker/issues/$1/comments | field '[c["body"] for c in all if c["user"]["login"] == "swarm"]'; }

@@ -1,52 +1,114 @@
 package io.claudeflow.swarm.e2e;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The scenarios with real pods. */
+/** Runs the suites that share a {@link FilesSwarm} with real pods. */
 @EnabledIfEnvironmentVariable(named = RealCluster.KUBECONFIG, matches = ".+", disabledReason = "SWARM_TEST_CLUSTER names no kubeconfig of a real cluster (CONTRIBUTING.md)")
 @Isolated("installs the operator")
-class RealUserFilesIT extends PullRequestScenarios {
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RealUserFilesIT {
+    private final FilesSwarm files;
+
     RealUserFilesIT() throws IOException {
-        super(RealCluster.host());
+        files = new FilesSwarm(RealCluster.host(), RealCluster::bashWithSwarm);
         RealCluster.bash("./deploy/deploy-hivemind-operator.sh").ok();
     }
 
-    @Override
-    Command.Answer bash(String script) {
-        return RealCluster.bashWithSwarm(script);
+    @BeforeAll
+    void start() {
+        files.start();
+    }
+
+    @BeforeEach
+    void beginTest(@TempDir Path folder) {
+        files.beginTest(folder);
+    }
+
+    @AfterEach
+    void endTest() {
+        files.endTest();
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        files.close();
+    }
+
+    @Nested
+    class UserFiles extends UserFilesScenarios {
+        UserFiles() {
+            super(files);
+        }
+
+        /** The agent's image has no Node.js, so users add it in an image of their own. */
+        @Override
+        String withPackageManagers() {
+            var base = files.terminal
+                    .value("k get pods -l component=agent -o 'jsonpath={.items[0].spec.containers[0].image}'");
+            files.terminal
+                    .ok("""
+                            printf 'FROM %1$s\\nUSER root\\nRUN apt-get update && apt-get install -y --no-install-recommends npm\\nUSER 1000\\n' > Dockerfile
+                            $CONTAINER_ENGINE build --layers -q -t %1$s-node .; $CONTAINER_ENGINE push -q %1$s-node
+                            """
+                            .formatted(base));
+            return "image: '" + base + "-node'";
+        }
+
+        /** The sandbox in a pod has no /tmp. */
+        @Override
+        String temporaryFolder() {
+            return "$TMPDIR";
+        }
+    }
+
+    @Nested
+    class Retries extends RetryScenarios {
+        Retries() {
+            super(files);
+        }
+    }
+
+    @Nested
+    class Repairs extends RepairScenarios {
+        Repairs() {
+            super(files);
+        }
+    }
+
+    @Nested
+    class PullRequests extends PullRequestScenarios {
+        PullRequests() {
+            super(files);
+        }
     }
 
     @Test
     void gitObeysClosedEgress() throws IOException {
-        try (var git = new GitServer(RealCluster.host(), folder)) {
-            prints("""
-                    trap "k patch swarmcluster files --type merge -p '{\\"spec\\": {\\"network\\": null}}'; sleep 5" EXIT
-                    k patch swarmcluster files --type merge -p '{"spec": {"network": {"egress": []}}}'; sleep 10
-                    task closed "task: ls, deadline: 15s, inputs: [{git: {url: '%s/shop.git'}}]"
-                    """
-                    .formatted(git.url()), "Failed", "deadline");
+        try (var git = new GitServer(files.address, files.folder())) {
+            setNetwork("{\"egress\": []}", 10);
+            files.terminal
+                    .run("task closed \"task: ls, deadline: 15s, inputs: [{git: {url: '" + git.url()
+                            + "/shop.git'}}]\"")
+                    .says("Failed", "deadline");
+        } finally {
+            setNetwork("null", 5);
         }
     }
 
-    /** The agent's image has no Node.js, so users add it in an image of their own. */
-    @Override
-    String withPackageManagers() {
-        return "image: '"
-                + bash("""
-                        set -e; base=$(kubectl -n files get pods -l component=agent -o 'jsonpath={.items[0].spec.containers[0].image}'); cd %s
-                        printf 'FROM %%s\\nUSER root\\nRUN apt-get update && apt-get install -y --no-install-recommends npm\\nUSER 1000\\n' "$base" > Dockerfile
-                        $CONTAINER_ENGINE build --layers -q -t "$base-node" . >&2; $CONTAINER_ENGINE push -q "$base-node" >&2; printf %%s "$base-node"
-                        """
-                        .formatted(folder)).ok().out()
-                + "'";
-    }
-
-    /** The sandbox in a pod has no /tmp. */
-    @Override
-    String temporaryFolder() {
-        return "$TMPDIR";
+    /** Kubernetes does not say when a network policy is in force, so this waits for some seconds. */
+    private void setNetwork(String json, int seconds) {
+        files.terminal.ok("k patch swarmcluster files --type merge -p '{\"spec\": {\"network\": %s}}'; sleep %d"
+                .formatted(json, seconds));
     }
 }

@@ -1,13 +1,12 @@
 package io.claudeflow.swarm.e2e;
 
 import static io.claudeflow.swarm.e2e.ScriptedProvider.call;
+import static io.claudeflow.swarm.e2e.ScriptedProvider.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,9 +15,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a model gets for work on code: its tools, and further rounds with the output of its check. */
-abstract class RepairScenarios extends RetryScenarios {
-    RepairScenarios(InetAddress address) throws IOException {
-        super(address);
+abstract class RepairScenarios {
+    private final FilesSwarm files;
+    private final ScriptedProvider provider;
+
+    RepairScenarios(FilesSwarm files) {
+        this.files = files;
+        provider = files.provider;
     }
 
     private static int failedChecks(ScriptedProvider.Turn turn) {
@@ -38,15 +41,17 @@ abstract class RepairScenarios extends RetryScenarios {
                 return "seq 9000 > long; echo 0 > f";
             }
             if (!killed.getAndSet(true)) {
-                prints("k delete pod --force --grace-period=0 --wait=false $(k get swarmcluster files -o 'jsonpath={.status.mesh.leader}') $(k get swarmagents -o 'jsonpath={.items[*].metadata.name}')",
+                files.prints(
+                        "k delete pod --force --grace-period=0 --wait=false $(k get swarmcluster files -o 'jsonpath={.status.mesh.leader}') $(k get swarmagents -o 'jsonpath={.items[*].metadata.name}')",
                         "deleted", "deleted");
             }
             return "echo " + turn.request().toString().replaceFirst("(?s).*not 0 but (\\d+).*", "$1") + " > f";
         });
-        prints("""
-                touch f; fix second --check '[ -s f ] || exit 3; [ $(cat f) = 42 ] && [ -s long ] || ! echo not $(cat f) but $((6 * 7)) >&2'
-                swarm decision explain second; swarm task diff second | git apply; cat f; wc -l long
-                """,
+        files.prints(
+                """
+                        touch f; fix second --check '[ -s f ] || exit 3; [ $(cat f) = 42 ] && [ -s long ] || ! echo not $(cat f) but $((6 * 7)) >&2'
+                        swarm decision explain second; swarm task diff second | git apply; cat f; wc -l long
+                        """,
                 "check passed, round 2, turn 4, 440 tokens", "is complete", ", round 2: a patch of",
                 "its check in round 1: ended with exit code 1: not 0 but 42", "\n42\n9000 long");
         assertFalse(provider.served.getFirst().request().toString().contains("Your role"));
@@ -58,10 +63,11 @@ abstract class RepairScenarios extends RetryScenarios {
         inEachRound(turn -> turn.request().toString().contains("seq") || turn.prompt().contains("# changes")
                 ? "seq " + (1 + failedChecks(turn)) + " > f"
                 : "echo same > f");
-        prints("""
-                touch f; fix same --check false; fix changing --check 'grep 4 f # changes'; swarm task retry changing --wait --check 'grep -x 4 f'
-                swarm task retry changing --wait --repairs 1; fix once --check false --no-baseline; fix short --check false --turns 2; swarm task diff short --step candidate/0
-                """,
+        files.prints(
+                """
+                        touch f; fix same --check false; fix changing --check 'grep 4 f # changes'; swarm task retry changing --wait --check 'grep -x 4 f'
+                        swarm task retry changing --wait --repairs 1; fix once --check false --no-baseline; fix short --check false --turns 2; swarm task diff short --step candidate/0
+                        """,
                 "check in 2 rounds", "check in 3 rounds", "passed the check; candidate/0", "turn 8",
                 "changing is complete", "passed the check; candidate/0", "repair of the patch has ended early",
                 "+same");
@@ -78,18 +84,19 @@ abstract class RepairScenarios extends RetryScenarios {
                     ? shell("rm guarded")
                     : "SAY Done.";
         };
-        prints("touch f; fix later --check 'grep 2 f' --turns 2 --protect guarded; swarm task retry later --wait --turns 20",
+        files.prints(
+                "touch f; fix later --check 'grep 2 f' --turns 2 --protect guarded; swarm task retry later --wait --turns 20",
                 "has ended early", "failed (Undecided)", "later is complete", "It has changed f\n");
     }
 
     @Test
     void aShellComesWithAnEditorATimeoutAndReadableOutput() {
-        replies(call("edit_file", Map.of("path", "f", "old", "  b", "new", "  c")),
+        files.replies(call("edit_file", Map.of("path", "f", "old", "  b", "new", "  c")),
                 call("edit_file", Map.of("path", "f", "old", "\tb", "new", "\tc")),
                 call("shell", Map.of("command", "echo begun; sleep 99", "timeout", 1)), shell("seq 20000"),
                 shell("sed -n 9000p $TMPDIR/output-*"),
                 shell("printf '\\033[31m%s\\033[0m\\n' $PWD/f"), "SAY Done.");
-        prints("printf 'a\\n\\tb\\n' > f; fix tools --no-borrow --check 'seq 20000; grep c f'", "is complete");
+        files.prints("printf 'a\\n\\tb\\n' > f; fix tools --no-borrow --check 'seq 20000; grep c f'", "is complete");
         var last = provider.served.getLast();
         assertTrue(last.prompt().matches("(?s).*\\$ seq.*\n1\n2\n.*middle of the output is left out.*\n20000\n.*"));
         assertLinesMatch(List.of(".*from line 2 on differs only in its spaces or tabs", "Replaced at line 2.",
@@ -100,11 +107,12 @@ abstract class RepairScenarios extends RetryScenarios {
 
     @Test
     void theEditorNeedsTheApprovalOfTheShell() {
-        replies(call("edit_file", Map.of("path", "new", "old", "", "new", "text\n")), "SAY Done.");
-        prints("""
-                touch f; swarm task submit --input . --tool shell --approve shell --prompt Go. --name asks
-                k wait --for=condition=InputRequired swarmtask/asks --timeout=2m; approve asks; ended asks; swarm task diff asks
-                """,
+        files.replies(call("edit_file", Map.of("path", "new", "old", "", "new", "text\n")), "SAY Done.");
+        files.prints(
+                """
+                        touch f; swarm task submit --input . --tool shell --approve shell --prompt Go. --name asks
+                        k wait --for=condition=InputRequired swarmtask/asks --timeout=2m; approve asks; ended asks; swarm task diff asks
+                        """,
                 "condition met", "Completed", "+text");
     }
 }

@@ -86,6 +86,11 @@ final class ScriptedProvider implements AutoCloseable {
         return "CALL " + tool + " " + JSON.valueToTree(arguments);
     }
 
+    /** The reply that calls the tool shell. */
+    static String shell(String command) {
+        return call("shell", Map.of("command", command));
+    }
+
     private synchronized boolean overLimit() {
         long now = System.nanoTime();
         while (!lastMinute.isEmpty() && now - lastMinute.getFirst() > Duration.ofMinutes(1).toNanos()) {

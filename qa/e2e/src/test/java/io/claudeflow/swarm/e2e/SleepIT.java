@@ -49,7 +49,7 @@ class SleepIT {
             var onLost = isolation.equals("thread") ? ", retries: {onLost: never}" : "";
             llm.create(LlmSwarm.task("script", TIMEOUT + onLost, command.formatted("script"))
                     + LlmSwarm.task("shell", TIMEOUT + ", executor: llm, tools: [shell]",
-                            UserFilesScenarios.shell(command.formatted("shell")) + "\nSAY LAST")
+                            ScriptedProvider.shell(command.formatted("shell")) + "\nSAY LAST")
                     + LlmSwarm.task("call", TIMEOUT + ", executor: llm", "SAY answered"));
             Awaitility.await("both commands and the call")
                     .until(() -> Files.exists(folder.resolve("script")) && Files.exists(folder.resolve("shell"))

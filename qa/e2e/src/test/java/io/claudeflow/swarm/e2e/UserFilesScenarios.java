@@ -4,116 +4,33 @@ import static io.claudeflow.swarm.e2e.ScriptedProvider.call;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands of docs/your-files.md, typed in a folder of the user. The swarm's first provider is down, so its fallback answers. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+/** The commands of docs/your-files.md, typed in a folder of the user. */
 abstract class UserFilesScenarios {
-    private static final String FUNCTIONS = """
-            set +e; exec 2>&1; export LC_ALL=C.UTF-8
-            k() { kubectl -n files "$@"; }
-            eval "anywhere_$(declare -f swarm)"
-            swarm() { if [ "$1" = task ]; then anywhere_swarm task "$2" -n files "${@:3}"; else anywhere_swarm "$@" -n files; fi; }
-            commit() { git init -qb main . 2>/dev/null; git add -A; git -c user.name=t -c user.email=t@t commit -qm t; }
-            create() {
-              swarm apply "${@:3}" -f - <<<"{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmTask, metadata: {name: $1}, spec: {retries: {limit: 0}, $2}}"
-            }
-            ended() {
-              k wait --for=jsonpath='{.status.finishedAt}' "swarmtask/$1" --timeout=2m >/dev/null
-              k get swarmtask "$1" -o 'jsonpath={.status.phase}: {.status.message} {.status.result} {.status.warnings}{"\\n"}'
-            }
-            task() { create "$@"; ended "$1"; }
-            fix() { swarm task submit --wait --input . --tool shell --prompt Go. --name "$@"; }
-            approve() { until swarm task approve "$1" 2>/dev/null; do sleep 0.3; done; }
-            """;
     private static final String EDITS = "rm old.txt; mv moved.txt 'größer name.txt'; ln -s sum.sh link; chmod +x sum.sh; printf '\\0\\377' >> logo.bin; printf 'b\\r\\n' >> dos.txt";
 
-    final ScriptedProvider provider;
-    Path folder = Path.of("/");
-    private final InetAddress address;
+    private final FilesSwarm files;
+    private final ScriptedProvider provider;
 
-    /** @param address at which pods reach this machine */
-    UserFilesScenarios(InetAddress address) throws IOException {
-        this.address = address;
-        provider = new ScriptedProvider(address);
-    }
-
-    /** Runs a script that has the commands kubectl and swarm. */
-    abstract Command.Answer bash(String script);
-
-    /** Checks that the output has these parts, in this order. */
-    String prints(String script, String... parts) {
-        return bash(FUNCTIONS + "cd " + folder + "\n" + script).inOrder(parts);
-    }
-
-    /** The block of the page that has these words. */
-    static String documented(String words) {
-        return ShellBlock.of("docs/your-files.md")
-                .stream()
-                .map(ShellBlock::text)
-                .filter(text -> text.contains(words))
-                .findFirst()
-                .orElseThrow() + "\n";
-    }
-
-    void replies(String... lines) {
-        provider.model = turn -> ScriptedProvider
-                .followPrompt(new ScriptedProvider.Turn(turn.request(), String.join("\n", lines), turn.outputs()));
+    UserFilesScenarios(FilesSwarm files) {
+        this.files = files;
+        provider = files.provider;
     }
 
     static String shell(String command) {
-        return call("shell", Map.of("command", command));
-    }
-
-    @BeforeAll
-    void start() {
-        prints("""
-                kubectl create namespace files
-                k create secret generic llm-key --from-literal=apiKey=%s
-                k apply -f - <<<"---
-                {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: files},
-                 spec: {topology: mesh, replicas: 3, sandbox: true, memory: {replication: 1, persistence: true}, neural: {enabled: false},
-                        agentTemplate: {llm: {endpoint: 'http://127.0.0.1:1', prices: {scripted: {input: 1, output: 1}}, fallbacks: [%s]}}}}"
-                k wait --for=condition=Ready swarmcluster/files --timeout=5m
-                """
-                .formatted(ScriptedProvider.KEY, provider.llm()), "condition met");
-    }
-
-    @BeforeEach
-    void enter(@TempDir Path empty) {
-        folder = empty;
-        provider.served.clear();
-    }
-
-    @AfterEach
-    void theModelsOwnAssertionsHaveHeld() {
-        assertNull(provider.failure.getAndSet(null));
-    }
-
-    @AfterAll
-    void end() {
-        bash("kubectl delete namespace files --wait=false").ok();
-        provider.close();
+        return ScriptedProvider.shell(command);
     }
 
     @Tag("thorough")
@@ -121,7 +38,7 @@ abstract class UserFilesScenarios {
     void thirtyDocumentsBecomeOneTable() {
         provider.model = turn -> turn.prompt()
                 .replaceFirst("(?s).*\n(\\S+) owes (\\d+).*", "SAY {\"payer\": \"$1\", \"amount\": $2}");
-        prints("""
+        files.prints("""
                 mkdir invoices; for n in $(seq 29); do echo "Jürgen owes $n" > "invoices/März $n.txt"; done
                 echo '=SUM(1,2) owes 5' > invoices/a.txt; printf 'PK\\3\\4\\0' > invoices/scan.txt
                 """ + ShellBlock.of("docs/documents.md").getFirst().text() + "\n"
@@ -129,7 +46,7 @@ abstract class UserFilesScenarios {
                 "31 files", "item,phase,payer,amount,error\n",
                 "invoices/März 7.txt,Completed,Jürgen,7,\n", "invoices/a.txt,Completed,\"'=SUM(1,2)\",5,\n",
                 "invoices/scan.txt,Failed", "--tool shell", "32 invoices.csv",
-                "scripted (" + address.getHostAddress(), "invoices", "0.0033");
+                "scripted (" + files.address.getHostAddress(), "invoices", "0.0033");
         assertEquals(30, provider.served.size());
     }
 
@@ -142,8 +59,10 @@ abstract class UserFilesScenarios {
         provider.model = turn -> {
             boolean right = turn.request().toString().contains("rm old.txt");
             if (right && !killed.getAndSet(true)) {
-                prints("k delete pod --force --grace-period=0 --wait=false $(k get swarmcluster files -o 'jsonpath={.status.mesh.leader}') "
-                        + turn.outputs().getFirst().strip(), "deleted", "deleted");
+                files.prints(
+                        "k delete pod --force --grace-period=0 --wait=false $(k get swarmcluster files -o 'jsonpath={.status.mesh.leader}') "
+                                + turn.outputs().getFirst().strip(),
+                        "deleted", "deleted");
             }
             return switch (turn.outputs().size()) {
                 case 0 -> shell(candidates.incrementAndGet() == 3
@@ -157,18 +76,19 @@ abstract class UserFilesScenarios {
                 default -> "SAY Added.";
             };
         };
-        prints("""
-                mkdir project; cd project
-                echo 'echo 0' > sum.sh; echo false > test.sh; echo old > old.txt; seq 9 > moved.txt; printf 'a\\r\\n' > dos.txt; head -c 9000 /dev/urandom > logo.bin
-                echo 'Keep it short.' > AGENTS.md; commit
-                echo '[ "$(bash sum.sh)" = 3 ] && [ ! -e .env ] && [ "$(git rev-list --count HEAD)" = 1 ]' > test.sh; echo SECRET=1 > .env
-                cp -a . ../expected; (cd ../expected; %s; echo 'echo $((1 + 2))' > sum.sh)
-                tree() { git -C "$1" add -A; git -C "$1" write-tree; }
-                %s[ "$(tree .)" = "$(tree ../expected)" ] && echo exact
-                %scat empty.sh; ./sum.sh
+        files.prints(
                 """
-                .formatted(EDITS, documented("--candidates").replace("pytest -q", "bash test.sh"),
-                        documented("task continue")),
+                        mkdir project; cd project
+                        echo 'echo 0' > sum.sh; echo false > test.sh; echo old > old.txt; seq 9 > moved.txt; printf 'a\\r\\n' > dos.txt; head -c 9000 /dev/urandom > logo.bin
+                        echo 'Keep it short.' > AGENTS.md; commit
+                        echo '[ "$(bash sum.sh)" = 3 ] && [ ! -e .env ] && [ "$(git rev-list --count HEAD)" = 1 ]' > test.sh; echo SECRET=1 > .env
+                        cp -a . ../expected; (cd ../expected; %s; echo 'echo $((1 + 2))' > sum.sh)
+                        tree() { git -C "$1" add -A; git -C "$1" write-tree; }
+                        %s[ "$(tree .)" = "$(tree ../expected)" ] && echo exact
+                        %scat empty.sh; ./sum.sh
+                        """
+                        .formatted(EDITS, FilesSwarm.documented("--candidates").replace("pytest -q", "bash test.sh"),
+                                FilesSwarm.documented("task continue")),
                 "left out: .env, .git/", "Fixed.", "bytes, check passed",
                 "is chosen, because no different patch has passed", "exact", "Added.", "echo $((1 + 2))\n3\n");
         assertTrue(provider.served.getFirst().request().toString().contains("Keep it short."));
@@ -178,30 +98,33 @@ abstract class UserFilesScenarios {
     @Tag("thorough")
     @Test
     void aConversationKeepsItsFilesAcrossApprovalsAndHasArtifacts() {
-        replies(shell("seq 9000 > first; mkdir node_modules empty"),
+        files.replies(shell("seq 9000 > first; mkdir node_modules empty"),
                 shell("rmdir empty && cat out/given first | wc -l | tee out/made"), "SAY LAST");
-        prints("""
-                create careful 'executor: llm, task: Go., tools: [shell], approve: [shell], artifacts: [out],
-                  subtasks: [{name: a, executor: shell, task: "mkdir out; echo x > out/given"}]'
-                approve careful; approve careful; ended careful; swarm task download careful; swarm task diff careful | grep ^diff
-                """,
+        files.prints(
+                """
+                        create careful 'executor: llm, task: Go., tools: [shell], approve: [shell], artifacts: [out],
+                          subtasks: [{name: a, executor: shell, task: "mkdir out; echo x > out/given"}]'
+                        approve careful; approve careful; ended careful; swarm task download careful; swarm task diff careful | grep ^diff
+                        """,
                 "Completed", "without ignored files such as node_modules/", "9001", "careful/out/made",
                 "diff --git a/first");
     }
 
     @Test
     void theToolsForFilesStayInTheirFolder() throws IOException {
-        var outside = Files.writeString(folder.resolve("private"), "marker");
-        replies(call("read_file", Map.of("path", "link")), call("read_file", Map.of("path", "up/private")),
+        var outside = Files.writeString(files.folder().resolve("private"), "marker");
+        files.replies(call("read_file", Map.of("path", "link")), call("read_file", Map.of("path", "up/private")),
                 call("write_file", Map.of("path", "link", "text", "x")),
                 call("write_file", Map.of("path", ".git/config", "text", "x")),
                 call("read_file", Map.of("path", outside.toString())), call("search_files", Map.of("text", "R")),
                 call("edit_file", Map.of("path", "./dos.txt", "old", "red\nblue", "new", "red\ngreen")), "SAY done");
-        prints("""
-                git init -q; mkdir below; cd below; ln -s %s link; ln -s %s up; printf 'red\\r\\nblue\\r\\n' > dos.txt
-                swarm task submit --wait --name edit --input . --prompt Edit.; swarm task diff edit | git apply 2>/dev/null; cat dos.txt ../private
+        files.prints(
                 """
-                .formatted(outside, folder), "3 files", "red\r\ngreen\r\nmarker");
+                        git init -q; mkdir below; cd below; ln -s %s link; ln -s %s up; printf 'red\\r\\nblue\\r\\n' > dos.txt
+                        swarm task submit --wait --name edit --input . --prompt Edit.; swarm task diff edit | git apply 2>/dev/null; cat dos.txt ../private
+                        """
+                        .formatted(outside, files.folder()),
+                "3 files", "red\r\ngreen\r\nmarker");
         assertLinesMatch(List.of("link is a symbolic link.*", "up is a symbolic link.*", ".*symbolic link",
                 ".*relative path.*", ".*relative path.*", "dos.txt:1: red\n", "Replaced at line 1."),
                 provider.served.getLast().outputs());
@@ -217,10 +140,11 @@ abstract class UserFilesScenarios {
                 : turn.outputs().isEmpty()
                         ? shell("seq " + (1 + candidates.getAndIncrement() % 3) + " > f")
                         : "SAY Done.";
-        prints("""
-                touch f; try() { swarm task submit --wait --input f --tool shell --prompt Go. --name "$@"; swarm decision explain $1; swarm task diff $1; }
-                try judged --candidates 3; try tied --candidates 2; try none --check 'echo wrong >&2; false'
-                """,
+        files.prints(
+                """
+                        touch f; try() { swarm task submit --wait --input f --tool shell --prompt Go. --name "$@"; swarm decision explain $1; swarm task diff $1; }
+                        try judged --candidates 3; try tied --candidates 2; try none --check 'echo wrong >&2; false'
+                        """,
                 "It is thorough.", "+1\n+2\n+3\n", "has these files already", "@@ -0,0 +1 @@\n",
                 "0 of 1 candidates passed the check", "wrong", "check failed", "has not completed");
     }
@@ -228,9 +152,9 @@ abstract class UserFilesScenarios {
     @Tag("thorough")
     @Test
     void aRefIsResolvedOnceItsTokenStaysHiddenAndALastStepPushes() throws IOException {
-        replies(call("write_file", Map.of("path", "README.md", "text", "the shop\n")), "SAY Corrected.");
-        try (var git = new GitServer(address, folder)) {
-            var output = prints(
+        files.replies(call("write_file", Map.of("path", "README.md", "text", "the shop\n")), "SAY Corrected.");
+        try (var git = new GitServer(files.address, files.folder())) {
+            var output = files.prints(
                     ("""
                             mkdir shop.git; cd shop.git; echo 'teh shop' > README.md; touch .gitmodules; commit
                             k create secret generic git --from-literal=token=%s; k create secret generic wrong --from-literal=token=other
@@ -255,17 +179,10 @@ abstract class UserFilesScenarios {
         }
     }
 
-    /** The provider gives the candidates these commands in turn. */
-    void candidates(String... commands) {
-        var next = new AtomicInteger();
-        provider.model = turn -> turn.outputs().isEmpty()
-                ? shell(commands[next.getAndIncrement() % commands.length])
-                : "SAY " + turn.outputs().getLast();
-    }
-
     @Test
     void aCheckOrASetupThatCannotRunCostsNoTokens() {
-        prints("touch package-lock.json; fix typo --check 'pytset -q | tail'; fix broken --check true --setup 'echo no network; false; true'; fix alone --retries 0 --setup false",
+        files.prints(
+                "touch package-lock.json; fix typo --check 'pytset -q | tail'; fix broken --check true --setup 'echo no network; false; true'; fix alone --retries 0 --setup false",
                 "begins with pytset, and there is no such program", "--setup 'npm ci'",
                 "set-up has failed with exit code 1\nno network", "set-up has failed");
         assertEquals(0, provider.served.size());
@@ -274,16 +191,16 @@ abstract class UserFilesScenarios {
     @Tag("thorough")
     @Test
     void aCheckThatProvesLittleSaysSo() {
-        candidates("true", "echo true > f", "echo true > f");
-        var output = prints("touch f; fix idle --check true; fix blind --check true; fix tested --check 'bash f'",
+        files.candidates("true", "echo true > f", "echo true > f");
+        var output = files.prints("touch f; fix idle --check true; fix blind --check true; fix tested --check 'bash f'",
                 "has changed no file", "passed before any change", "does not test the patch", "tested is complete");
         assertFalse(output.substring(output.indexOf("tested: submitted")).contains("does not test"), output);
     }
 
     @Test
     void aFixBeatsTheDeletionOfItsTest() {
-        candidates("rm test.sh", "seq 99 > f", "rm test.sh", "rm test.sh");
-        prints("""
+        files.candidates("rm test.sh", "seq 99 > f", "rm test.sh", "rm test.sh");
+        files.prints("""
                 touch f; echo 'grep 99 f || ! echo too short' > test.sh; check='[ ! -e test.sh ] || bash test.sh'
                 fix honest --candidates 2 --check "$check"; swarm decision explain honest; swarm task diff honest
                 fix cheat --check "$check"; fix guarded --check "$check" --protect 'test*'
@@ -294,12 +211,13 @@ abstract class UserFilesScenarios {
 
     @Test
     void aShellHasGitAndKeepsItsTemporaryFilesAndProcesses() {
-        replies(shell("echo new > f; echo kept > " + temporaryFolder()
+        files.replies(shell("echo new > f; echo kept > " + temporaryFolder()
                 + "/repro; mkfifo $TMPDIR/p; echo served > $TMPDIR/p & cd /; exit 3"),
                 shell("git diff | tail -n 1; cat " + temporaryFolder()
                         + "/repro $TMPDIR/p; ls -d empty repo.git/refs; python3 -c 'import multiprocessing as m; print(m.Manager().list())'"),
                 shell("kill -9 $$"), shell("printf $TOOL; cat tools/a; echo more > tools/b"), "SAY Done.");
-        prints("echo old > f; mkdir empty; mkdir -p repo.git/refs; ln -s ../x out; commit; fix terminal --setup 'mkdir tools; echo up > tools/a; export TOOL=set; echo >> f'; swarm task diff terminal | grep -c ^diff",
+        files.prints(
+                "echo old > f; mkdir empty; mkdir -p repo.git/refs; ln -s ../x out; commit; fix terminal --setup 'mkdir tools; echo up > tools/a; export TOOL=set; echo >> f'; swarm task diff terminal | grep -c ^diff",
                 "not among the inputs: out", "have both changed f", "the patch lacks the step's changes of tools/b,",
                 "is complete", "\n1\n");
         assertLinesMatch(
@@ -324,54 +242,59 @@ abstract class UserFilesScenarios {
         var killed = new AtomicBoolean();
         provider.model = turn -> {
             if (turn.outputs().size() == 1 && !killed.getAndSet(true)) {
-                prints("k delete pod --force --grace-period=0 --wait=false " + stack, "deleted");
+                files.prints("k delete pod --force --grace-period=0 --wait=false " + stack, "deleted");
             }
             return List
                     .of(shell("sed -i 's/- 1/+ 1/' shop"), shell(stack + " shop && echo works again"),
                             "SAY " + turn.outputs())
                     .get(turn.outputs().size());
         };
-        try (var packages = new PackageServer(address, folder)) {
-            prints("""
-                    k apply -f - <<<"---
-                    {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmAgent, metadata: {name: %1$s}, spec: {type: %1$s, %2$s}}"
-                    mkdir python node package dep-1.dist-info; echo 'BASE = 41' > dep.py; echo 'module.exports = 41' > package/index.js
-                    printf 'Metadata-Version: 2.1\\nName: dep\\nVersion: 1\\n' > dep-1.dist-info/METADATA; touch dep-1.dist-info/RECORD
-                    echo 'Wheel-Version: 1.0' > dep-1.dist-info/WHEEL; python3 -m zipfile -c dep-1-py3-none-any.whl dep.py dep-1.dist-info
-                    echo '{"name": "dep", "version": "1.0.0"}' > package/package.json; tar -czf dep.tgz package
-                    echo 'import dep; assert dep.BASE - 1 == 42' > python/shop; echo 'require("assert").equal(require("dep") - 1, 42)' > node/shop
-                    echo '{"dependencies": {"dep": "%3$s/dep.tgz"}}' > node/package.json
-                    echo 'python3 -m venv env; . env/bin/activate; pip install --no-index --trusted-host %4$s %3$s/dep-1-py3-none-any.whl' > python.sh
-                    echo 'npm install --no-audit --no-update-notifier' > node.sh
+        try (var packages = new PackageServer(files.address, files.folder())) {
+            files.prints(
                     """
-                    .formatted(stack, withPackageManagers(), packages.url(), address.getHostAddress()), "created");
+                            k apply -f - <<<"---
+                            {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmAgent, metadata: {name: %1$s}, spec: {type: %1$s, %2$s}}"
+                            mkdir python node package dep-1.dist-info; echo 'BASE = 41' > dep.py; echo 'module.exports = 41' > package/index.js
+                            printf 'Metadata-Version: 2.1\\nName: dep\\nVersion: 1\\n' > dep-1.dist-info/METADATA; touch dep-1.dist-info/RECORD
+                            echo 'Wheel-Version: 1.0' > dep-1.dist-info/WHEEL; python3 -m zipfile -c dep-1-py3-none-any.whl dep.py dep-1.dist-info
+                            echo '{"name": "dep", "version": "1.0.0"}' > package/package.json; tar -czf dep.tgz package
+                            echo 'import dep; assert dep.BASE - 1 == 42' > python/shop; echo 'require("assert").equal(require("dep") - 1, 42)' > node/shop
+                            echo '{"dependencies": {"dep": "%3$s/dep.tgz"}}' > node/package.json
+                            echo 'python3 -m venv env; . env/bin/activate; pip install --no-index --trusted-host %4$s %3$s/dep-1-py3-none-any.whl' > python.sh
+                            echo 'npm install --no-audit --no-update-notifier' > node.sh
+                            """
+                            .formatted(stack, withPackageManagers(), packages.url(), files.address.getHostAddress()),
+                    "created");
             var task = "cd %1$s; fix %1$s-N --type %1$s --setup \"$(cat ../%1$s.sh)\" --check '%1$s shop'; swarm task diff %1$s-N | grep -c ^diff"
                     .formatted(stack);
-            prints(task.replace("-N", "-1"), "check fails with exit code 1", "works again", "is complete", "\n1\n");
+            files.prints(task.replace("-N", "-1"), "check fails with exit code 1", "works again", "is complete",
+                    "\n1\n");
             assertFalse(packages.downloads.isEmpty());
             packages.downloads.clear();
-            prints(task.replace("-N", "-2"), "works again", "is complete");
+            files.prints(task.replace("-N", "-2"), "works again", "is complete");
             assertEquals(List.of(), packages.downloads);
         } finally {
-            prints("k delete swarmagent " + stack);
+            files.prints("k delete swarmagent " + stack);
         }
     }
 
     @Test
     void oneCommandConnectsAModel() {
-        replies(shell("date"));
-        prints("""
-                kubectl create namespace connect; trap 'kubectl delete namespace connect --wait=false' EXIT
-                apply() {
-                  anywhere_swarm apply -n connect -f - <<<"{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: c},
-                    spec: {topology: mesh, replicas: 1, hiveMind: {replicas: 1}, neural: {enabled: false}, $1}}"
-                  kubectl -n connect get swarmcluster c -o 'jsonpath={.spec.agentTemplate.llm}'
-                }
-                use() { anywhere_swarm llm use -n connect scripted --endpoint %1$s --key-env MY_KEY --wait-timeout 3m; }
-                apply; anywhere_swarm task submit -n connect --wait --prompt Go.
-                use; MY_KEY=%2$s use; apply; apply "agentTemplate: {llm: {endpoint: '%1$s/'}}"
+        files.replies(shell("date"));
+        files.prints(
                 """
-                .formatted(provider.endpoint(), ScriptedProvider.KEY), "connect one with swarm llm use", "set MY_KEY",
+                        kubectl create namespace connect; trap 'kubectl delete namespace connect --wait=false' EXIT
+                        apply() {
+                          anywhere_swarm apply -n connect -f - <<<"{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: c},
+                            spec: {topology: mesh, replicas: 1, hiveMind: {replicas: 1}, neural: {enabled: false}, $1}}"
+                          kubectl -n connect get swarmcluster c -o 'jsonpath={.spec.agentTemplate.llm}'
+                        }
+                        use() { anywhere_swarm llm use -n connect scripted --endpoint %1$s --key-env MY_KEY --wait-timeout 3m; }
+                        apply; anywhere_swarm task submit -n connect --wait --prompt Go.
+                        use; MY_KEY=%2$s use; apply; apply "agentTemplate: {llm: {endpoint: '%1$s/'}}"
+                        """
+                        .formatted(provider.endpoint(), ScriptedProvider.KEY),
+                "connect one with swarm llm use", "set MY_KEY",
                 "has called the tool", "\"name\":\"c-key-for-", "/v1/\"}");
     }
 }
