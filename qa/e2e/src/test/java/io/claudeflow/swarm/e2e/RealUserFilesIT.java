@@ -50,6 +50,13 @@ class RealUserFilesIT {
         UserFiles() {
             super(files);
         }
+    }
+
+    @Nested
+    class Checks extends CheckScenarios {
+        Checks() {
+            super(files);
+        }
 
         /** The agent's image has no Node.js, so users add it in an image of their own. */
         @Override
@@ -88,7 +95,7 @@ class RealUserFilesIT {
 
     @Nested
     class PullRequests extends PullRequestScenarios {
-        PullRequests() {
+        PullRequests() throws IOException {
             super(files);
         }
     }

@@ -1,7 +1,9 @@
 package io.claudeflow.swarm.e2e;
 
+import static io.claudeflow.swarm.e2e.FilesSwarm.documented;
 import static io.claudeflow.swarm.e2e.ScriptedProvider.call;
 import static io.claudeflow.swarm.e2e.ScriptedProvider.shell;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,11 +35,13 @@ class UserFilesIT {
     private final LocalSwarm swarm;
     private final FilesSwarm files;
     private final ScriptedProvider provider;
+    private final Terminal terminal;
 
     UserFilesIT(LocalSwarm swarm) throws IOException {
         this.swarm = swarm;
         files = new FilesSwarm(InetAddress.getLoopbackAddress(), swarm::bash);
         provider = files.provider;
+        terminal = files.terminal;
     }
 
     @BeforeAll
@@ -68,6 +72,13 @@ class UserFilesIT {
     }
 
     @Nested
+    class Checks extends CheckScenarios {
+        Checks() {
+            super(files);
+        }
+    }
+
+    @Nested
     class Retries extends RetryScenarios {
         Retries() {
             super(files);
@@ -83,7 +94,7 @@ class UserFilesIT {
 
     @Nested
     class PullRequests extends PullRequestScenarios {
-        PullRequests() {
+        PullRequests() throws IOException {
             super(files);
         }
     }
@@ -108,23 +119,28 @@ class UserFilesIT {
                     case 1 -> call("run_tasks", Map.of("tasks", List.of(Map.of("task", "Child"))));
                     default -> "SAY " + String.join("\n", turn.outputs());
                 };
-        files.prints("""
-                echo intact > marker; touch f
-                swarm task submit --wait --input f --tool shell --tool tasks --prompt Go.
-                swarm task submit --wait --sandbox --retries 0 - <<<"ln -s $PWD/marker \\$SWARM_RESULT_FILE"
-                swarm task submit --wait --input f --prompt Child --check '%s'
-                swarm task submit --wait --tool shell --prompt Child | grep -c intact
-                swarm task submit --wait -- true; cat marker
-                """.formatted(blind), "shell is blind", "child is blind", "is complete",
-                "not followed out of a sandbox", "is complete", "can read and change all your files", "\n1\n",
-                "where the swarm was started", "intact");
+        terminal.ok("echo intact > marker; touch f");
+
+        terminal.run("swarm task submit --wait --input f --tool shell --tool tasks --prompt Go.")
+                .says("shell is blind", "child is blind", "is complete");
+        terminal.run("swarm task submit --wait --sandbox --retries 0 - <<<'ln -s " + marker + " $SWARM_RESULT_FILE'")
+                .says("not followed out of a sandbox");
+        terminal.run("swarm task submit --wait --input f --prompt Child --check '" + blind + "'").says("is complete");
+
+        // A task without inputs has no sandbox, and says so.
+        terminal.run("swarm task submit --wait --tool shell --prompt Child > answer")
+                .says("can read and change all your files");
+        assertEquals(1, terminal.file("answer").lines().filter(line -> line.contains("intact")).count(),
+                "a shell without a sandbox reads the user's file");
+        terminal.run("swarm task submit --wait -- true").says("where the swarm was started");
+        assertEquals("intact\n", terminal.file("marker"), "no task has changed the user's file");
     }
 
     @Tag("thorough")
     @Test
     void anInputOverTheLimitNamesItsLargestFolder() {
-        files.prints("mkdir videos; head -c 70M /dev/urandom > videos/a; swarm task submit --input . --prompt Go.",
-                "more than 64 MiB", "videos/ (70.0 MiB)");
+        terminal.ok("mkdir videos; head -c 70M /dev/urandom > videos/a");
+        terminal.run("swarm task submit --input . --prompt Go.").says("more than 64 MiB", "videos/ (70.0 MiB)");
     }
 
     /** {@code need_coding_clis} of .ci/programs puts them on the PATH. */
@@ -134,9 +150,9 @@ class UserFilesIT {
     @EnabledIfEnvironmentVariable(named = "SWARM_TEST_CODING_CLIS", matches = ".+")
     void aCodingCliGivesAPatch(String program, String tool, String argument) {
         files.replies(call(tool, Map.of(argument, "echo right > f")), "SAY Fixed.");
-        files.prints("echo wrong > f\n" + FilesSwarm.documented("--name " + program) + "swarm task diff " + program,
-                "Fixed.",
-                "-wrong\n+right\n");
+        terminal.ok("echo wrong > f");
+        terminal.run(documented("--name " + program)).says("Fixed.");
+        terminal.run("swarm task diff " + program).says("-wrong\n+right\n");
     }
 
     @Tag("thorough")
@@ -145,22 +161,25 @@ class UserFilesIT {
         var bind = server();
         files.candidates("echo 1 > f; sleep 1", "echo 22 > f; sleep 1", "echo 1 > f; " + bind.formatted(3));
         Files.writeString(files.folder().resolve("serve"), bind.formatted(1));
-        files.prints(
-                "fix ports --candidates 3 --no-baseline --check 'bash serve'; swarm decision explain ports | grep -c 'check failed'",
-                "is complete", "\n0\n");
+        terminal.run("fix ports --candidates 3 --no-baseline --check 'bash serve'").says("is complete");
+        terminal.ok("swarm decision explain ports").doesNotSay("check failed");
     }
 
     @Test
     void aPromptTakesStandardInputAndAnInterruptedWaitSaysHowToCancel() {
         provider.model = turn -> "SAY <" + turn.prompt() + ">";
-        files.prints(
-                """
-                        ask() { echo diff | swarm task submit --wait "$@"; }; ask --prompt Describe; ask --prompt Describe --stdin --turns 1 --tokens 999; ask --prompt -
-                        swarm task submit --wait --name=interrupted --type nobody -- true 2> log &
-                        until grep -qs Pending log; do sleep 0.1; done; pkill -f '^[^ ]*java .*--name=interrupted'; wait; cat log; swarm task cancel interrupted
-                        """,
-                "--stdin appends it", "<Describe>", "<Describe\n\ndiff>", "<diff>",
-                "To stop it: swarm task cancel interrupted -n files");
+        var ask = "echo diff | swarm task submit --wait ";
+        terminal.run(ask + "--prompt Describe").says("--stdin appends it", "<Describe>");
+        terminal.run(ask + "--prompt Describe --stdin --turns 1 --tokens 999").says("<Describe\n\ndiff>");
+        terminal.run(ask + "--prompt -").says("<diff>");
+
+        // The function swarm would run in a subshell, which would get the signal instead of the command.
+        terminal.run("""
+                "${java[@]}" task submit -n files --wait --name=interrupted --type nobody -- true 2> log &
+                until grep -qs Pending log; do sleep 0.1; done; kill $!; wait
+                """);
+        terminal.stdout("cat log").says("To stop it: swarm task cancel interrupted -n files");
+        terminal.ok("swarm task cancel interrupted");
     }
 
     /** A command that keeps one port for %d seconds. */
@@ -176,12 +195,12 @@ class UserFilesIT {
     void aCheckThatKeepsThePortForEverGivesWay() throws IOException {
         files.candidates("echo 9999 > f", "sleep 5; echo 0 > f", "sleep 5; echo 0 > f");
         Files.writeString(files.folder().resolve("serve"), server().replace("%d", "$(cat f)"));
-        files.prints("fix endless --candidates 3 --no-baseline --check 'bash serve' --wait-timeout 10s",
-                "has not ended");
+        terminal.run("fix endless --candidates 3 --no-baseline --check 'bash serve' --wait-timeout 10s")
+                .says("has not ended");
         Awaitility.await()
                 .atMost(Duration.ofMinutes(4))
                 .pollInterval(Duration.ofSeconds(2))
-                .untilAsserted(() -> files.prints("k get swarmtask endless",
-                        "2 of 3 candidates passed the check, and 1 was stopped"));
+                .untilAsserted(() -> terminal.run("k get swarmtask endless")
+                        .says("2 of 3 candidates passed the check, and 1 was stopped"));
     }
 }
