@@ -1,5 +1,9 @@
 package io.claudeflow.swarm.e2e;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -12,13 +16,30 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 
 /** A real Gitea, behind a proxy that can hold up the answer to a request. */
 final class Gitea implements AutoCloseable {
     static final String VARIABLE = "SWARM_TEST_GITEA";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The users that qa/gitea/start creates. The stranger may read a repository, but not write to it. */
+    enum User {
+        SWARM, MAINTAINER, STRANGER;
+
+        String login() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    record PullRequest(String url, Text title, Text description, boolean draft, String branch) {}
 
     /** It gets each method and path after Gitea has handled the request, and before the swarm has the answer. */
     volatile Consumer<String> afterRequest = _ -> {};
@@ -66,29 +87,129 @@ final class Gitea implements AutoCloseable {
 
     /** The token with which the swarm calls Gitea. */
     String swarmToken() {
+        return token(User.SWARM);
+    }
+
+    private String token(User user) {
         try {
-            return Files.readString(folder.resolve("swarm.token"));
+            return Files.readString(folder.resolve(user.login() + ".token"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /**
-     * Shell code. $FORGE is the address for the swarm, and $TOKEN its token. {@code repo NAME} pushes the present folder as the maintainer, and lets
-     * the swarm write. {@code api USER METHOD PATH [JSON]} calls the API below the maintainer's repositories.
-     */
-    String functions() {
-        return """
-                FORGE=http://%s:%d/maintainer; export TOKEN=%s
-                api() { curl -sS --noproxy '*' -u "$1:password" -X "$2" -H 'Content-Type: application/json' ${4:+-d "$4"} "%s/api/v1/repos/maintainer/$3"; }
-                field() { python3 -c 'import json, sys; all = json.load(sys.stdin); print(eval(sys.argv[1]))' "$1"; }
-                repo() { commit; git remote add origin %s/maintainer/$1.git; git push -q origin main 2>/dev/null; api maintainer PUT "$1/collaborators/swarm" '{"permission": "write"}'
-                  # Gitea takes note of a first push in the background.
-                  for _ in $(seq 300); do api maintainer GET "$1" | grep -q '"empty":false' && break; sleep 0.2; done; }
-                pulls() { api maintainer GET "$1/pulls?state=all" | field '"pulls: " + " ".join(p["state"] for p in all) + "."'; }
-                """
-                .formatted(proxy.getAddress().getAddress().getHostAddress(), proxy.getAddress().getPort(),
-                        swarmToken(), direct, direct.replace("://", "://maintainer:password@"));
+    /** Commits the terminal's folder, pushes it to a new repository of the maintainer, and lets the swarm write there. The remote is origin. */
+    Repository publish(Terminal terminal, String name) {
+        terminal.ok("commit; git remote add origin %s/maintainer/%s.git; git push -q origin main"
+                .formatted(direct.replace("://", "://maintainer:password@"), name));
+        var repository = new Repository(name);
+        repository.letTheSwarmWrite();
+        // Gitea takes note of a first push in the background.
+        Awaitility.await("the first push to " + name).until(() -> !repository.get("").path("empty").asBoolean());
+        return repository;
+    }
+
+    /** A repository of the maintainer. Its methods call Gitea's API without the proxy, as the maintainer unless they take a user. */
+    final class Repository {
+        private final String name;
+
+        private Repository(String name) {
+            this.name = name;
+        }
+
+        /** The address for the swarm, which leads through the proxy. */
+        String url() {
+            return "http://%s:%d/maintainer/%s".formatted(proxy.getAddress().getAddress().getHostAddress(),
+                    proxy.getAddress().getPort(), name);
+        }
+
+        void letTheSwarmWrite() {
+            call(User.MAINTAINER, "PUT", "/collaborators/swarm", Map.of("permission", "write"));
+        }
+
+        void revokeTheSwarmsAccess() {
+            call(User.MAINTAINER, "DELETE", "/collaborators/swarm", Map.of());
+        }
+
+        PullRequest pullRequest(int number) {
+            var pull = get("/pulls/" + number);
+            return new PullRequest(pull.path("html_url").asText(), new Text("the title", pull.path("title").asText()),
+                    new Text("the description", pull.path("body").asText()), pull.path("draft").asBoolean(),
+                    pull.at("/head/ref").asText());
+        }
+
+        /** Has "open" or "closed" for each pull request that the repository has ever had. */
+        List<String> pullRequestStates() {
+            return get("/pulls?state=all").valueStream().map(pull -> pull.path("state").asText()).toList();
+        }
+
+        void closePullRequest(int number) {
+            call(User.MAINTAINER, "PATCH", "/pulls/" + number, Map.of("state", "closed"));
+        }
+
+        /** Gitea merges no draft, which it knows by the title, and nothing while it is still looking for conflicts. */
+        void mergePullRequest(int number) {
+            call(User.MAINTAINER, "PATCH", "/pulls/" + number, Map.of("title", "Ready"));
+            Awaitility.await("the merge")
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(
+                            () -> call(User.MAINTAINER, "POST", "/pulls/" + number + "/merge", Map.of("Do", "merge")));
+        }
+
+        void createLabel(String label) {
+            call(User.MAINTAINER, "POST", "/labels", Map.of("name", label, "color", "#00aabb"));
+        }
+
+        /** Returns the number of the new issue. */
+        int openIssue(User author, String title, String text) {
+            return call(author, "POST", "/issues", Map.of("title", title, "body", text)).path("number").asInt();
+        }
+
+        void editIssue(User author, int issue, String text) {
+            call(author, "PATCH", "/issues/" + issue, Map.of("body", text));
+        }
+
+        void label(int issue, String label) {
+            call(User.MAINTAINER, "POST", "/issues/" + issue + "/labels", Map.of("labels", List.of(label)));
+        }
+
+        void comment(User author, int issue, String text) {
+            call(author, "POST", "/issues/" + issue + "/comments", Map.of("body", text));
+        }
+
+        List<String> commentsBy(User author, int issue) {
+            return get("/issues/" + issue + "/comments").valueStream()
+                    .filter(comment -> comment.at("/user/login").asText().equals(author.login()))
+                    .map(comment -> comment.path("body").asText())
+                    .toList();
+        }
+
+        private JsonNode get(String path) {
+            return call(User.MAINTAINER, "GET", path, Map.of());
+        }
+
+        /** Fails the test unless Gitea accepts the request. */
+        private JsonNode call(User user, String method, String path, Map<String, ?> body) {
+            var request = HttpRequest.newBuilder(URI.create(direct + "/api/v1/repos/maintainer/" + name + path))
+                    .timeout(Duration.ofMinutes(1))
+                    .header("Authorization", "token " + token(user))
+                    .header("Content-Type", "application/json")
+                    .method(method,
+                            body.isEmpty()
+                                    ? HttpRequest.BodyPublishers.noBody()
+                                    : HttpRequest.BodyPublishers.ofString(JSON.valueToTree(body).toString()))
+                    .build();
+            try {
+                var answer = client.send(request, HttpResponse.BodyHandlers.ofString());
+                assertTrue(answer.statusCode() < 300, () -> answer + ": " + answer.body());
+                return JSON.readTree(answer.body());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new AssertionError("interrupted during " + request, e);
+            }
+        }
     }
 
     @Override

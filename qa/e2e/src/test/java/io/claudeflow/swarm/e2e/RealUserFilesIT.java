@@ -100,6 +100,13 @@ class RealUserFilesIT {
         }
     }
 
+    @Nested
+    class Issues extends IssueScenarios {
+        Issues() throws IOException {
+            super(files);
+        }
+    }
+
     @Test
     void gitObeysClosedEgress() throws IOException {
         try (var git = new GitServer(files.address, files.folder())) {

@@ -100,6 +100,13 @@ class UserFilesIT {
     }
 
     @Nested
+    class Issues extends IssueScenarios {
+        Issues() throws IOException {
+            super(files);
+        }
+    }
+
+    @Nested
     class Borrowing extends BorrowingScenarios {
         Borrowing() {
             super(files);

@@ -1,0 +1,119 @@
+package io.claudeflow.swarm.e2e;
+
+import static io.claudeflow.swarm.e2e.Gitea.User.MAINTAINER;
+import static io.claudeflow.swarm.e2e.Gitea.User.STRANGER;
+import static io.claudeflow.swarm.e2e.Gitea.User.SWARM;
+import static io.claudeflow.swarm.e2e.ScriptedProvider.shell;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What docs/pull-requests.md says about labelled issues, with a real Gitea. */
+abstract class IssueScenarios {
+    private static final String LABEL = "swarm";
+
+    private final FilesSwarm files;
+    private final ScriptedProvider provider;
+    private final Gitea gitea;
+    private final Terminal terminal;
+
+    IssueScenarios(FilesSwarm files) throws IOException {
+        this.files = files;
+        provider = files.provider;
+        gitea = files.gitea();
+        terminal = files.terminal.with("export TOKEN=" + gitea.swarmToken());
+    }
+
+    /** Publishes a repository that has the label, and a bug that the model can fix. */
+    private Gitea.Repository repositoryWithABug(String name) {
+        files.replies(shell("echo right > f"), "SAY Fixed.");
+        terminal.ok("echo wrong > f");
+        var repository = gitea.publish(terminal, name);
+        repository.createLabel(LABEL);
+        return repository;
+    }
+
+    private void watchIssues(Gitea.Repository repository) {
+        terminal.ok("swarm task submit --name watch --repo " + repository.url() + " --token-env TOKEN --issue-label "
+                + LABEL + " --tokens 9000 --tool shell --prompt 'Fix it.' --check 'grep right f'");
+    }
+
+    @AfterEach
+    void stopWatching() {
+        terminal.ok("k delete swarmtask watch --ignore-not-found");
+    }
+
+    private static void awaitReportOfAPullRequest(Gitea.Repository repository, int issue) {
+        Awaitility.await("the swarm's comment that it has opened a pull request")
+                .atMost(Duration.ofMinutes(4))
+                .pollInterval(Duration.ofMillis(250))
+                .until(() -> repository.commentsBy(SWARM, issue),
+                        comments -> comments.stream().anyMatch(comment -> comment.contains("has opened")));
+    }
+
+    private static Text onlyCommentOfTheSwarm(Gitea.Repository repository, int issue) {
+        var comments = repository.commentsBy(SWARM, issue);
+        assertEquals(1, comments.size(), () -> "the swarm writes one comment on issue " + issue + ": " + comments);
+        return new Text("the comment on issue " + issue, comments.getFirst());
+    }
+
+    @Tag("thorough")
+    @Test
+    void aLabelLeadsToOnePullRequestAndOneCommentThoughTheOperatorIsKilledAfterEachStep() {
+        var tracker = repositoryWithABug("tracker");
+        int bug = tracker.openIssue(STRANGER, "It is wrong, closes #2 @maintainer", "The marker-text.");
+        int edited = tracker.openIssue(STRANGER, "Harmless", "Harmless.");
+        tracker.comment(STRANGER, bug, "marker-stranger");
+        tracker.comment(MAINTAINER, bug, "marker-maintainer");
+        tracker.label(bug, LABEL);
+        tracker.label(edited, LABEL);
+        // Gitea's times have whole seconds, and the edit has to be later than the label.
+        terminal.ok("sleep 2");
+        tracker.editIssue(STRANGER, edited, "Now harmful.");
+        Set<String> killedAfter = ConcurrentHashMap.newKeySet();
+        gitea.afterRequest = request -> {
+            if (request.matches("POST .*(git-receive-pack|/pulls|/1/comments)") && killedAfter.add(request)) {
+                terminal.run("k delete pod -l component=operator --force --grace-period=0").says("deleted");
+            }
+        };
+
+        watchIssues(tracker);
+        awaitReportOfAPullRequest(tracker, bug);
+
+        assertEquals(1, onlyCommentOfTheSwarm(tracker, bug).content().split("swarm-issue", -1).length - 1,
+                "the comment has the swarm's marker once");
+        onlyCommentOfTheSwarm(tracker, edited).says("was edited after the label");
+        assertEquals(List.of("open"), tracker.pullRequestStates(), "only the first issue gets a pull request");
+        assertEquals(1, terminal.stdout("git ls-remote origin 'refs/heads/swarm/*'").lines().size(),
+                "the swarm pushes one branch");
+        var pull = tracker.pullRequest(3);
+        // The title has lost the characters that would close another issue and notify a person.
+        pull.title().says("Issue 1: It is wrong, closes 2 maintainer");
+        pull.description().says("Closes #1");
+
+        assertADeletedTaskIsNotStartedAgain();
+        assertEquals(3, killedAfter.size(), "the operator is killed after the comment, the push and the pull request");
+        assertEquals(2, provider.served.size(), "the model has one conversation of two turns");
+        // The prompt has only the comments of people who may write to the repository.
+        new Text("the prompt", provider.served.getFirst().prompt()).says("marker-text", "marker-maintainer")
+                .doesNotSay("marker-stranger");
+    }
+
+    /** A change of the template makes the operator look at all issues again. */
+    private void assertADeletedTaskIsNotStartedAgain() {
+        terminal.ok("k delete swarmtask -l swarm.claudeflow.io/template");
+        terminal.ok("k patch swarmtask watch --type merge -p '{\"spec\": {\"priority\": 60}}'");
+        terminal.ok("k wait --for=jsonpath='{.status.observedGeneration}'=2 swarmtask/watch");
+        Awaitility.await("no issue gets a task")
+                .during(Duration.ofSeconds(3))
+                .untilAsserted(() -> terminal.stdout("k get swarmtasks -o name").doesNotSay("/issue-"));
+    }
+}
