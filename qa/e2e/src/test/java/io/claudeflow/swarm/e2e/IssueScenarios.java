@@ -65,6 +65,25 @@ abstract class IssueScenarios {
         return new Text("the comment on issue " + issue, comments.getFirst());
     }
 
+    @Test
+    void aLabelledIssueBecomesAPullRequestAndAComment() {
+        var repository = repositoryWithABug("labelled");
+        int issue = repository.openIssue(STRANGER, "It is wrong", "The file f should say right.");
+        repository.label(issue, LABEL);
+
+        watchIssues(repository);
+        awaitReportOfAPullRequest(repository, issue);
+
+        assertEquals(List.of("open"), repository.pullRequestStates(), "the issue gets one pull request");
+        // Issues and pull requests share their numbers.
+        var pull = repository.pullRequest(issue + 1);
+        onlyCommentOfTheSwarm(repository, issue).says("has opened " + pull.url());
+        pull.description().says("Closes #" + issue);
+        new Text("the prompt", provider.served.getFirst().prompt()).says("The file f should say right.");
+        terminal.ok("git fetch -q origin " + pull.branch());
+        assertEquals("right", terminal.value("git show FETCH_HEAD:f"), "the pull request has the fix");
+    }
+
     @Tag("thorough")
     @Test
     void aLabelLeadsToOnePullRequestAndOneCommentThoughTheOperatorIsKilledAfterEachStep() {
