@@ -2,10 +2,10 @@ package io.claudeflow.swarm.e2e;
 
 import static io.claudeflow.swarm.e2e.ScriptedProvider.call;
 import static io.claudeflow.swarm.e2e.ScriptedProvider.shell;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
@@ -18,18 +18,30 @@ import org.junit.jupiter.params.provider.CsvSource;
 abstract class BorrowingScenarios {
     private final FilesSwarm files;
     private final ScriptedProvider provider;
+    private final Terminal terminal;
 
     BorrowingScenarios(FilesSwarm files) {
         this.files = files;
         provider = files.provider;
+        terminal = files.terminal;
     }
 
-    /** A user with an empty home folder, in a project of that shape. */
-    private static String project(String shape) {
-        return """
-                . %s/qa/e2e/src/test/resources/projects.sh; unset CARGO_HOME GOPATH GOMODCACHE XDG_CACHE_HOME
-                export RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup} HOME=$PWD/home; mkdir home 'my shop'; cd 'my shop'; %s
-                """.formatted(LocalSwarm.REPOSITORY, shape);
+    /**
+     * Runs shell code that may call the functions of projects.sh, as a user with an empty home folder. Returns a terminal in the folder where
+     * the code has ended, with the variables that those functions set.
+     */
+    private Terminal project(String shape) {
+        var user = terminal
+                .with(". %s/qa/e2e/src/test/resources/projects.sh; unset CARGO_HOME GOPATH GOMODCACHE XDG_CACHE_HOME"
+                        .formatted(LocalSwarm.REPOSITORY));
+        return user.with(user
+                .value("""
+                        export RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup} HOME=$PWD/home; mkdir home 'my shop'; cd 'my shop'
+                        { %s; } >&2
+                        for name in RUSTUP_HOME HOME PATH GOPROXY source check site; do [ -z "${!name}" ] || declare -p $name; done
+                        printf 'cd %%q' "$PWD"
+                        """
+                        .formatted(shape)));
     }
 
     @ParameterizedTest
@@ -37,21 +49,28 @@ abstract class BorrowingScenarios {
         "built, bash, --sandbox"})
     void aCheckUsesTheInstalledDependenciesAndTheCopysSources(String shape, String program, String sandbox)
             throws IOException {
-        Assumptions.assumeTrue(files.prints("command -v " + program).contains(program),
+        Assumptions.assumeTrue(terminal.run("command -v " + program).content().contains(program),
                 program + " is not installed");
 
-        try (var packages = new PackageServer(InetAddress.getLoopbackAddress(), files.folder())) {
-            files.prints("server=" + packages.url() + "\n" + project(shape)
-                    + """
-                            try() { swarm task submit --wait --input . %1$s --check "$check" --name %2$s%1$s-$1 -- sed -i "$2" $source; }
-                            all() { find "$HOME/.." -printf '%%p %%s %%T@\\n' | sort; }
-                            before=$(all); try wrong 's/+ 1/- 1/'; diff <(echo "$before") <(all) && echo untouched
-                            sed -i 's/+ 1/- 1/' $source; try right 's/- 1/+ 1/'; swarm task diff %2$s%1$s-right | git apply --numstat | wc -l
-                            """
-                            .formatted(sandbox, shape),
-                    "borrowed: ", "the check passes", "0 of 1 candidates passed", "untouched", "the check fails",
-                    "is complete", "\n1\n");
+        try (var packages = new PackageServer(files.address, files.folder())) {
+            var project = project("server=" + packages.url() + "; " + shape);
+            var name = shape + sandbox;
+            var submit = "swarm task submit --wait --input . " + sandbox + " --check \"$check\" --name " + name;
+
+            var before = allFilesWithSizeAndTime();
+            project.run(submit + "-wrong -- sed -i 's/+ 1/- 1/' $source")
+                    .says("borrowed: ", "the check passes", "0 of 1 candidates passed");
+            assertEquals(before, allFilesWithSizeAndTime(), "the task changes neither the project nor the home folder");
+
+            project.ok("sed -i 's/+ 1/- 1/' $source");
+            project.run(submit + "-right -- sed -i 's/- 1/+ 1/' $source").says("the check fails", "is complete");
+            var changes = project.stdout("swarm task diff " + name + "-right | git apply --numstat");
+            assertEquals(1, changes.lines().size(), () -> "the patch changes only the source file, in " + changes);
         }
+    }
+
+    private List<String> allFilesWithSizeAndTime() {
+        return terminal.stdout("find . -printf '%p %s %T@\\n' | sort").lines();
     }
 
     @Tag("thorough")
@@ -74,112 +93,162 @@ abstract class BorrowingScenarios {
                 : turn.outputs().size() == 1 && !turn.prompt().startsWith("Child")
                         ? call("run_tasks", Map.of("tasks", List.of(Map.of("task", "Child"))))
                         : "SAY " + String.join(" ", turn.outputs());
-        files.prints(project("editable; maven")
-                + """
+        var project = project("editable; maven").with("PATH=$PATH:$PWD:$HOME:$HOME/.cargo/bin");
+        project.ok(
+                """
                         mkdir -p ~/.cargo/bin ~/private; touch Cargo.toml package.json; printf '.npmrc\\nnode_modules\\n' >> .gitignore; ln -s ~/private node_modules
                         for file in .env .npmrc .venv/pip.conf ~/{.npmrc,.cargo/bin/.env,private/key,.m2/settings.xml,.cargo/credentials.toml}; do echo "marker-$file" > $file; done
-                        echo marker-dependency > "$site/readable"; PATH=$PATH:$PWD:$HOME:$HOME/.cargo/bin
-                        fix secrets --tool tasks; rm -r .venv; swarm task submit --wait --from secrets --retries 0
-                        """,
-                "found: marker-dependency. found: marker-dependency.", ".venv, which is gone");
+                        echo marker-dependency > "$site/readable"
+                        """);
+
+        // The model searches for the markers, and so does the task to which it delegates.
+        var onlyTheDependency = "found: marker-dependency.";
+        project.run("fix secrets --tool tasks").says(onlyTheDependency + " " + onlyTheDependency);
+
+        project.ok("rm -r .venv");
+        project.run("swarm task submit --wait --from secrets --retries 0").says(".venv, which is gone");
     }
 
     @Tag("thorough")
     @Test
     void anActiveEnvironmentAlsoServesPlainDataAndAnOldExtensionIsNamed() {
-        files.prints(project("editable") + """
-                touch ../data fast.c src/shop/fast.abi3.so; echo '*.so' >> .gitignore; PATH=$PWD/.venv/bin:$PATH
-                swarm task submit --wait --input ../data -- python3 -c 'import dep; print("base", dep.BASE)'
-                swarm task submit --wait --input . --no-baseline --check run-tests -- sh -c 'echo wrong > fast.c'
-                """, "base 41", "fast.abi3.so have used your build");
+        var project = project("editable").with("PATH=$PWD/.venv/bin:$PATH");
+        project.ok("touch ../data fast.c src/shop/fast.abi3.so; echo '*.so' >> .gitignore");
+        project.run("swarm task submit --wait --input ../data -- python3 -c 'import dep; print(\"base\", dep.BASE)'")
+                .says("base 41");
+        project.run("swarm task submit --wait --input . --no-baseline --check run-tests -- sh -c 'echo wrong > fast.c'")
+                .says("fast.abi3.so have used your build");
     }
 
     @Test
     void aFailingBaselineNamesTheOptionsAndTheirValuesAreMasked() {
-        var output = files.prints(
-                project("tagged")
-                        + """
-                                printf '.env\\ndata/\\n' > .gitignore; mkdir data; echo rows > data/rows; echo 'DB_URL=db://shop:marker-file@host' > .env
-                                seq -f '# line %g' 9000 >> .env
-                                export SHOP_REGION=marker-variable UV_PYTHON_DOWNLOADS=never UV_PUBLISH_TOKEN=marker-token
-                                check='. ./.env; cat data/rows; echo "$UV_PYTHON_DOWNLOADS.$UV_PUBLISH_TOKEN"x; echo ${DB_URL:?} ${SHOP_REGION:?}; test -e new'
-                                try() { swarm task submit --wait --input . --check "$check" --name "$@" -- sh -c 'touch new; echo $SHOP_REGION'; }
-                                try without; try named --borrow-path .env --borrow-path data --env SHOP_REGION
-                                k get swarmtask named -o yaml; swarm task logs named; swarm task submit --input . --env NOT_SET -- true
-                                """,
-                "hidden: .env, data/", "submit the task again with --borrow-path .env --env SHOP_REGION",
-                "0 of 1 candidates passed", "borrowed: .env, data, $SHOP_REGION", "not masked: secrets in data;",
-                "rows", "never.x", "*** ***",
-                "is complete",
-                "your terminal has no such variable");
-        assertFalse(output.contains("marker-"), output);
+        var project = project("tagged")
+                .with("""
+                        export SHOP_REGION=marker-variable UV_PYTHON_DOWNLOADS=never UV_PUBLISH_TOKEN=marker-token
+                        check='. ./.env; cat data/rows; echo "$UV_PYTHON_DOWNLOADS.$UV_PUBLISH_TOKEN"x; echo ${DB_URL:?} ${SHOP_REGION:?}; test -e new'
+                        try() { swarm task submit --wait --input . --check "$check" --name "$@" -- sh -c 'touch new; echo $SHOP_REGION'; }
+                        """);
+        project.ok(
+                """
+                        printf '.env\\ndata/\\n' > .gitignore; mkdir data; echo rows > data/rows; echo 'DB_URL=db://shop:marker-file@host' > .env
+                        seq -f '# line %g' 9000 >> .env
+                        """);
+
+        project.run("try without")
+                .says("hidden: .env, data/", "submit the task again with --borrow-path .env --env SHOP_REGION",
+                        "0 of 1 candidates passed");
+        // The check prints the borrowed folder, the setting of uv without uv's token, and the two masked values.
+        project.run("try named --borrow-path .env --borrow-path data --env SHOP_REGION")
+                .says("borrowed: .env, data, $SHOP_REGION", "not masked: secrets in data;", "rows", "never.x",
+                        "*** ***", "is complete");
+        project.run("swarm task submit --input . --env NOT_SET -- true").says("your terminal has no such variable");
+
+        project.ok("k get swarmtask named -o yaml").doesNotSay("marker-");
+        project.ok("swarm task logs named").doesNotSay("marker-");
+        project.hasNeverPrinted("marker-");
     }
 
     @Test
     void theHistoryHasNoStashNoOtherBranchAndNoSettings() {
-        files.prints(project("tagged")
-                + """
+        var project = project("tagged");
+        project.ok(
+                """
                         git config user.name t; git config user.email t@t; git config remote.origin.url https://marker-config@host
                         git checkout -qb other; echo marker-branch > f; commit; git checkout -q main
                         echo marker-stash > $source; git stash -q; echo uncommitted >> $source
-                        search='echo found: $({ git cat-file --batch-all-objects --batch; grep -rh . .git; } | grep -a -o "marker-[a-z]*" | sort -u).'
-                        swarm task submit --wait --sandbox --input . - <<<"$search"'; git diff --quiet && git describe --tags && git rev-list --count HEAD'
-                        echo base > .swarmignore; swarm task submit --wait --input . -- git rev-list --count HEAD
-                        """,
-                "the git history", "found: .", "v1-1-g", "\n2\n",
-                "hidden: .git/", "\n1\n");
+                        """);
+
+        project.run(
+                """
+                        swarm task submit --wait --sandbox --input . - > ../result <<'END'
+                        echo markers: $({ git cat-file --batch-all-objects --batch; grep -rh . .git; } | grep -a -o "marker-[a-z]*" | sort -u)
+                        git diff --quiet && echo the tree is clean
+                        echo version: $(git describe --tags)
+                        echo commits: $(git rev-list --count HEAD)
+                        END
+                        """)
+                .says("the git history");
+        assertLinesMatch(List.of("markers:", "the tree is clean", "version: v1-1-g.*", "commits: 2"),
+                project.file("../result").lines().toList(), "what the task finds in its repository");
+
+        // The history has a file that the task must not get, so the task has only the commit of its inputs.
+        project.ok("echo base > .swarmignore");
+        project.run("swarm task submit --wait --input . -- sh -c 'echo commits: $(git rev-list --count HEAD)'")
+                .says("hidden: .git/", "commits: 1\n");
     }
 
     @Tag("thorough")
     @Test
     void anEditOutsideTheInputsAndBuildOutputAtAnotherPathGetWarnings() {
-        files.prints(project("subfolder")
-                + """
-                        swarm task submit --wait --input . --name outside -- sh -c 'echo 1 | tee -a ../core/dist/index.js ../core/source.js own'
-                        swarm task diff outside | git apply --numstat
-                        swarm task submit --wait --confined --sandbox --input . -- sh -c 'ls ..; git rev-list --count HEAD'
-                        mkdir ~/../other; cd ~/../other; built
-                        swarm task submit --wait --no-sandbox --input . --check true -- true
-                        """,
-                "changed ../core/source.js outside the inputs", "1\t0\tpackages/app/own", "hidden: ../../",
-                "\napp\n1\n",
-                "your build is left out, because it names the path of your folder");
+        var project = project("subfolder");
+        project.run(
+                "swarm task submit --wait --input . --name outside -- sh -c 'echo 1 | tee -a ../core/dist/index.js ../core/source.js own'")
+                .says("changed ../core/source.js outside the inputs");
+        assertEquals(List.of("1\t0\tpackages/app/own"),
+                project.stdout("swarm task diff outside | git apply --numstat").lines(),
+                "the patch has only the line that was added inside the inputs");
+
+        project.run(
+                "swarm task submit --wait --confined --sandbox --input . -- sh -c 'echo packages: $(ls ..); echo commits: $(git rev-list --count HEAD)'")
+                .says("hidden: ../../", "packages: app\n", "commits: 1\n");
+
+        var other = project.in(files.folder().resolve("other").toString());
+        other.ok("built");
+        other.run("swarm task submit --wait --no-sandbox --input . --check true -- true")
+                .says("your build is left out, because it names the path of your folder");
     }
 
     @Tag("thorough")
     @Test
     void aSubmoduleHasItsOwnHistoryAndOldBuildOutputIsNoArtifact() {
-        files.prints(project("built")
-                + """
-                        mkdir part; (cd part; touch f; repository inner); echo old > build/old.txt; repository outer 2>/dev/null
-                        export TOKEN=marker-token
-                        swarm task submit --wait --sandbox --name parts --input . --artifact 'build/*.txt' --env TOKEN - <<<'
-                          git status -s; git -C part log --format=%s; git log --format=%s; touch build/new.txt; ls build; echo $TOKEN > copy'
-                        k get swarmtask parts -o 'jsonpath={.status.warnings}'
-                        """,
-                "\ninner\nouter\nanswer\nnew.txt\nrun\n", "it has written a secret into copy");
+        var project = project("built");
+        project.ok("mkdir part; (cd part; touch f; repository inner); echo old > build/old.txt; repository outer");
+
+        var result = project
+                .stdout("""
+                        TOKEN=marker-token swarm task submit --wait --sandbox --name parts --input . --artifact 'build/*.txt' --env TOKEN - <<'END'
+                        echo changes: $(git status -s)
+                        echo history of the submodule: $(git -C part log --format=%s)
+                        echo history: $(git log --format=%s)
+                        touch build/new.txt; echo build: $(ls build)
+                        echo $TOKEN > copy
+                        END
+                        """);
+
+        assertEquals(
+                List.of("changes:", "history of the submodule: inner", "history: outer", "build: answer new.txt run"),
+                result.lines(), "what the task finds in its folder");
+        project.stdout("k get swarmtask parts -o 'jsonpath={.status.warnings}'")
+                .says("it has written a secret into copy");
     }
 
     @Tag("thorough")
     @Test
     void aCheckThatDeletesALargeBuildFolderRunsAgainWithACopy() {
-        files.prints(project("built")
-                + """
-                        (cd build && seq 4000 | xargs touch -d '1 hour ago'); touch -d '1 hour ago' build/*
-                        swarm task submit --wait --sandbox --name clean --input . --check 'rm -r build && test -e new' -- touch new
-                        swarm task logs clean; ls build | wc -l
-                        """,
-                "is complete", "runs again with copies", "\n4002\n");
+        var project = project("built");
+        project.ok("(cd build && seq 4000 | xargs touch -d '1 hour ago'); touch -d '1 hour ago' build/*");
+
+        project.run(
+                "swarm task submit --wait --sandbox --name clean --input . --check 'rm -r build && test -e new' -- touch new")
+                .says("is complete");
+
+        project.run("swarm task logs clean").says("runs again with copies");
+        assertEquals(2 + 4000, project.stdout("ls build").lines().size(), "the user's build folder keeps all files");
     }
 
     @Tag("thorough")
     @Test
     void thePatchForAFileOfAGitFilterComesWithTheCommandThatAppliesIt() {
-        files.prints("""
+        terminal.ok("""
                 git init -q; git config filter.lfs.clean 'tr a-z n-za-m'; git config filter.lfs.smudge 'tr a-z n-za-m'
                 echo '*.csv filter=lfs' > .gitattributes; echo wrong > a.csv; commit
-                swarm task submit --wait --name filter --input . -- sed -i s/wrong/right/ a.csv
-                swarm task diff filter 2> advice > patch; $(sed 's/.*apply it with: //' advice) patch; cat a.csv
-                """, "is complete", "\nright\n");
+                """);
+        terminal.run("swarm task submit --wait --name filter --input . -- sed -i s/wrong/right/ a.csv")
+                .says("is complete");
+
+        var advice = terminal.ok("swarm task diff filter > patch").says("apply it with: ");
+        terminal.ok(advice.content().replaceFirst("(?s).*apply it with: ", "").strip() + " patch");
+
+        assertEquals("right\n", terminal.file("a.csv"), "the advised command applies the patch");
     }
 }

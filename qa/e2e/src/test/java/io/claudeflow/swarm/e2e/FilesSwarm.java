@@ -90,11 +90,6 @@ final class FilesSwarm implements AutoCloseable {
         assertNull(provider.failure.getAndSet(null), "an assertion in the scripted model has failed");
     }
 
-    /** Checks that the output of a script has these parts, in this order. */
-    String prints(String script, String... parts) {
-        return terminal.run(script).says(parts).content();
-    }
-
     /** The folder of the running test. */
     Path folder() {
         return folder;
