@@ -1,24 +1,55 @@
 package io.claudeflow.swarm.e2e;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.io.TempDir;
 
-/** The scenarios on a local swarm, and the official clients of MCP. */
+/** Runs the suites that share a {@link ClientsSwarm} on a local swarm. Its own tests use the official clients of MCP. */
 @Tag("fault")
 @OnSharedSwarm
-class ClientsIT extends DocumentScenarios {
-    private final LocalSwarm swarm;
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ClientsIT {
+    private final ClientsSwarm clients;
 
     ClientsIT(LocalSwarm swarm) throws IOException {
-        super(new ScriptedProvider());
-        this.swarm = swarm;
+        clients = new ClientsSwarm(new ScriptedProvider(), swarm::bash);
     }
 
-    @Override
-    Command.Answer bash(String script) {
-        return swarm.bash(script);
+    @BeforeAll
+    void start(@TempDir Path folder) {
+        clients.start(folder);
+    }
+
+    @BeforeEach
+    void beginTest() {
+        clients.beginTest();
+    }
+
+    @AfterAll
+    void stop() {
+        clients.close();
+    }
+
+    @Nested
+    class Clients extends ClientScenarios {
+        Clients() {
+            super(clients);
+        }
+    }
+
+    @Nested
+    class Documents extends DocumentScenarios {
+        Documents() {
+            super(clients);
+        }
     }
 
     /** {@code need_mcp_clients} of .ci/programs installs them. */
@@ -36,15 +67,16 @@ class ClientsIT extends DocumentScenarios {
     }
 
     private void callEveryTool(int taskSeconds) {
-        prints("""
-                swarm knowledge add 'Invoices from March name the amount in cents.'
-                cd "$(mktemp -d mcp.XXXX)"
-                client() { (mkdir $1; cd $1; "$SWARM_TEST_MCP_CLIENTS/$1/bin/python" "$repository/qa/e2e/src/test/python/mcp_client.py" $2); }
-                client older %d; client current 0
-                cd "$SWARM_TEST_MCP_CLIENTS"; node --input-type=module - "$OLDPWD/older" <"$repository/qa/e2e/src/test/resources/mcp-client.mjs"
+        var terminal = clients.terminal.in("mcp-" + taskSeconds);
+        var client = "\"$SWARM_TEST_MCP_CLIENTS/%s/bin/python\" \"$repository/qa/e2e/src/test/python/mcp_client.py\" %d";
+        terminal.ok("swarm knowledge add 'Invoices from March name the amount in cents.'");
+
+        terminal.in("older").stdout(client.formatted("older", taskSeconds)).says("2025-11-25\nevery tool works");
+        terminal.in("current").stdout(client.formatted("current", 0)).says("2026-07-28\nevery tool works");
+        terminal.stdout(
                 """
-                .formatted(taskSeconds),
-                "2025-11-25\nevery tool works", "2026-07-28\nevery tool works", "2025-11-25 works in TypeScript",
-                "2026-07-28 works in TypeScript");
+                        cd "$SWARM_TEST_MCP_CLIENTS"; node --input-type=module - "$OLDPWD/older" <"$repository/qa/e2e/src/test/resources/mcp-client.mjs"
+                        """)
+                .says("2025-11-25 works in TypeScript", "2026-07-28 works in TypeScript");
     }
 }
