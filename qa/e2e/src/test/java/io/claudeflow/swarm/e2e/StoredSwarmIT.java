@@ -69,7 +69,7 @@ class StoredSwarmIT {
     void aSwarmOfC98a341cKeepsItsFilesAndFinishesItsVote(@TempDir Path folder) throws URISyntaxException, IOException {
         try (var provider = new ScriptedProvider(); var swarm = start("swarm-c98a341c.zip", folder)) {
             provider.model = turn -> turn.outputs().isEmpty()
-                    ? UserFilesScenarios.shell("date")
+                    ? ScriptedProvider.shell("date")
                     : "SAY " + turn.outputs().getLast();
             swarm.bash("""
                     exec 2>&1; KEY=%s swarm llm use scripted --endpoint %s --key-env KEY --wait-timeout 2m
@@ -147,7 +147,7 @@ class StoredSwarmIT {
         }
         int round = turn.request().toString().split("has failed the check", -1).length;
         return turn.outputs().size() < round
-                ? UserFilesScenarios.shell("echo round " + round + " >> rounds")
+                ? ScriptedProvider.shell("echo round " + round + " >> rounds")
                 : "SAY Done.";
     }
 

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.e2e;
 
 import static io.claudeflow.swarm.e2e.FilesSwarm.documented;
 import static io.claudeflow.swarm.e2e.ScriptedProvider.call;
+import static io.claudeflow.swarm.e2e.ScriptedProvider.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,10 +29,6 @@ abstract class UserFilesScenarios {
         this.files = files;
         provider = files.provider;
         terminal = files.terminal;
-    }
-
-    static String shell(String command) {
-        return ScriptedProvider.shell(command);
     }
 
     @Tag("thorough")
