@@ -52,18 +52,18 @@ abstract class ClientScenarios {
         var requests = terminal.in("proxy");
         requests.ok(
                 """
-                        coproc swarm proxy --until-eof
-                        read -ru "$COPROC" line; eval "$line"
-                        request() { curl -sS -w '%{http_code}' -o $1.body "$SWARM_URL/memory/v1/memory/proxy/note" "${@:2}" > $1.status; }
-                        auth=(-H "Authorization: Bearer $SWARM_TOKEN")
-                        request anonymous
-                        request foreign "${auth[@]}" -H 'Host: example.com'
-                        request write "${auth[@]}" -X PUT -d kept
-                        k delete pod -l component=memory-gateway
-                        request read "${auth[@]}" --retry 9
-                # Without this line, bash would replace itself by curl, which closes the input of the proxy and ends it.
-                exit
-                        """);
+                                coproc swarm proxy --until-eof
+                                read -ru "$COPROC" line; eval "$line"
+                                request() { curl -sS -w '%{http_code}' -o $1.body "$SWARM_URL/memory/v1/memory/proxy/note" "${@:2}" > $1.status; }
+                                auth=(-H "Authorization: Bearer $SWARM_TOKEN")
+                                request anonymous
+                                request foreign "${auth[@]}" -H 'Host: example.com'
+                                request write "${auth[@]}" -X PUT -d kept
+                                k delete pod -l component=memory-gateway
+                                request read "${auth[@]}" --retry 9
+                        # Without this line, bash would replace itself by curl, which closes the input of the proxy and ends it.
+                        exit
+                                """);
         assertEquals("401", requests.file("anonymous.status"), "a request without the secret is refused");
         assertEquals("403", requests.file("foreign.status"), "a request for another host is refused");
         assertEquals("201", requests.file("write.status"), "a request with the secret writes the entry");

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The token for one git server, from a variable of the user. It is no record, so that no message can print its value. */
-final class GitToken {
+public final class GitToken {
     private static final int HASH_DIGITS = 8;
     private static final int MAX_HOST_CHARS = 40;
 

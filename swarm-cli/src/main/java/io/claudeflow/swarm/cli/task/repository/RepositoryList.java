@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Collects the repositories of a new task in their order, each of them once. Pure. */
-final class RepositoryList {
+public final class RepositoryList {
     private static final int MAX_LENGTH = 512;
 
     private final Map<String, RepositoryUrl> byIdentity = new LinkedHashMap<>();

@@ -31,7 +31,10 @@ public final class RepositoryTable {
     public static void print(Terminal terminal, RepositoryRows table, boolean wide) {
         var rows = table.rows();
         boolean paths = !wide
-                && rows.stream().map(row -> RepositoryUrl.originOf(row.path("repository").asText())).distinct().count() == 1;
+                && rows.stream()
+                        .map(row -> RepositoryUrl.originOf(row.path("repository").asText()))
+                        .distinct()
+                        .count() == 1;
         var columns = new LinkedHashMap<String, Function<JsonNode, String>>();
         columns.put("REPOSITORY", row -> {
             var url = row.path("repository").asText();
