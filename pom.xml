@@ -76,6 +76,7 @@
     <poi.version>5.5.1</poi.version>
     <log4j.version>2.24.3</log4j.version>
     <commons-io.version>2.22.0</commons-io.version>
+    <commons-codec.version>1.22.1</commons-codec.version>
     <commons-lang.version>3.21.0</commons-lang.version>
     <metadata-extractor.version>2.22.0</metadata-extractor.version>
     <thumbnailator.version>0.4.21</thumbnailator.version>
@@ -235,6 +236,8 @@
       <dependency><groupId>org.apache.poi</groupId><artifactId>poi-ooxml-lite</artifactId><version>${poi.version}</version></dependency>
       <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-to-slf4j</artifactId><version>${log4j.version}</version></dependency>
       <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${commons-io.version}</version></dependency>
+      <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>${commons-codec.version}</version></dependency>
+      <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-api</artifactId><version>${log4j.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>${commons-lang.version}</version></dependency>
       <dependency><groupId>com.drewnoakes</groupId><artifactId>metadata-extractor</artifactId><version>${metadata-extractor.version}</version></dependency>
       <dependency><groupId>net.coobird</groupId><artifactId>thumbnailator</artifactId><version>${thumbnailator.version}</version></dependency>
