@@ -3,6 +3,7 @@ package io.claudeflow.swarm.workspace.borrow;
 import io.claudeflow.swarm.workspace.environment.FileTrees;
 import io.claudeflow.swarm.workspace.environment.Layout;
 import io.claudeflow.swarm.workspace.input.InputFiles;
+import io.claudeflow.swarm.workspace.input.SwarmIgnore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,8 @@ record Scope(Path home, Path directory, Path root, Layout layout, Map<Path, Stri
                 .flatMap(scan -> scan.origins().stream())
                 .forEach(file -> sources.add(UserShell.real(file.resolveSibling("")).resolve(FileTrees.name(file))));
         var swarmIgnore = new SwarmIgnore(
-                Stream.concat(sources.stream(), scans.stream().flatMap(scan -> scan.ignored().stream())).toList());
+                Stream.concat(Stream.concat(sources.stream(), inputs.outerIgnoreFiles().stream()),
+                        scans.stream().flatMap(scan -> scan.ignored().stream())).toList());
         return new Scope(home, directory, root, layout, projects, sources, foldersAbove(sources), leftOut, swarmIgnore);
     }
 

@@ -37,6 +37,7 @@ public final class InputFiles {
     private final Map<String, Path> origins = new HashMap<>();
     private final Map<Path, String> folders = new TreeMap<>();
     private final List<Path> ignored = new ArrayList<>();
+    private final Set<Path> outerIgnoreFiles = new TreeSet<>();
     private final Set<String> emptyFolders = new TreeSet<>();
     private final Map<String, Path> links = new TreeMap<>();
     private boolean withholdsTracked;
@@ -72,8 +73,18 @@ public final class InputFiles {
 
         var excluded = repository.ignored();
         var real = named.toRealPath();
-        var scan = FolderScan.of(root, start, (path, rule) -> {
+        // The scan reads only the rules in the root and below it.
+        var realRoot = root.toRealPath();
+        repository.foldersAbove()
+                .stream()
+                .filter(above -> !above.startsWith(realRoot))
+                .forEach(above -> outerIgnoreFiles.add(above.resolve(SwarmIgnore.NAME)));
+        var outerIgnore = new SwarmIgnore(outerIgnoreFiles);
+        var scan = FolderScan.of(root, start, (path, ownRule) -> {
             var inside = path.substring(start.length());
+            var rule = ownRule != FolderScan.Ignored.INCLUDED && outerIgnore.names(real.resolve(inside))
+                    ? FolderScan.Ignored.BY_SWARM
+                    : ownRule;
             if (rule == FolderScan.Ignored.BY_SWARM) {
                 withholdsTracked |= FolderScan.covers(tracked, inside);
             }
@@ -132,6 +143,11 @@ public final class InputFiles {
     /** What is left out, below the real paths of the folders. */
     public List<Path> ignored() {
         return ignored;
+    }
+
+    /** Where a .swarmignore above the inputs would apply to them. */
+    public Set<Path> outerIgnoreFiles() {
+        return outerIgnoreFiles;
     }
 
     /** Whether a .swarmignore leaves out a file that git tracks. */

@@ -33,9 +33,7 @@ public record UserRepository(Path folder) {
     /** The rules of the folders above this one that apply at any depth, and the paths that are ignored now. Empty at the top. */
     String outerRules() throws IOException, InterruptedException {
         var rules = new ArrayList<String>();
-        var above = folder.toRealPath();
-        for (long depth = prefix().chars().filter(character -> character == '/').count(); depth > 0; depth--) {
-            above = above.resolveSibling("");
+        for (var above : foldersAbove()) {
             if (Files.isRegularFile(above.resolve(".gitignore"))) {
                 rules.addAll(0,
                         new String(Files.readAllBytes(above.resolve(".gitignore")), StandardCharsets.UTF_8).lines()
@@ -47,6 +45,14 @@ public record UserRepository(Path folder) {
             ignored().forEach(path -> rules.add("/" + path));
         }
         return rules.stream().map(rule -> rule + "\n").collect(Collectors.joining());
+    }
+
+    /** The real paths of the repository's folders above this one, the nearest first. */
+    List<Path> foldersAbove() throws IOException, InterruptedException {
+        return Stream.iterate(folder.toRealPath(), inner -> inner.resolveSibling(""))
+                .skip(1)
+                .limit(prefix().chars().filter(character -> character == '/').count())
+                .toList();
     }
 
     /** The path from the top of the repository to the folder, with a slash at its end. */

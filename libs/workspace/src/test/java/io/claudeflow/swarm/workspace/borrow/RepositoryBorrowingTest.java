@@ -10,6 +10,7 @@ import io.claudeflow.swarm.workspace.environment.HistoryCache;
 import io.claudeflow.swarm.workspace.environment.Layout;
 import io.claudeflow.swarm.workspace.environment.TemporaryRepository;
 import io.claudeflow.swarm.workspace.files.Git;
+import io.claudeflow.swarm.workspace.input.InputFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -122,6 +123,27 @@ class RepositoryBorrowingTest extends OnUsersMachine {
         commit();
 
         assertTheRestIsHiddenUntilItIsNamed();
+    }
+
+    @Test
+    void aSwarmignoreAtTheTopAppliesInASubfolderUnlessANearerOneOverrulesIt() throws Exception {
+        write(".swarmignore", "*.secret\n/web/customers/\n");
+        write("web/prices.secret", "");
+        write("web/customers/list.csv", "");
+        write("web/sample.secret", "");
+        write("web/.swarmignore", "!sample.secret\n");
+        write(".gitignore", "dist\n");
+        write("web/dist/bundle.secret", "");
+        commit();
+        var web = shop.resolve("web");
+
+        assertEquals(List.of("page.txt", "sample.secret"),
+                new InputFiles(web, List.of(Path.of("."))).files()
+                        .keySet()
+                        .stream()
+                        .filter(path -> !path.startsWith("."))
+                        .toList());
+        assertEquals(Map.of(), kinds(borrowIn(web).list()));
     }
 
     @Test

@@ -1,8 +1,7 @@
-package io.claudeflow.swarm.workspace.borrow;
+package io.claudeflow.swarm.workspace.input;
 
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.workspace.files.FolderScan;
-import io.claudeflow.swarm.workspace.input.UserRepository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,13 +12,13 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /** The .swarmignore files of a project. What they name must not reach a step through a history or a build folder either. */
-final class SwarmIgnore {
-    private static final String NAME = ".swarmignore";
+public final class SwarmIgnore {
+    static final String NAME = ".swarmignore";
 
     private final Map<Path, Predicate<String>> byFolder = new HashMap<>();
 
     /** @param files all files and ignored paths of the project */
-    SwarmIgnore(Collection<Path> files) throws IOException {
+    public SwarmIgnore(Collection<Path> files) throws IOException {
         for (var file : files) {
             if (file.endsWith(NAME) && Files.isRegularFile(file)) {
                 byFolder.put(file.resolveSibling(""),
@@ -29,7 +28,7 @@ final class SwarmIgnore {
         }
     }
 
-    private boolean names(Path file) {
+    boolean names(Path file) {
         return byFolder.entrySet()
                 .stream()
                 .anyMatch(rules -> file.startsWith(rules.getKey())
@@ -37,7 +36,7 @@ final class SwarmIgnore {
     }
 
     /** Whether they name that file, or one in that folder. */
-    boolean namesAnyOf(Path path) {
+    public boolean namesAnyOf(Path path) {
         if (byFolder.isEmpty()) {
             return false;
         }
@@ -49,7 +48,7 @@ final class SwarmIgnore {
     }
 
     /** Whether they name a file that a commit of this repository has. */
-    boolean namesCommitted(UserRepository repository) throws InterruptedException {
+    public boolean namesCommitted(UserRepository repository) throws InterruptedException {
         return !byFolder.isEmpty()
                 && repository.everTracked().stream().map(repository.folder()::resolve).anyMatch(this::names);
     }
