@@ -35,7 +35,7 @@ public record RepositoryUrl(String origin, String path) {
                     + ssh.group(host) + "/" + ssh.group(host + 1);
         }
         if (text.contains("@")) {
-            return "an address must not have a user or a password; credentials belong in the Secret, or in the variable that --token-env names";
+            return "an address must not have a user or a password; credentials belong in the Secret, so put the token into a variable, and name that with --token-env";
         }
         if (text.contains("?") || text.contains("#")) {
             return "an address must not have a part that begins with ? or #";
