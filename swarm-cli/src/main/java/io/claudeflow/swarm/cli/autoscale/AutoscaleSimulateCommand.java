@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
 import io.claudeflow.swarm.autoscaler.simulation.Simulation;
 import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
-import io.claudeflow.swarm.cli.model.input.FileOptions;
+import io.claudeflow.swarm.cli.model.FileOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.kit.config.Durations;

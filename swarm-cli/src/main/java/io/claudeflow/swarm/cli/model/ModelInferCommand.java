@@ -1,8 +1,6 @@
 package io.claudeflow.swarm.cli.model;
 
 import io.claudeflow.swarm.cli.adapter.http.Json;
-import io.claudeflow.swarm.cli.model.input.FileOptions;
-import io.claudeflow.swarm.cli.model.input.RowsFile;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;

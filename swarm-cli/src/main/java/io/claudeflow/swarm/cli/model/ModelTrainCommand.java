@@ -3,8 +3,6 @@ package io.claudeflow.swarm.cli.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.model.input.FileOptions;
-import io.claudeflow.swarm.cli.model.input.SeriesFile;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;

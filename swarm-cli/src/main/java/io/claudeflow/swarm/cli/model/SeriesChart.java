@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.model.input.SeriesFile;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;

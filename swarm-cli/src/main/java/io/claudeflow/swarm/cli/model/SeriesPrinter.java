@@ -3,7 +3,6 @@ package io.claudeflow.swarm.cli.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.yaml.Documents;
-import io.claudeflow.swarm.cli.model.input.SeriesFile;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import java.math.BigDecimal;

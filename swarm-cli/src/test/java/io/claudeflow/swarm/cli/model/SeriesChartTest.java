@@ -3,9 +3,6 @@ package io.claudeflow.swarm.cli.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.cli.model.input.JsonInput;
-import io.claudeflow.swarm.cli.model.input.SeriesFile;
-import io.claudeflow.swarm.cli.model.input.TimeAxis;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import javax.xml.parsers.DocumentBuilderFactory;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.model.input;
+package io.claudeflow.swarm.cli.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.process.CommandContext;

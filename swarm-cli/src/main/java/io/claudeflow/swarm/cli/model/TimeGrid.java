@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.model.input;
+package io.claudeflow.swarm.cli.model;
 
 import java.util.Arrays;
 import java.util.stream.IntStream;

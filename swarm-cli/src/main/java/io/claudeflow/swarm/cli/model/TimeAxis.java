@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.model.input;
+package io.claudeflow.swarm.cli.model;
 
 import io.claudeflow.swarm.documents.table.Dates;
 import java.math.BigDecimal;

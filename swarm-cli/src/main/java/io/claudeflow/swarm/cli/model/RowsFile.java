@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.model.input;
+package io.claudeflow.swarm.cli.model;
 
 import io.claudeflow.swarm.documents.table.CsvTable;
 import java.util.ArrayList;
@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A table as the input of a model. */
-public final class RowsFile {
+final class RowsFile {
     private RowsFile() {}
 
     /**

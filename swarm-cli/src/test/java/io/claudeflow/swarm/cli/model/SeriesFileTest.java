@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.model.input;
+package io.claudeflow.swarm.cli.model;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

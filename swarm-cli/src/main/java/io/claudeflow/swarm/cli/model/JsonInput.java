@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.model.input;
+package io.claudeflow.swarm.cli.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.http.Json;
@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads JSON that a user has saved. */
-public final class JsonInput {
+final class JsonInput {
     private static final Pattern START = Pattern.compile("[\\s\\x00\\xEF\\xBB\\xBF\\xFE\\xFF]*+[\\[{]");
 
     private JsonInput() {}
