@@ -10,13 +10,17 @@ import io.claudeflow.swarm.api.v1alpha1.Crds;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.local.KubeTarget;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,6 +112,36 @@ class CommandsIT {
         assertTrue(shell.err().contains("one swarm") && shell.err().contains("RFC 1123"), shell::err);
         assertEquals(4, shell.run("get", "swc", "one swarm"), shell::err);
         assertTrue(shell.err().contains("\"one swarm\" not found"), shell::err);
+    }
+
+    /** Returns the name of the Secret that a new task with that token uses. */
+    private String submitWithToken(String token) {
+        shell = new CapturedShell(folder,
+                Map.of("KUBECONFIG", kubeconfig.toString(), "HOME", folder.toString(), "TOKEN", token));
+        ok("task", "submit", "--repo", "http://127.0.0.1:1/acme/shop", "--token-env", "TOKEN", "--", "true");
+        return shell.err().replaceFirst("(?s).*is in the Secret (\\S+)\\..*", "$1");
+    }
+
+    @Test
+    void aSubmitNeverChangesTheTokenOfAnotherTask() {
+        ok("apply", "-f", "one.yaml");
+        var first = submitWithToken("first");
+        var second = submitWithToken("second");
+        assertEquals(first, submitWithToken("first"), "a token is stored once");
+
+        try (var api = KubeApi.open(new KubeTarget(kubeconfig, "no answer"))) {
+            var secrets = "api/v1/namespaces/default/secrets/";
+            var renewal = JsonNodeFactory.instance.objectNode();
+            renewal.putObject("stringData").put("token", "renewed");
+            api.send("PATCH", secrets + first, "application/strategic-merge-patch+json", renewal);
+            var third = submitWithToken("first");
+
+            assertEquals(List.of("renewed", "second", "first"), Stream.of(first, second, third)
+                    .map(name -> new String(
+                            Base64.getDecoder().decode(api.get(secrets + name).at("/data/token").asText()),
+                            StandardCharsets.UTF_8))
+                    .toList());
+        }
     }
 
     @Test

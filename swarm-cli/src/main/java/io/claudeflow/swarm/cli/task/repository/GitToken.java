@@ -12,9 +12,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /** The token for one git server, from a variable of the user. It is no record, so that no message can print its value. */
 public final class GitToken {
+    private static final String LABEL = "swarm.claudeflow.io/git-token";
     private static final int HASH_DIGITS = 8;
     private static final int MAX_HOST_CHARS = 40;
 
@@ -76,23 +78,33 @@ public final class GitToken {
         return variable;
     }
 
-    /** Each server has a Secret of its own, so that a later token never reaches the server of an earlier task. */
-    String secretName(String cluster) {
+    /** Tokens share a Secret only on the same server, so that renewing one never sends it to the server of another task. */
+    String secretPrefix(String cluster) {
         var host = origin.replaceFirst(".*://", "").replaceAll("[^a-z0-9]+", "-");
         return cluster + "-git-" + host.substring(0, Math.min(MAX_HOST_CHARS, host.length())) + "-"
-                + Sha256.hex(origin).substring(0, HASH_DIGITS);
+                + Sha256.hex(origin).substring(0, HASH_DIGITS) + "-";
     }
 
-    /** Creates or replaces the server's Secret, and returns its name. */
+    /** Returns the name of a Secret with this token, which is created if there is none. No Secret is changed, because other tasks may use it. */
     public String store(KubeApi api, KubeObject cluster) {
-        var name = secretName(cluster.name());
+        var secrets = "api/v1/namespaces/" + cluster.namespace() + "/secrets";
+        var prefix = secretPrefix(cluster.name());
         var secret = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Secret");
-        secret.putObject("metadata").put("name", name);
-        secret.putObject("data")
+        var data = secret.putObject("data")
                 .put("token", Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
-        api.send("PATCH",
-                "api/v1/namespaces/" + cluster.namespace() + "/secrets/" + name + "?fieldManager=swarm-git&force=true",
-                "application/apply-patch+yaml", secret);
-        return name;
+        // Everybody who may see tasks sees the name, so it says nothing about the token.
+        secret.putObject("metadata")
+                .put("name", prefix + UUID.randomUUID().toString().substring(0, HASH_DIGITS))
+                .putObject("labels")
+                .put(LABEL, "true");
+        return api.get(secrets + KubeApi.query(Map.of("labelSelector", LABEL + "=true")))
+                .path("items")
+                .valueStream()
+                .filter(stored -> stored.at("/metadata/name").asText().startsWith(prefix)
+                        && stored.path("data").equals(data))
+                .findFirst()
+                .orElseGet(() -> api.send("POST", secrets, null, secret))
+                .at("/metadata/name")
+                .asText();
     }
 }

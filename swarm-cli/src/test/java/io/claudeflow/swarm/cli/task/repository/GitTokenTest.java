@@ -39,7 +39,7 @@ class GitTokenTest {
 
     @Test
     void similarServersHaveDifferentSecrets() {
-        assertNotEquals(GitToken.named("https://a-b.example", "GITLAB_TOKEN", variables).secretName("local"),
-                GitToken.named("https://a.b.example", "GITLAB_TOKEN", variables).secretName("local"));
+        assertNotEquals(GitToken.named("https://a-b.example", "GITLAB_TOKEN", variables).secretPrefix("local"),
+                GitToken.named("https://a.b.example", "GITLAB_TOKEN", variables).secretPrefix("local"));
     }
 }
