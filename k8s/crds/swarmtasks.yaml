@@ -839,6 +839,16 @@ spec:
                     minLength: 1
                     pattern: ^[^,]+$
                     type: string
+                  maintainers:
+                    description: 'With issueLabel: the user names of the only people
+                      whose labels and comments count. Default: everybody who may
+                      push.'
+                    items:
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                    maxItems: 200
+                    type: array
                   parallelism:
                     description: How many of its tasks run at the same time. Default
                       4.

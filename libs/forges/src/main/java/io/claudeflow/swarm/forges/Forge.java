@@ -112,8 +112,13 @@ public interface Forge {
     /** Empty if the server has no record of it yet. */
     Optional<Labeling> labeling(long issue, String label);
 
-    /** Whether that user may push to the repository. */
+    /** Whether that user is known to be allowed to push to the repository. */
     boolean mayWrite(String user);
+
+    /** Why {@link #mayWrite} may be false for people who may push. Empty if the server says exactly who may. */
+    default Optional<String> whyWritersAreUnknown() {
+        return Optional.empty();
+    }
 
     /** Oldest first, without the server's own notes. */
     List<Comment> comments(long issue);

@@ -12,12 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A repository on Gitea or Forgejo. */
 final class GiteaForge extends RestForge {
     private static final Pattern REVISION_TIME = Pattern.compile("<relative-time [^>]*\\bdatetime=\"([^\"]+)\"");
     /** An event and the issue's own time are written one after the other, and have whole seconds. */
     private static final Duration EVENT_TOLERANCE = Duration.ofSeconds(1);
+    private static final Set<String> MAY_PUSH = Set.of("write", "admin", "owner");
 
     private final RestApi server;
     private final RestApi repository;
@@ -26,6 +28,7 @@ final class GiteaForge extends RestForge {
     private final String name;
     private final String page;
     private final HttpTransport transport;
+    private volatile @Nullable List<JsonNode> teamsThatMayNotPush;
 
     /**
      * @param name {@code OWNER/REPOSITORY}
@@ -186,13 +189,41 @@ final class GiteaForge extends RestForge {
         if (user.isEmpty()) {
             return false;
         }
-        // Only an administrator of the repository may ask for another person's permission.
+        // Only an administrator of the repository may ask for another person's permission. The answer leaves out the rights of a team for single units.
         var reply = repository.read("/collaborators/" + RestApi.encode(user) + "/permission");
-        if (reply.status() == 403) {
-            return repository.find("/assignees", person -> text(person, "/login").equalsIgnoreCase(user)).isPresent();
+        var permission = reply.status() == 403 || reply.status() == 404
+                ? ""
+                : text(repository.json(reply), "/permission");
+        if (permission.equals("owner") || permission.equals("admin")
+                || permission.equals("write") && teamsThatMayNotPush().stream()
+                        .noneMatch(team -> text(team, "/permission").equals("write"))) {
+            return true;
         }
-        return reply.status() != 404
-                && Set.of("owner", "admin", "write").contains(text(repository.json(reply), "/permission"));
+        // The assignees include the members of teams that may only read the code, or only write issues.
+        return teamsThatMayNotPush().isEmpty()
+                && repository.find("/assignees", person -> text(person, "/login").equalsIgnoreCase(user)).isPresent();
+    }
+
+    @Override
+    public Optional<String> whyWritersAreUnknown() {
+        return teamsThatMayNotPush().stream()
+                .findFirst()
+                .map(team -> "the team " + text(team, "/name")
+                        + " may not push, and Gitea does not tell its members from people who may");
+    }
+
+    /** The server sends all teams at once, and answers 405 for a repository that belongs to a person. */
+    private List<JsonNode> teamsThatMayNotPush() {
+        if (teamsThatMayNotPush == null) {
+            var reply = repository.read("/teams");
+            teamsThatMayNotPush = reply.status() == 405
+                    ? List.of()
+                    : repository.json(reply)
+                            .valueStream()
+                            .filter(team -> !MAY_PUSH.contains(text(team, "/units_map/repo.code")))
+                            .toList();
+        }
+        return teamsThatMayNotPush;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.forges.contract.TestServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the contract on the adapters, with a real Gitea and with a mock of GitLab. {@link GitHubContractIT} does so for GitHub. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -63,6 +66,27 @@ class ForgeContractIT {
                     numbers.stream()
                             .map(number -> project.forge.labeling(number, "swarm").orElseThrow().editedSince())
                             .toList());
+        }
+
+        @ParameterizedTest
+        @CsvSource(textBlock = """
+                # code, issues, the token's role, whether the member counts, whether the owner counts
+                read,  read,  write, false, false
+                read,  write, write, false, false
+                read,  write, admin, false, true
+                write, read,  write, true,  true
+                write, read,  admin, true,  true
+                """)
+        void aMemberOfATeamCountsOnlyIfAllTeamsMayPush(String code, String issues, String role, boolean member,
+                boolean owner, @TempDir Path folder) {
+            var gitea = (RealGitea) server();
+            var url = gitea.createWithTeam(String.join("-", code, issues, role),
+                    Map.of("repo.code", code, "repo.issues", issues, "repo.pulls", "read"), role);
+            var forge = gitea.forges(folder).open(url, new Forge.Credentials("", gitea.token("swarm")));
+
+            assertEquals(List.of(member, owner, false),
+                    Stream.of("stranger", "maintainer", "nobody").map(forge::mayWrite).toList());
+            assertEquals(!member, forge.whyWritersAreUnknown().isPresent());
         }
 
         @Test

@@ -46,6 +46,21 @@ final class RealGitea implements HttpTestServer {
         return url + "/maintainer/" + repository;
     }
 
+    /**
+     * Returns the address of a repository of a new organisation. The user stranger is in its team, which has these rights for its units.
+     *
+     * @param role that of the user swarm, as a collaborator
+     */
+    String createWithTeam(String organisation, Map<String, String> units, String role) {
+        call("maintainer", "POST", "/orgs", Map.of("username", organisation));
+        call("maintainer", "POST", "/orgs/" + organisation + "/repos", Map.of("name", "shop", "private", true));
+        var team = call("maintainer", "POST", "/orgs/" + organisation + "/teams",
+                Map.of("name", "team", "permission", "read", "units_map", units, "includes_all_repositories", true));
+        call("maintainer", "PUT", "/teams/" + team.path("id").asLong() + "/members/stranger", Map.of());
+        call("maintainer", "PUT", "/repos/" + organisation + "/shop/collaborators/swarm", Map.of("permission", role));
+        return url + "/" + organisation + "/shop";
+    }
+
     @Override
     public String token(String user) {
         try {

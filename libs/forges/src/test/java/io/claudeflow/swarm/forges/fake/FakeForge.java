@@ -176,6 +176,11 @@ record FakeForge(FakeServer server, FakeRepository repository, String user, bool
     }
 
     @Override
+    public Optional<String> whyWritersAreUnknown() {
+        return repository.whyWritersAreUnknown;
+    }
+
+    @Override
     public List<Comment> comments(long issue) {
         return call("comments", () -> repository.issue(issue).comments.stream()
                 .map(comment -> new Comment(comment.id(), comment.user(), comment.user().equals(user), comment.text()))

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -25,6 +26,8 @@ public final class FakeRepository {
     public final List<Issue> issues = new ArrayList<>();
     public final List<PullRequest> pullRequests = new ArrayList<>();
     public String defaultBranch = "main";
+    /** Why the server does not know all who may push. */
+    public Optional<String> whyWritersAreUnknown = Optional.empty();
 
     final Map<String, Boolean> settings = new HashMap<>(
             Map.of("archived", false, "has_pull_requests", true, "has_issues", true));

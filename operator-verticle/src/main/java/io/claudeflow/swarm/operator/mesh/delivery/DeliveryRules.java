@@ -48,7 +48,9 @@ public final class DeliveryRules {
             return "spec.repositories.urls: " + problem;
         }
         if (repositories.issueLabel() == null) {
-            return null;
+            return repositories.maintainers().isEmpty()
+                    ? null
+                    : "spec.repositories.maintainers: needs spec.repositories.issueLabel.";
         }
         if (spec.schedule() == null || spec.pullRequest() == null) {
             return "spec.repositories.issueLabel: needs spec.pullRequest, and a spec.schedule that says how often to look for issues, such as {cron: '@every 2m'}.";

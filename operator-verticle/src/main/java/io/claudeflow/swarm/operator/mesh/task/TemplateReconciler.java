@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reconciles the SwarmTasks that do not run themselves, but create runs: those with a schedule, with repositories, or with both. Blocks. */
@@ -118,7 +119,9 @@ final class TemplateReconciler {
             var runs = Runs.of(template, parts.view());
             shown.repositories(IssueRuns.count(runs))
                     .usage(Runs.usage(runs))
-                    .warnings(problems.stream().limit(MAX_WARNINGS).toList());
+                    .warnings(Stream.concat(problems.stream(), parts.issues().warnings(template).stream())
+                            .limit(MAX_WARNINGS)
+                            .toList());
             if (!problems.isEmpty()) {
                 shown.message(problems.size() + " of its repositories cannot be polled; " + problems.getFirst());
             }

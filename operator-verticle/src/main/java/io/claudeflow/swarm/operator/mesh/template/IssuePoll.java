@@ -39,6 +39,7 @@ final class IssuePoll {
     private final SwarmTask template;
     private final String url;
     private final String label;
+    private final List<String> maintainers;
     private final Forge forge;
     private final Map<Long, String> settled;
     private final List<SwarmTask> runs;
@@ -57,7 +58,9 @@ final class IssuePoll {
         this.settled = settled;
         this.runs = new ArrayList<>(runs);
         this.free = free;
-        label = Objects.requireNonNull(Objects.requireNonNull(template.getSpec().repositories()).issueLabel());
+        var repositories = Objects.requireNonNull(template.getSpec().repositories());
+        label = Objects.requireNonNull(repositories.issueLabel());
+        maintainers = repositories.maintainers();
         forge = parts.access().open(template, url);
     }
 
@@ -156,9 +159,26 @@ final class IssuePoll {
         return false;
     }
 
+    /** Whether that user's labels start runs, and whether their comments reach the model. */
+    private boolean counts(String user) {
+        return maintainers.isEmpty() ? forge.mayWrite(user) : maintainers.stream().anyMatch(user::equalsIgnoreCase);
+    }
+
+    /** Present if labels and comments of people who may push could be ignored. */
+    Optional<String> warning() {
+        return (maintainers.isEmpty() ? forge.whyWritersAreUnknown() : Optional.<String>empty())
+                .map(reason -> reason
+                        + "; name the people whose labels and comments count in spec.repositories.maintainers");
+    }
+
     private @Nullable String refusal(Forge.Issue issue, Forge.Labeling labeling, String text) {
-        if (!forge.mayWrite(labeling.user())) {
-            return "the label was set by somebody who may not write to this repository";
+        if (!counts(labeling.user())) {
+            if (!maintainers.isEmpty()) {
+                return "the label was set by somebody who is not among the maintainers that the swarm's task names";
+            }
+            return warning().isPresent()
+                    ? "this server does not say whether the person who set the label may push; name that person in spec.repositories.maintainers of the swarm's task"
+                    : "the label was set by somebody who may not write to this repository";
         }
         if (labeling.editedSince()) {
             return "the issue was edited after the label was set, and the label approves only the text that it had then";
@@ -171,13 +191,13 @@ final class IssuePoll {
                 : null;
     }
 
-    /** Returns the issue's title and text, and the comments of users who have write access to the repository. */
+    /** Returns the issue's title and text, and the comments of the people who count. */
     private String text(Forge.Issue issue) {
         var text = new StringBuilder(issue.title() + "\n\n" + issue.text());
-        var mayWriteByUser = new HashMap<String, Boolean>();
+        var countsByUser = new HashMap<String, Boolean>();
         for (var comment : forge.comments(issue.number())) {
             if (IssueComment.parse(comment.text()).isEmpty()
-                    && mayWriteByUser.computeIfAbsent(comment.user(), forge::mayWrite)) {
+                    && countsByUser.computeIfAbsent(comment.user(), this::counts)) {
                 text.append("\n\nA comment by ").append(comment.user()).append(":\n").append(comment.text());
             }
         }

@@ -61,10 +61,20 @@ public final class IssueRuns implements AutoCloseable {
     public List<String> advance(SwarmTask template, Instant due, boolean paused) {
         var poller = byUid.computeIfAbsent(template.getMetadata().getUid(), _ -> new Poller());
         poller.advance(template, due, paused);
-        return poller.problems.entrySet()
+        return lines(poller.problems);
+    }
+
+    /** What the last polls have warned of, although they have succeeded. */
+    public List<String> warnings(SwarmTask template) {
+        var poller = byUid.get(template.getMetadata().getUid());
+        return poller == null ? List.of() : lines(poller.warnings);
+    }
+
+    private static List<String> lines(Map<String, String> byUrl) {
+        return byUrl.entrySet()
                 .stream()
                 .sorted(Map.Entry.comparingByKey())
-                .map(problem -> problem.getKey() + ": " + problem.getValue())
+                .map(line -> line.getKey() + ": " + line.getValue())
                 .toList();
     }
 
@@ -84,6 +94,7 @@ public final class IssueRuns implements AutoCloseable {
     private final class Poller {
         private final AtomicBoolean busy = new AtomicBoolean();
         private final Map<String, String> problems = new ConcurrentHashMap<>();
+        private final Map<String, String> warnings = new ConcurrentHashMap<>();
         /** By URL, for the repositories whose access has been checked. Only the polling thread uses it. */
         private final Map<String, Map<Long, String>> settled = new HashMap<>();
         private volatile String polled = "";
@@ -127,6 +138,7 @@ public final class IssueRuns implements AutoCloseable {
             var free = new AtomicInteger(paused ? 0 : RepositoryRuns.parallelism(template) - (int) active);
             var watched = urls(template);
             problems.keySet().retainAll(watched);
+            warnings.keySet().retainAll(watched);
             for (var url : urls) {
                 if (stopped) {
                     return;
@@ -134,9 +146,10 @@ public final class IssueRuns implements AutoCloseable {
                 try {
                     var known = settled.getOrDefault(url, new HashMap<>());
                     // A repository that was removed from the template only learns how its runs have ended.
-                    new IssuePoll(parts, template, url, known, runs.getOrDefault(url, List.of()),
-                            watched.contains(url) ? free : new AtomicInteger())
-                            .run(!settled.containsKey(url), due);
+                    var poll = new IssuePoll(parts, template, url, known, runs.getOrDefault(url, List.of()),
+                            watched.contains(url) ? free : new AtomicInteger());
+                    poll.run(!settled.containsKey(url), due);
+                    poll.warning().ifPresentOrElse(warning -> warnings.put(url, warning), () -> warnings.remove(url));
                     settled.put(url, known);
                     problems.remove(url);
                 } catch (ForgeException | KubernetesClientException e) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param secret the name of the Secret with the token; null: there is no new one
  */
 public record RepositoryFields(List<String> urls, boolean template, @Nullable String secret, boolean pullRequest,
-        @Nullable String issueLabel, @Nullable Integer parallelism) {
+        @Nullable String issueLabel, @Nullable Integer parallelism, List<String> maintainers) {
     private static final String ISSUE_POLLING = "@every 2m";
 
     /** The repositories of a spec, in either of its two forms. */
@@ -46,6 +46,7 @@ public record RepositoryFields(List<String> urls, boolean template, @Nullable St
         if (spec.path("repositories") instanceof ObjectNode repositories) {
             Optional.ofNullable(parallelism).ifPresent(limit -> repositories.put("parallelism", limit));
             Optional.ofNullable(issueLabel).ifPresent(label -> repositories.put("issueLabel", label));
+            maintainers.forEach(user -> repositories.withArrayProperty("maintainers").add(user));
         }
         if (secret != null) {
             secretHolders(spec).forEach(holder -> holder.putObject("secretRef").put("name", secret));

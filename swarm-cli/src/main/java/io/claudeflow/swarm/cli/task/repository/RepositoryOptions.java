@@ -36,6 +36,9 @@ public final class RepositoryOptions {
     @Option(names = "--issue-label", paramLabel = "LABEL", description = "Look for open issues with this label every two minutes, and open a pull request for each. It needs --tokens.")
     private @Nullable String issueLabel;
 
+    @Option(names = "--maintainer", paramLabel = "USER", description = "With --issue-label: only the labels and comments of this user count; may be repeated. Default: everybody who may push.")
+    private List<String> maintainers = List.of();
+
     /** Whether the options name repositories. */
     public boolean given() {
         return !urls.isEmpty() || file != null;
@@ -51,6 +54,7 @@ public final class RepositoryOptions {
                 "--pull-request and --token-env need --repo or --repos");
         require(!otherInputs || !given() && !pullRequest && tokenVariable == null,
                 "--repo, --repos, --pull-request and --token-env go with neither --input, --each, --item nor --rows");
+        require(maintainers.isEmpty() || issueLabel != null, "--maintainer needs --issue-label");
         if (issueLabel != null) {
             require(given(), "--issue-label needs --repo or --repos");
             require(hasBudget, "--issue-label needs --tokens, which limits what each issue may spend");
@@ -117,7 +121,7 @@ public final class RepositoryOptions {
     /** @param secret null: there is no new token */
     public RepositoryFields fields(RepositoryList named, @Nullable String secret, @Nullable Integer parallelism) {
         return new RepositoryFields(named.urls().stream().map(RepositoryUrl::text).toList(), file != null, secret,
-                pullRequest, issueLabel, parallelism);
+                pullRequest, issueLabel, parallelism, maintainers);
     }
 
     public static void checkParallelism(@Nullable Integer parallelism) {

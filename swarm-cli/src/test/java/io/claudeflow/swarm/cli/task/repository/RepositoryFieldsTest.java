@@ -19,27 +19,27 @@ class RepositoryFieldsTest {
     @Test
     void oneRepositoryIsAnInput() throws JsonProcessingException {
         assertEquals("{'inputs':[{'git':{'url':'a','secretRef':{'name':'s'}}}],'pullRequest':{}}",
-                written(new RepositoryFields(List.of("a"), false, "s", true, null, null), "{}"));
+                written(new RepositoryFields(List.of("a"), false, "s", true, null, null, List.of()), "{}"));
     }
 
     @Test
     void anIssueLabelMakesAScheduledTemplateWithPullRequests() throws JsonProcessingException {
         assertEquals(
                 "{'repositories':{'urls':['a'],'parallelism':2,'issueLabel':'swarm'},'pullRequest':{},'schedule':{'cron':'@every 2m'}}",
-                written(new RepositoryFields(List.of("a"), false, null, false, "swarm", 2), "{}"));
+                written(new RepositoryFields(List.of("a"), false, null, false, "swarm", 2, List.of()), "{}"));
     }
 
     @Test
     void aCopyForOtherRepositoriesKeepsNoSecretOfItsOriginal() throws JsonProcessingException {
         assertEquals("{'pullRequest':{'draft':false},'repositories':{'urls':['b','c']}}",
-                written(new RepositoryFields(List.of("b", "c"), false, null, false, null, null),
+                written(new RepositoryFields(List.of("b", "c"), false, null, false, null, null, List.of()),
                         "{'repositories':{'urls':['a'],'secretRef':{'name':'s'}},'pullRequest':{'draft':false,'issue':3,'secretRef':{'name':'w'}}}"));
     }
 
     @Test
     void aNewTokenForACopyWithTwoSecretsReachesNoAgent() throws JsonProcessingException {
         assertEquals("{'repositories':{'secretRef':{'name':'r'}},'pullRequest':{'secretRef':{'name':'new'}}}",
-                written(new RepositoryFields(List.of(), false, "new", false, null, null),
+                written(new RepositoryFields(List.of(), false, "new", false, null, null, List.of()),
                         "{'repositories':{'secretRef':{'name':'r'}},'pullRequest':{'secretRef':{'name':'w'}}}"));
     }
 }

@@ -24,12 +24,21 @@ public record RepositoriesSpec(
         @JsonPropertyDescription("Runs once for each open issue on which a person with write access has set this label. The task gets the issue in the parameter issue. It needs schedule, pullRequest and budget.tokens.") //
         @Size(min = 1, max = 50) @Pattern("^[^,]+$") @Nullable String issueLabel,
         @JsonPropertyDescription("How many of its tasks run at the same time. Default 4.") //
-        @Min(1) @Max(100) @Nullable Integer parallelism) {
+        @Min(1) @Max(100) @Nullable Integer parallelism,
+        @JsonPropertyDescription("With issueLabel: the user names of the only people whose labels and comments count. Default: everybody who may push.") //
+        @Size(max = 200) List<@Size(min = 1, max = 255) String> maintainers) {
     public static final int MAX_URLS = 1_000;
     /** The label of the tasks that such a template has created. Its value is the template's ledger UID. */
     public static final String TEMPLATE_LABEL = "swarm.claudeflow.io/template";
 
     public RepositoriesSpec {
         urls = Absent.list(urls);
+        maintainers = Absent.list(maintainers);
+    }
+
+    /** Without maintainers, as in release 0.4.0. */
+    public RepositoriesSpec(List<String> urls, @Nullable Reference secretRef, @Nullable String issueLabel,
+            @Nullable Integer parallelism) {
+        this(urls, secretRef, issueLabel, parallelism, List.of());
     }
 }
