@@ -61,8 +61,17 @@ abstract class TwoGatewaysContract {
     private Gateway other;
 
     private record Gateway(OpenMemory open, TaskStores data) {
+        /** On a busy machine, etcd takes longer to make room than a write waits. Then the call is repeated, as its error advises. */
         <T> T ask(Function<TaskStores, Future<T>> call) {
-            return open.ask(() -> call.apply(data));
+            for (int tries = 1;; tries++) {
+                try {
+                    return open.ask(() -> call.apply(data));
+                } catch (SwarmException e) {
+                    if (tries == 10 || !e.getMessage().contains("is removing old data")) {
+                        throw e;
+                    }
+                }
+            }
         }
 
         long write(EntryId id, byte[] value) {
@@ -238,7 +247,8 @@ abstract class TwoGatewaysContract {
     @Test
     void thePartsOfRefusedAndAbandonedUploadsAreFreed() {
         one.upload("whole", 1);
-        assertEquals(MemoryCodes.FULL, assertThrows(SwarmException.class, () -> one.upload("large", 60)).code());
+        var refused = assertThrows(SwarmException.class, () -> one.upload("large", 60));
+        assertEquals(MemoryCodes.FULL, refused.code(), refused::getMessage);
         other.ask(data -> data.artifacts().put(new Artifacts.Run("large", "task", 1), 59, PART));
         assertEquals(List.of(), list(Artifacts.NAMESPACE, "parts/large/"));
 
