@@ -1,6 +1,10 @@
 package io.claudeflow.swarm.e2e;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,19 +52,27 @@ final class LocalSwarm implements AutoCloseable {
         var process = swarmCommand(javaOptions, words).startInto(log);
         up = process;
         try {
-            Awaitility.await("swarm up").atMost(START).pollInterval(Duration.ofMillis(100)).until(() -> {
-                var text = Files.exists(log) ? Files.readString(log) : "";
-                if (!process.isAlive()) {
-                    throw new AssertionError("swarm up ended with exit code " + process.exitValue() + "\n" + text);
-                }
-                return text.contains("kubeconfig");
-            });
+            Awaitility.await("swarm up")
+                    .atMost(START)
+                    .pollInterval(Duration.ofMillis(100))
+                    .failFast(() -> assertTrue(process.isAlive(),
+                            () -> "swarm up ended with exit code " + process.exitValue() + "\n" + printed(log)))
+                    .untilAsserted(() -> assertTrue(printed(log).contains("kubeconfig"),
+                            () -> "it is not ready, and has printed:\n" + printed(log)));
             Launch.learnFrom(kubeconfig());
             return this;
         } catch (RuntimeException | AssertionError e) {
             // Nobody else has this swarm yet, and all other tests would have it beside them.
             close();
             throw e;
+        }
+    }
+
+    private static String printed(Path log) {
+        try {
+            return Files.exists(log) ? Files.readString(log) : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
