@@ -61,17 +61,8 @@ abstract class TwoGatewaysContract {
     private Gateway other;
 
     private record Gateway(OpenMemory open, TaskStores data) {
-        /** On a busy machine, etcd takes longer to make room than a write waits. Then the call is repeated, as its error advises. */
         <T> T ask(Function<TaskStores, Future<T>> call) {
-            for (int tries = 1;; tries++) {
-                try {
-                    return open.ask(() -> call.apply(data));
-                } catch (SwarmException e) {
-                    if (tries == 10 || !e.getMessage().contains("is removing old data")) {
-                        throw e;
-                    }
-                }
-            }
+            return open.ask(() -> call.apply(data));
         }
 
         long write(EntryId id, byte[] value) {
