@@ -69,6 +69,11 @@ public final class NearCache implements EntryStore {
     }
 
     @Override
+    public Future<MemoryReply.Usage> exactUsage() {
+        return store.exactUsage();
+    }
+
+    @Override
     public Future<Void> compact() {
         return store.compact();
     }

@@ -42,8 +42,13 @@ public interface EntryStore {
     /** Writes a small probe value; completes when a majority of the copies has it. Fails in the same ways as any other write. */
     Future<Void> probe();
 
-    /** How full the backend is, including its own overhead. */
+    /** How full the backend is, including its own overhead. The figure may miss the latest writes, and may count room that was just freed. */
     Future<MemoryReply.Usage> usage();
+
+    /** Like {@link #usage}, but without these errors. It may cost a write to disk, and may wait for the backend's maintenance. */
+    default Future<MemoryReply.Usage> exactUsage() {
+        return usage();
+    }
 
     /** Frees the room of deleted and overwritten entries, if the backend does not do so at once. */
     default Future<Void> compact() {

@@ -19,6 +19,8 @@ import java.util.function.Supplier;
 public final class Room {
     /** The assumed size of an entry's key, metadata and indexes. */
     private static final int ENTRY_OVERHEAD = 512;
+    /** How many bytes of the latest writes {@link EntryStore#usage} may miss. etcd misses up to 100 ms of them. */
+    private static final long MAX_UNCOUNTED_BYTES = 64L << 20;
     private static final Duration MEASUREMENT_LIFETIME = Duration.ofSeconds(1);
     /** Expendable data starts no search for room this soon after one that has failed. */
     private static final Duration RECLAIM_BACKOFF = Duration.ofSeconds(5);
@@ -88,6 +90,9 @@ public final class Room {
     private Future<?> measure(long bytes) {
         return Future.join(List.copyOf(writing))
                 .transform(_ -> store.usage())
+                .compose(rough -> bytes + MAX_UNCOUNTED_BYTES <= rough.taskRoomBytes()
+                        ? Future.succeededFuture(rough)
+                        : store.exactUsage())
                 .compose(found -> bytes <= found.taskRoomBytes()
                         ? Future.succeededFuture(found)
                         : reclaimer.reclaim(found, bytes))

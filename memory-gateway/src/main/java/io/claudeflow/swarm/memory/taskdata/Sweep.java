@@ -46,7 +46,7 @@ public final class Sweep implements Room.Reclaimer {
         if (round.isComplete()) {
             // A bucket that refuses deletions must not keep the other kinds from being swept.
             round = Future.join(artifacts.dropAbandoned().compose(_ -> resume(artifacts, UNLIMITED)),
-                    resume(logs, UNLIMITED).compose(_ -> store.usage()).compose(this::relieve));
+                    resume(logs, UNLIMITED).compose(_ -> store.exactUsage()).compose(this::relieve));
         }
         return round;
     }
@@ -78,7 +78,7 @@ public final class Sweep implements Room.Reclaimer {
         long spare = Math.min(MAX_SPARE_BYTES, usage.capacityBytes() / 20);
         var deletion = deletions.getFirst().apply(bytes - usage.taskRoomBytes() + spare);
         return deletion.transform(_ -> store.compact())
-                .compose(_ -> store.usage())
+                .compose(_ -> store.exactUsage())
                 .compose(after -> free(after, bytes, deletions.subList(1, deletions.size())))
                 .compose(after -> bytes <= after.taskRoomBytes() ? Future.succeededFuture(after) : deletion.map(after));
     }

@@ -47,6 +47,11 @@ public final class EncodedStore implements EntryStore {
     }
 
     @Override
+    public Future<MemoryReply.Usage> exactUsage() {
+        return store.exactUsage();
+    }
+
+    @Override
     public Future<Void> compact() {
         return store.compact();
     }

@@ -11,6 +11,7 @@ import io.claudeflow.swarm.memory.adapter.etcd.v3.StatusResponse;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.grpc.common.GrpcStatus;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -27,6 +28,13 @@ final class EtcdMaintenance {
     private static final Nothing NOTHING = Nothing.getDefaultInstance();
     private static final long PAUSE_MS = 1_000;
     private static final long STATUS_MS = 5_000;
+    /** etcd rejects this compaction, because the revision is too old, but it commits after every physical one. */
+    private static final CompactionRequest FORCE_COMMIT = CompactionRequest.newBuilder()
+            .setRevision(-1)
+            .setPhysical(true)
+            .build();
+    /** The first commit stores the latest writes, and the second frees pages. A reader or another gateway may spoil one of them. */
+    private static final int SAMPLES = 3;
 
     private final Vertx vertx;
     private final EtcdCalls etcd;
@@ -91,6 +99,26 @@ final class EtcdMaintenance {
         return etcd.call(EtcdMethods.STATUS, NOTHING);
     }
 
+    /** A status whose bytes in use include all acknowledged writes, and no freed pages. It waits for a running compaction. */
+    Future<StatusResponse> exactStatus() {
+        return exactStatus(patient, SAMPLES).onSuccess(exact -> kept = Math.min(kept, exact.getDbSizeInUse()));
+    }
+
+    /**
+     * etcd updates its sizes only when it commits to its file, which it does every 100 ms. They then still count the pages that this commit
+     * has replaced, which after a compaction can be half of the file. So this forces several commits, and takes the lowest figure.
+     */
+    private static Future<StatusResponse> exactStatus(EtcdCalls member, int samples) {
+        var sample = member.call(EtcdMethods.COMPACT, FORCE_COMMIT)
+                .transform(done -> done.succeeded() || EtcdCalls.refused(done.cause(), GrpcStatus.OUT_OF_RANGE)
+                        ? member.call(EtcdMethods.STATUS, NOTHING)
+                        : Future.failedFuture(done.cause()));
+        return samples == 1
+                ? sample
+                : sample.compose(first -> exactStatus(member, samples - 1)
+                        .map(later -> later.getDbSizeInUse() <= first.getDbSizeInUse() ? later : first));
+    }
+
     private Future<?> tidy(StatusResponse status) {
         boolean full = status.getErrorsList().stream().anyMatch(error -> error.contains(AlarmType.NOSPACE.name()));
         if (!full && status.getDbSizeInUse() <= kept + kept / 4) {
@@ -116,7 +144,7 @@ final class EtcdMaintenance {
     private Future<Void> defragment(boolean full) {
         Future<Void> done = Future.succeededFuture();
         for (var member : members) {
-            done = done.transform(_ -> member.call(EtcdMethods.STATUS, NOTHING)
+            done = done.transform(_ -> (full ? exactStatus(member, SAMPLES) : member.call(EtcdMethods.STATUS, NOTHING))
                     .timeout(STATUS_MS, TimeUnit.MILLISECONDS)
                     .compose(status -> defragment(member, status, full)));
         }

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.memory.adapter.etcd.v3.KeyValue;
 import io.claudeflow.swarm.memory.adapter.etcd.v3.PutRequest;
 import io.claudeflow.swarm.memory.adapter.etcd.v3.RangeRequest;
 import io.claudeflow.swarm.memory.adapter.etcd.v3.RequestOp;
+import io.claudeflow.swarm.memory.adapter.etcd.v3.StatusResponse;
 import io.claudeflow.swarm.memory.adapter.etcd.v3.TxnRequest;
 import io.claudeflow.swarm.memory.entry.Entry;
 import io.claudeflow.swarm.memory.entry.EntryId;
@@ -110,15 +111,21 @@ public final class EtcdStore implements EntryStore {
 
     @Override
     public Future<MemoryReply.Usage> usage() {
-        return maintenance.status()
-                .map(status -> new MemoryReply.Usage(status.getDbSizeInUse(), status.getDbSizeQuota()));
+        return maintenance.status().map(EtcdStore::usageOf);
     }
 
-    /** etcd counts the pages that a commit has freed as used until it has committed again. Each compaction commits, even one that it rejects. */
+    @Override
+    public Future<MemoryReply.Usage> exactUsage() {
+        return maintenance.exactStatus().map(EtcdStore::usageOf);
+    }
+
+    private static MemoryReply.Usage usageOf(StatusResponse status) {
+        return new MemoryReply.Usage(status.getDbSizeInUse(), status.getDbSizeQuota());
+    }
+
     @Override
     public Future<Void> compact() {
-        return maintenance.status()
-                .compose(status -> maintenance.compact(status).compose(_ -> maintenance.compact(status)));
+        return maintenance.status().compose(maintenance::compact);
     }
 
     /** A deletion, which works even when etcd is full. */

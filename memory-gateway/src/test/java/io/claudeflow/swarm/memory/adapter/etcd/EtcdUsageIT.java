@@ -1,0 +1,57 @@
+package io.claudeflow.swarm.memory.adapter.etcd;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.claudeflow.swarm.memory.EtcdProcess;
+import io.claudeflow.swarm.memory.ServerProcess;
+import io.claudeflow.swarm.memory.entry.EntryId;
+import io.claudeflow.swarm.memory.port.EntryStore;
+import io.claudeflow.swarm.memory.port.OpenStore;
+import io.claudeflow.swarm.memory.port.StoreConfig;
+import io.claudeflow.swarm.mesh.memory.MemoryBackend;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+@EnabledIf(value = "io.claudeflow.swarm.memory.EtcdProcess#installed", disabledReason = "no etcd on the PATH or in KUBEBUILDER_ASSETS")
+@Tag("kube")
+class EtcdUsageIT {
+    private static final int MIB = 1 << 20;
+    private static final int ENTRIES = 10;
+
+    @Test
+    void theExactUsageFollowsEachWriteAndDeletion(@TempDir Path folder) {
+        // Without its timer, etcd commits only when it is forced to, so the speed of the machine does not matter.
+        try (var server = EtcdProcess.start(folder, "--backend-batch-interval=1h");
+                var open = new OpenStore<>((vertx, _) -> new EtcdStore(vertx, new StoreConfig(MemoryBackend.ETCD,
+                        server.address(), ServerProcess.PASSWORD, Duration.ofSeconds(30)), InstantSource.system()))) {
+            var versions = new ArrayList<Long>();
+            for (int n = 0; n < ENTRIES; n++) {
+                var id = id(n);
+                versions.add(open.ask(store -> store.write(id, OpenStore.entry(MIB), EntryStore.NONE))
+                        .orElseThrow()
+                        .version());
+                assertEquals(n + 1, usedMib(open));
+            }
+            for (int n = 0; n < ENTRIES; n++) {
+                var id = id(n);
+                long version = versions.get(n);
+                open.ask(store -> store.delete(id, version).compose(_ -> store.compact()));
+                assertEquals(ENTRIES - n - 1, usedMib(open));
+            }
+        }
+    }
+
+    private static EntryId id(int n) {
+        return new EntryId("user", "entry" + n);
+    }
+
+    private static long usedMib(OpenStore<EtcdStore> open) {
+        return open.ask(EtcdStore::exactUsage).usedBytes() / MIB;
+    }
+}
