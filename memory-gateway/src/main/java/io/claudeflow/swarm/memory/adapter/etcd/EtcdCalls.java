@@ -47,10 +47,19 @@ final class EtcdCalls {
 
     /** @param addresses of the members that may be called */
     EtcdCalls(Vertx vertx, List<String> addresses, String password, Duration deadline) {
+        this(vertx, new EtcdEndpoints(addresses), password, deadline);
+    }
+
+    private EtcdCalls(Vertx vertx, EtcdEndpoints members, String password, Duration deadline) {
         this.client = GrpcCalls.client(vertx, GrpcCalls.MESSAGE, Certificates.NONE);
-        this.members = new EtcdEndpoints(addresses);
+        this.members = members;
         this.password = password;
         this.deadline = deadline;
+    }
+
+    /** A client with its own connections, which moves to another member together with this one. It must be closed separately. */
+    EtcdCalls withDeadline(Vertx vertx, Duration other) {
+        return new EtcdCalls(vertx, members, password, other);
     }
 
     Future<Void> close() {

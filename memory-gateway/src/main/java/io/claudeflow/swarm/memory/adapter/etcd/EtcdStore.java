@@ -50,6 +50,8 @@ public final class EtcdStore implements EntryStore {
     /** How many runs of the maintenance a write to a full etcd waits for, and how long for each. */
     private static final int MAINTENANCE_RUNS = 2;
     private static final long ROOM_MS = 5_000;
+    /** The timeout of {@link #exactUsage}, for which all writes of tasks' data wait. */
+    private static final long MEASUREMENT_MS = 15_000;
 
     /** The key of the write probe, which is not an entry. */
     private static final ByteString PROBE = ByteString.copyFromUtf8("probe");
@@ -65,14 +67,14 @@ public final class EtcdStore implements EntryStore {
         this.vertx = vertx;
         etcd = new EtcdCalls(vertx, config.addresses(), config.password(), config.deadline());
         leases = new Leases(etcd, clock);
-        maintenance = new EtcdMaintenance(vertx, etcd, patient(vertx, config, config.addresses()),
-                config.addresses().stream().map(address -> patient(vertx, config, List.of(address))).toList());
+        maintenance = new EtcdMaintenance(vertx, etcd, etcd.withDeadline(vertx, MAINTENANCE_TIMEOUT),
+                config.addresses().stream().map(address -> patient(vertx, config, address)).toList());
         log = new ChangeLog(vertx, etcd, clock);
         expiredEntries = new ExpiredEntryCleaner(this, clock);
     }
 
-    private static EtcdCalls patient(Vertx vertx, StoreConfig config, List<String> members) {
-        return new EtcdCalls(vertx, members, config.password(), MAINTENANCE_TIMEOUT);
+    private static EtcdCalls patient(Vertx vertx, StoreConfig config, String member) {
+        return new EtcdCalls(vertx, List.of(member), config.password(), MAINTENANCE_TIMEOUT);
     }
 
     @Override
@@ -116,7 +118,8 @@ public final class EtcdStore implements EntryStore {
 
     @Override
     public Future<MemoryReply.Usage> exactUsage() {
-        return maintenance.exactStatus().map(EtcdStore::usageOf);
+        return within(MEASUREMENT_MS, maintenance.exactStatus(), "has not reported in time how full it is")
+                .map(EtcdStore::usageOf);
     }
 
     private static MemoryReply.Usage usageOf(StatusResponse status) {
@@ -213,10 +216,16 @@ public final class EtcdStore implements EntryStore {
 
     /** While maintenance is still running, it is not known whether the memory is full. */
     private Future<Void> tidied() {
-        return maintenance.tidied()
-                .timeout(ROOM_MS, TimeUnit.MILLISECONDS)
-                .recover(late -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
-                        "the memory's etcd is removing old data to make room; try again", late)));
+        return within(ROOM_MS, maintenance.tidied(), "is removing old data to make room");
+    }
+
+    /** Fails with Unavailable and that reason if the work takes longer. */
+    private static <T> Future<T> within(long millis, Future<T> work, String reason) {
+        return work.timeout(millis, TimeUnit.MILLISECONDS)
+                .recover(cause -> Future.failedFuture(cause instanceof SwarmException
+                        ? cause
+                        : new SwarmException(ErrorCode.UNAVAILABLE, "the memory's etcd " + reason + "; try again",
+                                cause)));
     }
 
     private Future<Optional<List<Stored>>> changeOnce(List<Step> steps) {

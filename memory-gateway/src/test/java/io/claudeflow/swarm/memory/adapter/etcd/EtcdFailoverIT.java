@@ -1,8 +1,11 @@
 package io.claudeflow.swarm.memory.adapter.etcd;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.claudeflow.swarm.memory.EtcdProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.port.Load;
+import io.claudeflow.swarm.memory.port.OpenStore;
 import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Vertx;
@@ -46,12 +49,16 @@ class EtcdFailoverIT {
             members.add(EtcdProcess.member(folder, ordinal));
         }
         var context = vertx.getOrCreateContext();
-        store = new EtcdStore(vertx, new StoreConfig(MemoryBackend.ETCD, String.join(",", EtcdProcess.members()),
-                ServerProcess.PASSWORD, Duration.ofSeconds(5)), InstantSource.system());
+        store = store(vertx);
         context.runOnContext(_ -> store.start().onFailure(_ -> {}));
         load = new Load(vertx, context, store);
         load.start();
         load.goOn(500);
+    }
+
+    private static EtcdStore store(Vertx vertx) {
+        return new EtcdStore(vertx, new StoreConfig(MemoryBackend.ETCD, String.join(",", EtcdProcess.members()),
+                ServerProcess.PASSWORD, Duration.ofSeconds(5)), InstantSource.system());
     }
 
     @AfterEach
@@ -83,6 +90,20 @@ class EtcdFailoverIT {
         leader().close();
         load.goOn(500);
         load.stop().check("etcd, leader killed and back, and the next one killed");
+    }
+
+    @Test
+    void theUsageIsMeasuredOnAnotherMemberWhileOneIsFrozen() {
+        load.stop();
+        try (var open = new OpenStore<>((own, _) -> store(own))) {
+            open.insist(EtcdStore::exactUsage);
+            members.getFirst().freeze();
+            open.insist(EtcdStore::probe);
+
+            assertTrue(open.ask(EtcdStore::exactUsage).usedBytes() > 0);
+        } finally {
+            members.getFirst().thaw();
+        }
     }
 
     @Test
