@@ -35,6 +35,8 @@ final class EtcdMaintenance {
             .build();
     /** The first commit stores the latest writes, and the second frees pages. A reader or another gateway may spoil one of them. */
     private static final int SAMPLES = 3;
+    /** After a defragmentation, etcd rests for so many times its duration. */
+    private static final int REST_FACTOR = 10;
 
     private final Vertx vertx;
     private final EtcdCalls etcd;
@@ -47,6 +49,8 @@ final class EtcdMaintenance {
     private Promise<Void> next = Promise.promise();
     /** The number of bytes in use after the last compaction. */
     private long kept;
+    /** From this time on, in nanoseconds, a defragmentation that frees little is allowed. */
+    private long restedAt = System.nanoTime();
 
     /**
      * @param patient a client with a long timeout; closed with this
@@ -142,24 +146,34 @@ final class EtcdMaintenance {
 
     /** Defragments one member after the other, so that the others can answer meanwhile. A member that does not answer is skipped. */
     private Future<Void> defragment(boolean full) {
+        boolean rested = System.nanoTime() - restedAt >= 0;
         Future<Void> done = Future.succeededFuture();
         for (var member : members) {
             done = done.transform(_ -> (full ? exactStatus(member, SAMPLES) : member.call(EtcdMethods.STATUS, NOTHING))
                     .timeout(STATUS_MS, TimeUnit.MILLISECONDS)
-                    .compose(status -> defragment(member, status, full)));
+                    .compose(status -> defragment(member, status, full, rested)));
         }
         return done.otherwiseEmpty();
     }
 
     /**
-     * A member answers no requests while it is defragmented, so this is done only if it frees enough: a tenth of its file when etcd is
-     * full, or half when the file is larger than half of its quota.
+     * A member answers no requests while it is defragmented, so this is done only if it frees enough: half of its file when that is larger
+     * than half of its quota, or a tenth when etcd is full. A full etcd that has rested is also defragmented for a fiftieth.
      */
-    private static Future<Void> defragment(EtcdCalls member, StatusResponse status, boolean full) {
+    private Future<Void> defragment(EtcdCalls member, StatusResponse status, boolean full, boolean rested) {
         long size = status.getDbSize();
         long free = size - status.getDbSizeInUse();
-        boolean worthIt = full ? free * 10 > size : free * 2 > size && size * 2 > status.getDbSizeQuota();
-        return worthIt ? member.call(EtcdMethods.DEFRAGMENT, NOTHING).mapEmpty() : Future.succeededFuture();
+        boolean worthIt = full
+                ? free * (rested ? 50 : 10) > size
+                : free * 2 > size && size * 2 > status.getDbSizeQuota();
+        if (!worthIt) {
+            return Future.succeededFuture();
+        }
+        long began = System.nanoTime();
+        return member.call(EtcdMethods.DEFRAGMENT, NOTHING).andThen(_ -> {
+            long now = System.nanoTime();
+            restedAt = now + REST_FACTOR * (now - began);
+        }).mapEmpty();
     }
 
     /** Disarms the alarm even when nothing was freed, because the quota may have been raised; otherwise the next write arms it again. */

@@ -1,10 +1,14 @@
 package io.claudeflow.swarm.memory.adapter.etcd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.EtcdProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.entry.EntryId;
+import io.claudeflow.swarm.memory.entry.MemoryCodes;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.OpenStore;
 import io.claudeflow.swarm.memory.port.StoreConfig;
@@ -12,6 +16,7 @@ import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,8 +33,7 @@ class EtcdUsageIT {
     void theExactUsageFollowsEachWriteAndDeletion(@TempDir Path folder) {
         // Without its timer, etcd commits only when it is forced to, so the speed of the machine does not matter.
         try (var server = EtcdProcess.start(folder, "--backend-batch-interval=1h");
-                var open = new OpenStore<>((vertx, _) -> new EtcdStore(vertx, new StoreConfig(MemoryBackend.ETCD,
-                        server.address(), ServerProcess.PASSWORD, Duration.ofSeconds(30)), InstantSource.system()))) {
+                var open = open(server)) {
             var versions = new ArrayList<Long>();
             for (int n = 0; n < ENTRIES; n++) {
                 var id = id(n);
@@ -45,6 +49,40 @@ class EtcdUsageIT {
                 assertEquals(ENTRIES - n - 1, usedMib(open));
             }
         }
+    }
+
+    @Test
+    @Tag("thorough")
+    void deletingAFewPercentOfAFullEtcdMakesRoom(@TempDir Path folder) {
+        int quota = 16 * MIB;
+        var entry = OpenStore.entry(32 << 10);
+        try (var server = EtcdProcess.start(folder, "--quota-backend-bytes=" + quota); var open = open(server)) {
+            var versions = new ArrayDeque<Long>();
+            var refused = assertThrows(SwarmException.class, () -> {
+                for (int n = 0; n < 1_000; n++) {
+                    var id = id(n);
+                    // The measurement makes etcd commit, so that its file does not grow far beyond the quota.
+                    versions.add(
+                            open.ask(store -> store.exactUsage().compose(_ -> store.write(id, entry, EntryStore.NONE)))
+                                    .orElseThrow()
+                                    .version());
+                }
+            });
+            assertEquals(MemoryCodes.FULL, refused.code(), refused::getMessage);
+
+            for (int n = 0; open.ask(EtcdStore::exactUsage).usedBytes() > quota * 95L / 100; n++) {
+                var id = id(n);
+                long version = versions.remove();
+                open.ask(store -> store.delete(id, version).compose(_ -> store.compact()));
+            }
+
+            assertTrue(open.insist(store -> store.write(id(-1), entry, EntryStore.NONE)).isPresent());
+        }
+    }
+
+    private static OpenStore<EtcdStore> open(ServerProcess server) {
+        return new OpenStore<>((vertx, _) -> new EtcdStore(vertx, new StoreConfig(MemoryBackend.ETCD,
+                server.address(), ServerProcess.PASSWORD, Duration.ofSeconds(30)), InstantSource.system()));
     }
 
     private static EntryId id(int n) {
