@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.EtcdProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
@@ -77,6 +78,21 @@ class EtcdUsageIT {
             }
 
             assertTrue(open.insist(store -> store.write(id(-1), entry, EntryStore.NONE)).isPresent());
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void aMeasurementOfAFrozenEtcdEndsWithUnavailable(@TempDir Path folder) {
+        try (var server = EtcdProcess.start(folder); var open = open(server)) {
+            open.ask(store -> store.write(id(0), OpenStore.entry(MIB), EntryStore.NONE));
+            server.freeze();
+            var late = assertThrows(SwarmException.class, () -> usedMib(open));
+            server.thaw();
+
+            assertEquals(ErrorCode.UNAVAILABLE, late.code());
+            assertTrue(late.getMessage().contains("has not reported in time"), late::getMessage);
+            assertEquals(1, usedMib(open));
         }
     }
 
