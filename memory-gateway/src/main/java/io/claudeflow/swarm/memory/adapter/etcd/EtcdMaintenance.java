@@ -33,9 +33,9 @@ final class EtcdMaintenance {
             .setRevision(-1)
             .setPhysical(true)
             .build();
-    /** The first commit stores the latest writes, and the second frees pages. A reader or another gateway may spoil one of them. */
+    /** The first commit stores the latest writes, and the second frees pages. The third is a spare, because other clients can inflate a figure. */
     private static final int SAMPLES = 3;
-    /** After a defragmentation, etcd rests for so many times its duration. */
+    /** A defragmentation that frees little waits for so many times the duration of the last one. */
     private static final int REST_FACTOR = 10;
 
     private final Vertx vertx;
@@ -158,7 +158,7 @@ final class EtcdMaintenance {
 
     /**
      * A member answers no requests while it is defragmented, so this is done only if it frees enough: half of its file when that is larger
-     * than half of its quota, or a tenth when etcd is full. A full etcd that has rested is also defragmented for a fiftieth.
+     * than half of its quota, or a tenth when etcd is full. A fiftieth is enough for a full etcd once {@link #restedAt} has passed.
      */
     private Future<Void> defragment(EtcdCalls member, StatusResponse status, boolean full, boolean rested) {
         long size = status.getDbSize();
