@@ -53,7 +53,8 @@ record OperatorSettings(String podName, String podNamespace, String address, int
     }
 
     enum Role {
-        CLUSTER, MESH
+        CLUSTER,
+        MESH
     }
 
     /**

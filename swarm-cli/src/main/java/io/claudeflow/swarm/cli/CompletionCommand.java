@@ -33,7 +33,8 @@ final class CompletionCommand implements Callable<Integer> {
     }
 
     private enum For {
-        BASH, ZSH;
+        BASH,
+        ZSH;
 
         @Override
         public String toString() {

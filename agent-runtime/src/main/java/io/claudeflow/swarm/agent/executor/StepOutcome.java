@@ -23,7 +23,10 @@ public record StepOutcome(End end, int exitCode, String value, boolean truncated
     }
 
     public enum End {
-        SUCCEEDED, FAILED, TIMED_OUT, CANCELLED,
+        SUCCEEDED,
+        FAILED,
+        TIMED_OUT,
+        CANCELLED,
         /** The script was never started. */
         NOT_STARTED,
         /** It failed because a budget of tokens or turns is spent. */

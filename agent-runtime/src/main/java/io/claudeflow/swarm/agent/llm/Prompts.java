@@ -53,7 +53,8 @@ public final class Prompts {
 
     /** What the model works with. */
     public enum Work {
-        WITHOUT_TOOLS, WITH_TOOLS,
+        WITHOUT_TOOLS,
+        WITH_TOOLS,
         /** The model has input files and a shell, and its patch has to pass a check. */
         ON_CODE
     }

@@ -83,7 +83,14 @@ public record Decision(About about, VotingRules rules, State state, Round round,
      */
     public record Outcome(Kind kind, @Nullable Integer option, String reason, Instant at, long time) {
         public enum Kind {
-            APPROVED, REJECTED, SELECTED, TIED, NO_MAJORITY, NO_QUORUM, VETOED, CANCELLED;
+            APPROVED,
+            REJECTED,
+            SELECTED,
+            TIED,
+            NO_MAJORITY,
+            NO_QUORUM,
+            VETOED,
+            CANCELLED;
 
             static Kind of(Result result) {
                 return valueOf(result.name());

@@ -21,7 +21,9 @@ public record Question(String text, Kind kind, List<Option> options) {
 
     /** Yes or no, one of several options, or one of the answers that agents give to a task. */
     public enum Kind {
-        YES_NO, OPTIONS, ANSWERS
+        YES_NO,
+        OPTIONS,
+        ANSWERS
     }
 
     /**

@@ -29,7 +29,12 @@ public record Tally(int round, int voters, int cast, int abstained, int lost, lo
 
     /** How a round ended. */
     public enum Result {
-        APPROVED, REJECTED, SELECTED, TIED, NO_MAJORITY, NO_QUORUM;
+        APPROVED,
+        REJECTED,
+        SELECTED,
+        TIED,
+        NO_MAJORITY,
+        NO_QUORUM;
 
         /** Whether something is decided. */
         public boolean decided() {

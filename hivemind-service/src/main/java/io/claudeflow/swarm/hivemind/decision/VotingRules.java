@@ -83,22 +83,33 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
 
     /** How ballots are counted. */
     public enum Mode {
-        MAJORITY, WEIGHTED, UNANIMOUS, RANKED, QUEEN
+        MAJORITY,
+        WEIGHTED,
+        UNANIMOUS,
+        RANKED,
+        QUEEN
     }
 
     /** Methods for ranked ballots. */
     public enum Ranked {
-        BORDA, SCHULZE, IRV
+        BORDA,
+        SCHULZE,
+        IRV
     }
 
     /** How a tie is broken. */
     public enum TieBreak {
-        STATUS_QUO, QUEEN, ORDER, RUNOFF
+        STATUS_QUO,
+        QUEEN,
+        ORDER,
+        RUNOFF
     }
 
     /** Who may veto a decision after it was made. */
     public enum VetoBy {
-        NONE, QUEEN, SELECTOR
+        NONE,
+        QUEEN,
+        SELECTOR
     }
 
     /**

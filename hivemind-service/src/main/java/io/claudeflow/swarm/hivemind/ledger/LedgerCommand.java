@@ -68,7 +68,9 @@ public sealed interface LedgerCommand {
     record ActOnDecision(String decision, Act act, String reason, long millis) implements LedgerCommand {
         /** Cancel it, revoke what was decided, or give its voters more time. */
         public enum Act {
-            CANCEL, VETO, EXTEND
+            CANCEL,
+            VETO,
+            EXTEND
         }
     }
 
@@ -259,7 +261,9 @@ public sealed interface LedgerCommand {
     record DecideSubtask(String taskUid, String subtask, Decision decision, String message) implements LedgerCommand {
         /** The condition is true, is false, or cannot be evaluated. */
         public enum Decision {
-            RUN, SKIP, FAIL
+            RUN,
+            SKIP,
+            FAIL
         }
     }
 
@@ -331,6 +335,12 @@ public sealed interface LedgerCommand {
 
     /** How an attempt ended, as reported by its agent. */
     enum Ending {
-        SUCCEEDED, FAILED, TIMED_OUT, CANCELLED, NOT_STARTED, BUDGET_SPENT, NO_ANSWER
+        SUCCEEDED,
+        FAILED,
+        TIMED_OUT,
+        CANCELLED,
+        NOT_STARTED,
+        BUDGET_SPENT,
+        NO_ANSWER
     }
 }

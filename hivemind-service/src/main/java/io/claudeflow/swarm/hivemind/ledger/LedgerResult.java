@@ -16,7 +16,9 @@ public sealed interface LedgerResult {
     record Verdict(Kind kind) implements LedgerResult {
         /** Stored now, stored before, or too late. */
         public enum Kind {
-            STORED, DUPLICATE, FENCED
+            STORED,
+            DUPLICATE,
+            FENCED
         }
     }
 

@@ -27,7 +27,8 @@ public record TopologyView(Topology topology, @Nullable String queen, long queen
 
     /** Whether an agent is connected. */
     public enum Presence {
-        CONNECTED, DISCONNECTED,
+        CONNECTED,
+        DISCONNECTED,
         /** Its lease expired: the topology leaves it out. */
         LOST
     }

@@ -39,7 +39,9 @@ final class AgentGroup {
 
     /** Which steps the members' slots are for. */
     enum Takes {
-        ALL, CONVERSATIONS, OTHER_STEPS;
+        ALL,
+        CONVERSATIONS,
+        OTHER_STEPS;
 
         boolean fits(AgentRequirements step) {
             return this == ALL || step.conversation() == (this == CONVERSATIONS);

@@ -47,8 +47,13 @@ class LimitCostTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     enum Work {
-        BALLOTS(10_000), POLLED_BALLOTS(10_000), ANSWERS(10_000), AGENTS(10_000), ITEMS_ON_AGENTS(10_000), SUBTASKS(
-                64), DEPENDENCIES(16);
+        BALLOTS(10_000),
+        POLLED_BALLOTS(10_000),
+        ANSWERS(10_000),
+        AGENTS(10_000),
+        ITEMS_ON_AGENTS(10_000),
+        SUBTASKS(64),
+        DEPENDENCIES(16);
 
         private final int limit;
 

@@ -43,7 +43,13 @@ class StepCostTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     enum Shape {
-        PARALLEL, LIMITED, SEQUENTIAL, ADAPTIVE, STAGES, STAGES_IN_A_RING, STAGES_IN_A_TREE
+        PARALLEL,
+        LIMITED,
+        SEQUENTIAL,
+        ADAPTIVE,
+        STAGES,
+        STAGES_IN_A_RING,
+        STAGES_IN_A_TREE
     }
 
     @ParameterizedTest

@@ -23,11 +23,14 @@ enum Fault {
     /** The proposer does not know whether its proposal was written. */
     INDETERMINATE,
     /** An entry of a former leader was committed nevertheless. */
-    COMMITTED_BY_ANOTHER, WALL_CLOCK_JUMP, MONOTONIC_JUMP,
+    COMMITTED_BY_ANOTHER,
+    WALL_CLOCK_JUMP,
+    MONOTONIC_JUMP,
     /** A volume is nearly full. */
     VOLUME_FULL,
     /** A message was delayed for long. */
-    DELAY, DUPLICATE,
+    DELAY,
+    DUPLICATE,
     /** A message was overtaken by a later one. */
     REORDER,
     /** An answer did not arrive in time, and the same request was sent again. */
@@ -39,7 +42,8 @@ enum Fault {
     /** An agent's process dies; another one starts in the same pod. */
     AGENT_CRASH,
     /** An agent neither sends nor handles anything for a while. */
-    AGENT_FREEZE, AGENT_STREAM_LOST,
+    AGENT_FREEZE,
+    AGENT_STREAM_LOST,
     /** An agent stops in an orderly way and hands back its steps. */
     AGENT_STOP,
     /** An agent gets a new pod. */

@@ -24,7 +24,11 @@ final class JobPods {
 
     /** The state of a Job's pod. */
     enum Phase {
-        PENDING, RUNNING, SUCCEEDED, FAILED, GONE
+        PENDING,
+        RUNNING,
+        SUCCEEDED,
+        FAILED,
+        GONE
     }
 
     /** A Job with its one pod. */

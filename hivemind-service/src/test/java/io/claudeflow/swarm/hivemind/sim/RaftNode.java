@@ -38,7 +38,9 @@ final class RaftNode {
     }
 
     private enum Role {
-        FOLLOWER, CANDIDATE, LEADER
+        FOLLOWER,
+        CANDIDATE,
+        LEADER
     }
 
     private final int id;

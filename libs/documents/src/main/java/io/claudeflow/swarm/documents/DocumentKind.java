@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 /** How a file is read. Its first bytes decide, and for formats that are text also its name. */
 public enum DocumentKind {
-    PDF, PICTURE,
+    PDF,
+    PICTURE,
     /** A binary file of an office program, a mail of Outlook, or a zip file. */
     OFFICE,
     /** HTML, RTF, mail and other text that hides its content in markup or an encoding. */

@@ -27,7 +27,9 @@ public interface Forge {
     record PullRequest(long number, String url, State state, String base, String branchTip, String description) {
         /** A closed one was not merged. */
         public enum State {
-            OPEN, CLOSED, MERGED
+            OPEN,
+            CLOSED,
+            MERGED
         }
     }
 

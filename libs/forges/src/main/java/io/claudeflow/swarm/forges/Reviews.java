@@ -30,7 +30,9 @@ public interface Reviews {
 
     /** Whether a branch conflicts with its base. Servers find that out in the background, some seconds after a push to either of them. */
     enum Conflict {
-        YES, NO, NOT_YET_KNOWN
+        YES,
+        NO,
+        NOT_YET_KNOWN
     }
 
     /**
@@ -44,7 +46,8 @@ public interface Reviews {
     record Event(String id, Kind kind, String user, Instant time, boolean bot, boolean own) {
         /** What the user has done. */
         public enum Kind {
-            LABEL, CHANGES_REQUESTED
+            LABEL,
+            CHANGES_REQUESTED
         }
     }
 

@@ -17,7 +17,8 @@ public sealed interface TaskPlan {
     }
 
     enum Reason {
-        INVALID, FORBIDDEN,
+        INVALID,
+        FORBIDDEN,
         /** This release lacks it. A SwarmTask waits, as it does for the reasons above. */
         NOT_AVAILABLE,
         /** No release will run it, so a SwarmTask fails at once. */

@@ -123,7 +123,9 @@ final class GarbageCollector implements Controller {
     }
 
     private enum Standing {
-        SOLID, ABSENT, WAITING
+        SOLID,
+        ABSENT,
+        WAITING
     }
 
     private static Item item(ResourceKind kind, GenericKubernetesResource object) {

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 public record Changed(Kind kind, EntryId id, long version, Supplier<Stored> entry,
         @Nullable String position) {
     public enum Kind {
-        WRITTEN, DELETED, EXPIRED
+        WRITTEN,
+        DELETED,
+        EXPIRED
     }
 
     /** A change whose entry is already decoded. */

@@ -40,7 +40,10 @@ public record Finding(String text, @Nullable String failure, @Nullable String sc
 
     /** A finding without a review is a claim. The other statuses also serve as the verdicts of reviews. */
     public enum Status {
-        CLAIM, CONFIRMED, DISPUTED, RETRACTED;
+        CLAIM,
+        CONFIRMED,
+        DISPUTED,
+        RETRACTED;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);

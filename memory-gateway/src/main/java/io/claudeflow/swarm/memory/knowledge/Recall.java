@@ -32,7 +32,9 @@ public final class Recall {
 
     /** How findings were chosen. */
     public enum Method {
-        MEANING, WORDS, NEWEST;
+        MEANING,
+        WORDS,
+        NEWEST;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);

@@ -11,7 +11,8 @@ public record EmbeddingSettings(Vocabulary vocabulary, int mostTokens, Pooling p
 
     /** The kinds of files that describe a tokenizer, the preferred one first. */
     public enum Vocabulary {
-        TOKENIZER_JSON, VOCAB_TXT;
+        TOKENIZER_JSON,
+        VOCAB_TXT;
 
         public String file() {
             return this == TOKENIZER_JSON ? "tokenizer.json" : "vocab.txt";
@@ -19,6 +20,7 @@ public record EmbeddingSettings(Vocabulary vocabulary, int mostTokens, Pooling p
     }
 
     public enum Pooling {
-        MEAN, FIRST_TOKEN
+        MEAN,
+        FIRST_TOKEN
     }
 }

@@ -8,7 +8,10 @@ import java.util.stream.Stream;
 
 /** What a model is for, and the signature that it needs for that. */
 public enum ModelType {
-    PATTERN_RECOGNITION, PREDICTION, OPTIMIZATION, EMBEDDING,
+    PATTERN_RECOGNITION,
+    PREDICTION,
+    OPTIMIZATION,
+    EMBEDDING,
     /** Served by the Open Inference Protocol only. */
     OTHER;
 

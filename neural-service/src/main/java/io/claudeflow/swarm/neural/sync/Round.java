@@ -17,7 +17,10 @@ public record Round(long number, String model, State state, List<Integer> contri
         @Nullable Comparison comparison, int version, String sha256) {
     public enum State {
         /** Under way, or cut off by a restart of the primary. */
-        OPEN, PROMOTED, REJECTED, FAILED
+        OPEN,
+        PROMOTED,
+        REJECTED,
+        FAILED
     }
 
     public enum Refusal {

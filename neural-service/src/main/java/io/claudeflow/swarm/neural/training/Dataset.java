@@ -27,7 +27,9 @@ public sealed interface Dataset permits SeriesDataset, OutcomeDataset {
     List<Sample> samples(Part part);
 
     enum Part {
-        TRAINING(0, 60), VALIDATION(60, 80), HELD_OUT(80, 100);
+        TRAINING(0, 60),
+        VALIDATION(60, 80),
+        HELD_OUT(80, 100);
 
         private final int from;
         private final int to;

@@ -13,11 +13,13 @@ import org.jspecify.annotations.Nullable;
 public record Training(State state, int epoch, int epochs, @Nullable Double validationError,
         @Nullable Comparison comparison, @Nullable String problem) {
     public enum State {
-        RUNNING, PAUSED,
+        RUNNING,
+        PAUSED,
         /** It was better, and serves. */
         PROMOTED,
         /** It was no better than the serving version. */
-        REJECTED, FAILED
+        REJECTED,
+        FAILED
     }
 
     Training in(State other) {

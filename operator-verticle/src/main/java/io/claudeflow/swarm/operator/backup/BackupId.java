@@ -30,7 +30,9 @@ record BackupId(Instant time, Cause cause, String swarm, boolean complete) {
     private static final int DAYS = 7;
 
     enum Cause {
-        SCHEDULED, REQUESTED, FINAL
+        SCHEDULED,
+        REQUESTED,
+        FINAL
     }
 
     static BackupId of(Instant time, Cause cause, String clusterUid) {

@@ -21,7 +21,8 @@ record LatestBackup(String id, String remark) {
     private enum Content {
         NOTHING,
         /** Only what comes from taking over the unfinished SwarmTasks and the schedules of a namespace, as every new swarm does. */
-        INCIDENTAL, OWN_DATA
+        INCIDENTAL,
+        OWN_DATA
     }
 
     /** @param folder {@code namespace/name/} of another swarm; empty: this one */

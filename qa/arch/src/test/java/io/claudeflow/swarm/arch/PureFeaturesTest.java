@@ -21,9 +21,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PureFeaturesTest {
     /** What a feature does not need to decide something. */
     private enum Means {
-        VERTX("io\\.vertx\\.(?!core\\.(Future|CompositeFuture|Promise|AsyncResult|Handler)$).*"), KUBERNETES(
-                "io\\.(fabric8\\.kubernetes\\.client\\.(?!CustomResource$)|javaoperatorsdk\\.).*"), JSON(
-                        "com\\.fasterxml\\.jackson\\..*"), LOG("org\\.slf4j\\..*");
+        VERTX("io\\.vertx\\.(?!core\\.(Future|CompositeFuture|Promise|AsyncResult|Handler)$).*"),
+        KUBERNETES("io\\.(fabric8\\.kubernetes\\.client\\.(?!CustomResource$)|javaoperatorsdk\\.).*"),
+        JSON("com\\.fasterxml\\.jackson\\..*"),
+        LOG("org\\.slf4j\\..*");
 
         private final Pattern types;
 

@@ -13,7 +13,8 @@ public class JavaTypesTest {
         record Point(int x) {}
 
         enum Colour {
-            RED, GREEN
+            RED,
+            GREEN
         }
 
         interface Listener {
@@ -44,7 +45,9 @@ public class JavaTypesTest {
         }
 
         enum Colour {
-            RED, BLUE, GREEN
+            RED,
+            BLUE,
+            GREEN
         }
 
         interface Listener {

@@ -32,7 +32,10 @@ final class Gitea implements AutoCloseable {
 
     /** The users that qa/gitea/start creates. The reader is a collaborator who may only read, and the stranger sees a repository because it is public. */
     enum User {
-        SWARM, MAINTAINER, READER, STRANGER;
+        SWARM,
+        MAINTAINER,
+        READER,
+        STRANGER;
 
         String login() {
             return name().toLowerCase(Locale.ROOT);

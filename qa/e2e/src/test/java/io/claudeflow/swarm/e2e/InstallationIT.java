@@ -35,7 +35,8 @@ class InstallationIT {
 
     /** Each is a folder of Kustomize and some values of the chart. */
     enum Way {
-        CLUSTER_WIDE("base"), ONE_NAMESPACE("one-namespace", "--set", "oneNamespace=true"), //
+        CLUSTER_WIDE("base"),
+        ONE_NAMESPACE("one-namespace", "--set", "oneNamespace=true"), //
         HIGH_AVAILABILITY("high-availability", "--values", CHART.resolve("values-production.yaml").toString());
 
         private final String folder;

@@ -23,7 +23,8 @@ public final class DecisionShowCommand implements Callable<Integer> {
 
     /** Spelled as on the command line. */
     enum Format {
-        text, json
+        text,
+        json
     }
 
     public DecisionShowCommand(CommandContext context) {

@@ -25,7 +25,8 @@ public final class TaskGraphCommand implements Callable<Integer> {
 
     /** Output formats, spelled as on the command line. */
     enum Format {
-        mermaid, svg
+        mermaid,
+        svg
     }
 
     public TaskGraphCommand(CommandContext context) {

@@ -22,7 +22,9 @@ public final class TopologyCommand implements Callable<Integer> {
 
     /** Output formats, spelled as on the command line. */
     enum Format {
-        text, mermaid, svg
+        text,
+        mermaid,
+        svg
     }
 
     public TopologyCommand(CommandContext context) {

@@ -29,7 +29,8 @@ public final class UsageCommand implements Callable<Integer> {
 
     /** Output formats, spelled as on the command line. */
     enum Format {
-        text, json
+        text,
+        json
     }
 
     public UsageCommand(CommandContext context) {

@@ -30,7 +30,8 @@ final class SeriesOptions {
 
     /** Output formats, spelled as on the command line. */
     enum Format {
-        table, json
+        table,
+        json
     }
 
     SeriesPrinter printer(CommandContext context, SeriesFile.Series series) {

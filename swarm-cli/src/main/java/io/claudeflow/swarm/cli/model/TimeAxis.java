@@ -31,7 +31,11 @@ public record TimeAxis(Unit unit, double first, double stride) {
 
     /** What positions on an axis count. */
     public enum Unit {
-        NUMBER, SECOND, WORKING_DAY, MONTH, MONTH_END;
+        NUMBER,
+        SECOND,
+        WORKING_DAY,
+        MONTH,
+        MONTH_END;
 
         /** The unit in which these times, in seconds since 1970, have equal steps. */
         static Unit of(double[] seconds) {

@@ -6,7 +6,11 @@ import java.util.stream.Collectors;
 
 /** Output formats of {@code -o}. */
 public enum Output {
-    TABLE, WIDE, JSON, YAML, NAME;
+    TABLE,
+    WIDE,
+    JSON,
+    YAML,
+    NAME;
 
     /** All formats, separated by commas. */
     public static String words() {

@@ -60,7 +60,8 @@ public final class EventsCommand implements Callable<Integer> {
 
     /** Output formats, spelled as on the command line. */
     enum Format {
-        text, json
+        text,
+        json
     }
 
     public EventsCommand(CommandContext context) {

@@ -48,7 +48,13 @@ public final class TaskDeleteCommand implements Callable<Integer> {
 
     /** Spelled as in a status. */
     enum Phase {
-        Pending, Running, Suspended, Completed, Failed, Refused, Cancelled
+        Pending,
+        Running,
+        Suspended,
+        Completed,
+        Failed,
+        Refused,
+        Cancelled
     }
 
     public TaskDeleteCommand(CommandContext context) {

@@ -4,7 +4,12 @@ import java.util.Set;
 
 /** Colours by meaning; without colours the text stays plain. */
 public enum Paint {
-    PLAIN(""), GOOD("32"), BUSY("33"), BAD("31"), FAINT("2"), STRONG("1");
+    PLAIN(""),
+    GOOD("32"),
+    BUSY("33"),
+    BAD("31"),
+    FAINT("2"),
+    STRONG("1");
 
     private static final Set<String> GOOD_WORDS = Set.of("True", "Ready", "Connected", "Running", "Completed",
             "Complete", "Active", "Bound", "Succeeded", "Established");

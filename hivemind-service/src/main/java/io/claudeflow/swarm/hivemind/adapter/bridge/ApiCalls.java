@@ -34,7 +34,9 @@ public final class ApiCalls {
 
     /** The services that bus clients use. */
     public enum Service {
-        HIVEMIND, MEMORY, NEURAL
+        HIVEMIND,
+        MEMORY,
+        NEURAL
     }
 
     /** @param body empty: none */

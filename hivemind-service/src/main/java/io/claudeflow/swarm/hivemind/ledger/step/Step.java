@@ -123,7 +123,9 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
     public record FailedPatch(String content, String failure, Next next) {
 
         public enum Next {
-            REPAIR, ADD_TEST, WITHDRAW_TEST
+            REPAIR,
+            ADD_TEST,
+            WITHDRAW_TEST
         }
     }
 
@@ -152,7 +154,10 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
         }
 
         public enum Kind {
-            COMPLETED, SKIPPED, FAILED, CANCELLED
+            COMPLETED,
+            SKIPPED,
+            FAILED,
+            CANCELLED
         }
     }
 

@@ -4,7 +4,10 @@ import io.claudeflow.swarm.hivemind.ledger.step.Step.End;
 
 /** The properties by which a {@link StepTree} finds steps without looking at the others. */
 public enum StepTrait {
-    BLOCKED, DECIDING, QUEUED, FINISHED,
+    BLOCKED,
+    DECIDING,
+    QUEUED,
+    FINISHED,
     /** A process runs for it. */
     RUNNING,
     /** It is suspended or paused. */
@@ -16,7 +19,10 @@ public enum StepTrait {
     /** Its present attempt has begun and not ended. */
     UNDER_WAY,
     /** It has not ended, and neither an agent nor a container has it. */
-    WAITS, FAILED, CANCELLED, SKIPPED,
+    WAITS,
+    FAILED,
+    CANCELLED,
+    SKIPPED,
     /** It has no end; the task's own step never has one. */
     OPEN,
     /** It has ended in another way than by completing. */

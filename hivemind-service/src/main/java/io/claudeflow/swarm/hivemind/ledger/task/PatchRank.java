@@ -2,7 +2,10 @@ package io.claudeflow.swarm.hivemind.ledger.task;
 
 /** The groups into which the patches that have passed fall, the best one first. Changing the tests or doing nothing may pass a check too. */
 enum PatchRank {
-    PROVEN(""), UNPROVEN(""), CHANGES_TESTS("changes tests "), UNCHANGED("no changes ");
+    PROVEN(""),
+    UNPROVEN(""),
+    CHANGES_TESTS("changes tests "),
+    UNCHANGED("no changes ");
 
     /** Begins the content of an option of this rank, which is stored. */
     final String prefix;

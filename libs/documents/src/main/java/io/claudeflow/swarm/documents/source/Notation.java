@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 /** The decimal sign of numbers. */
 enum Notation {
     /** India writes 12,34,567. */
-    POINT('.', "\\d{1,3}(?:[,'’\\h]\\d{3})+|\\d{1,2}(?:,\\d\\d)+,\\d{3}"), COMMA(',', "\\d{1,3}(?:[.'’\\h]\\d{3})+");
+    POINT('.', "\\d{1,3}(?:[,'’\\h]\\d{3})+|\\d{1,2}(?:,\\d\\d)+,\\d{3}"),
+    COMMA(',', "\\d{1,3}(?:[.'’\\h]\\d{3})+");
 
     private final char decimalSign;
     private final Pattern form;

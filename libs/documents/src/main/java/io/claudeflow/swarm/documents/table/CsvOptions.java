@@ -10,10 +10,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record CsvOptions(@Nullable Decimal decimal, @Nullable DateOrder dates) {
     public enum Decimal {
-        POINT, COMMA
+        POINT,
+        COMMA
     }
 
     public enum DateOrder {
-        DMY, MDY
+        DMY,
+        MDY
     }
 }

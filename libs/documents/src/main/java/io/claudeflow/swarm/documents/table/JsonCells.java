@@ -56,7 +56,10 @@ public final class JsonCells {
     }
 
     public enum Type {
-        STRING, NUMBER, BOOLEAN, NULL,
+        STRING,
+        NUMBER,
+        BOOLEAN,
+        NULL,
         /** An object or an array. */
         NESTED
     }

@@ -22,7 +22,10 @@ public record OutputTable(List<String> headings, List<String> fields, List<List<
 
     /** The outcome of looking up the values of a row. */
     public enum Lookup {
-        NONE(""), FOUND("found"), TO_CHECK("toCheck"), NOT_CHECKED("notChecked");
+        NONE(""),
+        FOUND("found"),
+        TO_CHECK("toCheck"),
+        NOT_CHECKED("notChecked");
 
         private final String status;
 

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 
 /** The formats in which a table is written. */
 public enum TableFormat {
-    CSV, XLSX, JSONL;
+    CSV,
+    XLSX,
+    JSONL;
 
     /** By the extension of a file's name. */
     public static Optional<TableFormat> of(String fileName) {

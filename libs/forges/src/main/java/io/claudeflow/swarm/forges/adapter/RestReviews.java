@@ -20,7 +20,9 @@ import java.util.stream.Stream;
 abstract sealed class RestReviews implements Reviews permits GitHubReviews, GitLabReviews, GiteaReviews {
     /** What a reviewer has decided. */
     enum Verdict {
-        APPROVE, REQUEST_CHANGES, COMMENT
+        APPROVE,
+        REQUEST_CHANGES,
+        COMMENT
     }
 
     /** A review that has been submitted, and was not dismissed. */

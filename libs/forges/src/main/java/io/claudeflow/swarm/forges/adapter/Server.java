@@ -13,7 +13,9 @@ import java.util.Optional;
 record Server(Kind kind, String api, int depth) {
     /** Forgejo has the API of Gitea. */
     enum Kind {
-        GITHUB, GITLAB, GITEA;
+        GITHUB,
+        GITLAB,
+        GITEA;
 
         String pushRight() {
             return switch (this) {

@@ -7,7 +7,9 @@ import java.util.Map;
 public interface Reviewers {
     /** What a reviewer has decided. */
     enum Verdict {
-        APPROVE, REQUEST_CHANGES, COMMENT
+        APPROVE,
+        REQUEST_CHANGES,
+        COMMENT
     }
 
     /** Submits a review with comments on lines of the file named file. */

@@ -72,7 +72,9 @@ public final class FakeRepository {
     public record Review(long id, String user, Verdict verdict, String text, Instant time) {
         /** What the reviewer has decided. */
         public enum Verdict {
-            APPROVE, REQUEST_CHANGES, COMMENT
+            APPROVE,
+            REQUEST_CHANGES,
+            COMMENT
         }
     }
 

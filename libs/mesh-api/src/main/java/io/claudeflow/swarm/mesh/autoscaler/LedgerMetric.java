@@ -23,7 +23,9 @@ public enum LedgerMetric {
 
     /** What a metric's value is. The target of an amount is per agent; the others are compared with the value itself. */
     public enum Unit {
-        AMOUNT, SECONDS, SHARE
+        AMOUNT,
+        SECONDS,
+        SHARE
     }
 
     private static final Map<String, LedgerMetric> BY_NAME = Stream.of(values())

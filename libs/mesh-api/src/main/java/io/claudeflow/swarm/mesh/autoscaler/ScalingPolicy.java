@@ -61,7 +61,9 @@ public record ScalingPolicy(int min, int max, List<Metric> metrics, String prome
 
     /** Which of several limits holds: the one that allows the largest change, or the smallest. */
     public enum Select {
-        MAX, MIN, DISABLED
+        MAX,
+        MIN,
+        DISABLED
     }
 
     public record RateLimit(boolean percent, int value, int period) {}

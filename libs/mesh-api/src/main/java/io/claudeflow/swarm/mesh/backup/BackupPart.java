@@ -4,7 +4,9 @@ import java.util.Locale;
 
 /** What a backup holds, in the order in which it is restored. */
 public enum BackupPart {
-    LEDGER, MEMORY, MODELS,
+    LEDGER,
+    MEMORY,
+    MODELS,
     /** The SwarmTasks with their status, which the mesh operator serves. */
     SWARMTASKS;
 

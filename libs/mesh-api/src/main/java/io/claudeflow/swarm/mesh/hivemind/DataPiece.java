@@ -15,7 +15,9 @@ public record DataPiece(Kind kind, String step, int attempt, String digest, long
         /** The archive with the files of a step. */
         ARTIFACTS,
         /** A result that is too long for the ledger. */
-        RESULT, CONVERSATION, LOG,
+        RESULT,
+        CONVERSATION,
+        LOG,
         /** The archive with what a step has changed in its working directory. */
         CHANGES;
 

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * operator, the ledger and the HTTP API accept these constants.
  */
 public enum ExecutorType {
-    SHELL, LLM;
+    SHELL,
+    LLM;
 
     /** The name by which tasks select this executor. */
     public String word() {

@@ -22,7 +22,9 @@ public sealed interface HivemindReply {
     record Submitted(Outcome outcome, long seq) implements HivemindReply {
         /** Whether this request has added the task, an earlier one has, or the task is final already. */
         public enum Outcome {
-            ACCEPTED, DUPLICATE, FINISHED
+            ACCEPTED,
+            DUPLICATE,
+            FINISHED
         }
     }
 

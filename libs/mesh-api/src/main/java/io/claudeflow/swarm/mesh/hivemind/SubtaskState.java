@@ -21,9 +21,14 @@ public record SubtaskState(String name, Phase phase, int done, int of, List<Stri
     /** The phases of tasks, and two that only subtasks have. */
     public enum Phase {
         /** Waits for subtasks that it depends on. */
-        BLOCKED, PENDING, RUNNING, COMPLETED,
+        BLOCKED,
+        PENDING,
+        RUNNING,
+        COMPLETED,
         /** Its condition was false. */
-        SKIPPED, FAILED, CANCELLED;
+        SKIPPED,
+        FAILED,
+        CANCELLED;
 
         /** In Kubernetes' spelling: {@code Completed}. */
         public String word() {

@@ -64,6 +64,8 @@ public record SwarmState(String clusterUid, long epoch, long term, int leader, L
 
     /** The progress of a drain. */
     public enum Drain {
-        NONE, DRAINING, DRAINED
+        NONE,
+        DRAINING,
+        DRAINED
     }
 }

@@ -25,7 +25,8 @@ public record TaskPlacement(String taskUid, TaskPhase phase, List<String> agents
         /** A user has suspended the task. */
         SUSPENDED,
         /** The swarm is draining and accepts no new work. */
-        DRAINING, AGENTS_BUSY,
+        DRAINING,
+        AGENTS_BUSY,
         /** Its Job has no running pod yet. */
         JOB_STARTING,
         /** The last attempt has failed, and the next one starts after a delay. */

@@ -25,7 +25,9 @@ public enum MemoryBackend {
 
     /** Whether its servers write to volumes. */
     public enum Volume {
-        NEVER, OPTIONAL, WITH_COPIES
+        NEVER,
+        OPTIONAL,
+        WITH_COPIES
     }
 
     private final int port;

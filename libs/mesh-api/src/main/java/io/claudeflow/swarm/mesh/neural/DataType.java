@@ -4,7 +4,15 @@ import java.nio.ByteBuffer;
 
 /** The element types of tensors, named as in the Open Inference Protocol. */
 public enum DataType {
-    BOOL(1), UINT8(1), INT8(1), INT16(2), INT32(4), INT64(8), FP32(4), FP64(8), FP16(2),
+    BOOL(1),
+    UINT8(1),
+    INT8(1),
+    INT16(2),
+    INT32(4),
+    INT64(8),
+    FP32(4),
+    FP64(8),
+    FP16(2),
     /** Texts in UTF-8, each behind its length in 4 bytes. {@link Tensor#texts} reads them. */
     BYTES(4);
 

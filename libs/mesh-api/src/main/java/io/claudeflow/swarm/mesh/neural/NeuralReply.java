@@ -14,7 +14,10 @@ public sealed interface NeuralReply {
 
     enum ModelState {
         /** A built-in model that is fetched when it is first used. */
-        ON_DEMAND, LOADING, READY, FAILED
+        ON_DEMAND,
+        LOADING,
+        READY,
+        FAILED
     }
 
     record Inference(String model, int version, List<Tensor> outputs) implements NeuralReply {}

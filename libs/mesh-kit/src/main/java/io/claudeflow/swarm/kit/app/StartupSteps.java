@@ -244,7 +244,11 @@ public final class StartupSteps {
     }
 
     private enum State {
-        NEW, STARTING, STARTED, STOPPING, STOPPED
+        NEW,
+        STARTING,
+        STARTED,
+        STOPPING,
+        STOPPED
     }
 
     private record Step(String name, Supplier<Future<Void>> start, Function<Duration, Future<Void>> stop,

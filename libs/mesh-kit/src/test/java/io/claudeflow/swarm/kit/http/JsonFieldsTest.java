@@ -14,7 +14,8 @@ import org.junit.jupiter.api.function.Executable;
 
 class JsonFieldsTest {
     private enum Colour {
-        RED, DARK_BLUE
+        RED,
+        DARK_BLUE
     }
 
     @Test

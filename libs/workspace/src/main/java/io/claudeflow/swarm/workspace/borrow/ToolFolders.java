@@ -33,7 +33,10 @@ final class ToolFolders {
      * toolchains.
      */
     private enum Fallback {
-        TOOLCHAIN, LINK, PACKAGE_LINKS, NOTHING
+        TOOLCHAIN,
+        LINK,
+        PACKAGE_LINKS,
+        NOTHING
     }
 
     /**

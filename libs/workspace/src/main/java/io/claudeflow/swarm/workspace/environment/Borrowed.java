@@ -87,7 +87,8 @@ public record Borrowed(int format, Map<String, String> projects, Layout layout, 
         /** A cache of packages. The step gets folders of its own, with links to the packages. */
         PACKAGE_LINKS,
         /** The step gets none of its content, and borrowed files that name it get the place instead. */
-        REPLACED, TEXT
+        REPLACED,
+        TEXT
     }
 
     /** @param neighbours the sources outside the inputs, as paths below the layout's root */

@@ -8,7 +8,8 @@ public record StepMount(Access access, Path source, Path target) {
     private static final int NAME_LENGTH = 16;
 
     public enum Access {
-        READ, WRITE,
+        READ,
+        WRITE,
         /** Commands can write, and the source stays unchanged. */
         OVERLAY
     }

@@ -28,7 +28,9 @@ public record FileVersion(Mode mode, long size, Content content) {
 
     /** The kinds of files that git tells apart. */
     public enum Mode {
-        PLAIN(0100644), EXECUTABLE(0100755), LINK(0120000);
+        PLAIN(0100644),
+        EXECUTABLE(0100755),
+        LINK(0120000);
 
         private final int bits;
 

@@ -52,7 +52,9 @@ public final class FolderScan {
 
     /** What the rules say about a path, or about a folder above it. */
     public enum Ignored {
-        NO, BY_GIT, BY_SWARM,
+        NO,
+        BY_GIT,
+        BY_SWARM,
         /** A rule with {@code !} in a .swarmignore names it. */
         INCLUDED;
 

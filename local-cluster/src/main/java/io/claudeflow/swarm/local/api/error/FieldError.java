@@ -14,12 +14,15 @@ import io.claudeflow.swarm.local.api.json.KubeJson;
 public record FieldError(Kind kind, String field, String value, String detail) {
     /** The type of error, with its wording and its reason in a Status. */
     public enum Kind {
-        REQUIRED("Required value", "FieldValueRequired"), INVALID("Invalid value", "FieldValueInvalid"), TYPE(
-                "Invalid value",
-                "FieldValueTypeInvalid"), NOT_SUPPORTED("Unsupported value", "FieldValueNotSupported"), DUPLICATE(
-                        "Duplicate value", "FieldValueDuplicate"), FORBIDDEN("Forbidden",
-                                "FieldValueForbidden"), TOO_LONG("Too long", "FieldValueTooLong"), TOO_MANY("Too many",
-                                        "FieldValueTooMany"), NOT_FOUND("Not found", "FieldValueNotFound");
+        REQUIRED("Required value", "FieldValueRequired"),
+        INVALID("Invalid value", "FieldValueInvalid"),
+        TYPE("Invalid value", "FieldValueTypeInvalid"),
+        NOT_SUPPORTED("Unsupported value", "FieldValueNotSupported"),
+        DUPLICATE("Duplicate value", "FieldValueDuplicate"),
+        FORBIDDEN("Forbidden", "FieldValueForbidden"),
+        TOO_LONG("Too long", "FieldValueTooLong"),
+        TOO_MANY("Too many", "FieldValueTooMany"),
+        NOT_FOUND("Not found", "FieldValueNotFound");
 
         private final String words;
         private final String reason;

@@ -7,7 +7,9 @@ import java.util.Optional;
 
 /** The requested representation of objects. */
 enum Accepted {
-    OBJECTS, TABLE, METADATA;
+    OBJECTS,
+    TABLE,
+    METADATA;
 
     /**
      * Parses an Accept header; returns the first supported representation.

@@ -28,8 +28,10 @@ public final class Patching {
 
     /** The format of a patch. */
     public enum Form {
-        JSON("application/json-patch+json"), MERGE("application/merge-patch+json"), STRATEGIC(
-                "application/strategic-merge-patch+json"), APPLY("application/apply-patch+yaml");
+        JSON("application/json-patch+json"),
+        MERGE("application/merge-patch+json"),
+        STRATEGIC("application/strategic-merge-patch+json"),
+        APPLY("application/apply-patch+yaml");
 
         private final String mediaType;
 

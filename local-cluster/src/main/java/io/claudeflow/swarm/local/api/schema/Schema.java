@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class Schema {
     /** How the items of a list are identified (x-kubernetes-list-type). */
     public enum ListType {
-        ATOMIC, SET, MAP
+        ATOMIC,
+        SET,
+        MAP
     }
 
     static final String REF = "#/components/schemas/";

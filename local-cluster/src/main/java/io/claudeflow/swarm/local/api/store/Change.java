@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 public record Change(long revision, Type type, ObjectKey key, ObjectNode object, @Nullable ObjectNode before) {
     /** The event types of watches. */
     public enum Type {
-        ADDED, MODIFIED, DELETED
+        ADDED,
+        MODIFIED,
+        DELETED
     }
 }

@@ -22,7 +22,9 @@ public final class Tables {
 
     /** The part of each object that a row includes (query parameter includeObject). */
     public enum Carried {
-        NONE, METADATA, OBJECT;
+        NONE,
+        METADATA,
+        OBJECT;
 
         public static Carried of(String parameter) {
             return switch (parameter) {

@@ -24,7 +24,9 @@ public final class QuotaExchange {
     private final Map<String, Long> unpublished = new HashMap<>();
 
     enum Kind {
-        CHANGES, TOTALS_WANTED, TOTALS
+        CHANGES,
+        TOTALS_WANTED,
+        TOTALS
     }
 
     record Report(String clusterUid, String gateway, Kind kind, Map<String, Long> bytes) {}

@@ -9,7 +9,16 @@ import java.util.Objects;
 
 /** The operation that a request asks for. */
 public enum Operation {
-    GET, HEAD, PUT, PATCH, DELETE, INCREMENT, APPEND, LIST, WATCH, BATCH,
+    GET,
+    HEAD,
+    PUT,
+    PATCH,
+    DELETE,
+    INCREMENT,
+    APPEND,
+    LIST,
+    WATCH,
+    BATCH,
     /** Any request for findings. */
     KNOWLEDGE,
     /** Any request for artifacts. */

@@ -63,7 +63,9 @@ final class CopySupervisor {
 
     /** The state of a copy when it was last checked. */
     enum State {
-        UNKNOWN, SERVES, WAITS
+        UNKNOWN,
+        SERVES,
+        WAITS
     }
 
     /** @param at of the monotonic clock */

@@ -13,7 +13,13 @@ import java.util.Objects;
 
 /** Lua scripts that Redis runs atomically; their files describe what they do and their arguments. */
 enum Script {
-    CHANGE, EXPIRE, KEEP, LIST, PROBE, UNKEPT, USAGE;
+    CHANGE,
+    EXPIRE,
+    KEEP,
+    LIST,
+    PROBE,
+    UNKEPT,
+    USAGE;
 
     private final String text = file("shared") + file(name().toLowerCase(Locale.ROOT));
     private final String digest = digest(text);

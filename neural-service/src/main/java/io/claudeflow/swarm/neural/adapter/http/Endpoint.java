@@ -23,7 +23,9 @@ public record Endpoint(Access access, int longestBody, Set<String> parameters,
         Function<Request, Future<HttpReply>> answer) {
     /** Whose token is needed. */
     enum Access {
-        NONE, AGENT_OR_PERSON, PERSON
+        NONE,
+        AGENT_OR_PERSON,
+        PERSON
     }
 
     /**

@@ -8,7 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages of an ONNX file, and how they nest. Field numbers are those of https://onnx.ai/onnx/repo-docs/IR.html. */
 enum ModelPart {
-    MODEL, FUNCTION, GRAPH, VALUE, NODE, ATTRIBUTE, SPARSE_TENSOR, TENSOR;
+    MODEL,
+    FUNCTION,
+    GRAPH,
+    VALUE,
+    NODE,
+    ATTRIBUTE,
+    SPARSE_TENSOR,
+    TENSOR;
 
     static final int MODEL_GRAPH = 7;
     static final int GRAPH_INPUT = 11;

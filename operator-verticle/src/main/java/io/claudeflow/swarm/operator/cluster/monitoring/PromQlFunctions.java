@@ -39,8 +39,10 @@ final class PromQlFunctions {
 
     /** The type of an expression. */
     enum Type {
-        VECTOR("v", "an instant vector"), RANGE("r", "a range vector"), SCALAR("n", "a number"), STRING("s",
-                "a string");
+        VECTOR("v", "an instant vector"),
+        RANGE("r", "a range vector"),
+        SCALAR("n", "a number"),
+        STRING("s", "a string");
 
         private final String letter;
         private final String words;

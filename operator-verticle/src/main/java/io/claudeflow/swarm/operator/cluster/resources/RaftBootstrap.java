@@ -29,7 +29,8 @@ public record RaftBootstrap(String groupId, long epoch, State state, List<Intege
 
     /** Whether a replica with an empty volume may found the group. */
     public enum State {
-        FOUNDING("Founding"), ESTABLISHED("Established");
+        FOUNDING("Founding"),
+        ESTABLISHED("Established");
 
         private final String word;
 

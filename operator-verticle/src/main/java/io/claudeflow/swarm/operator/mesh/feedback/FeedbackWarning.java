@@ -8,16 +8,22 @@ import java.util.stream.Stream;
 
 /** What people have to know about the {@link Feedback} that a task has got. The names are stored in an annotation of the task, so they must stay. Pure. */
 public enum FeedbackWarning {
-    CONFLICT("the branch conflicts with its base, and the swarm does not resolve conflicts"), DESCRIPTION_OF_OUTSIDER(
-            "the model did not get the title and the description, because their author is not among the people who count"), DESCRIPTION_EDITED(
-                    "the model did not get the title and the description, because they may have been edited after the label or the review"), DESCRIPTION_CUT(
-                            "the description is too long, so the model got only its beginning"), COMMENTS_CUT(
-                                    "the reviews and comments are too long, so the model got only a part of them; resolve the threads that are done"), CHECKS_CUT(
-                                            "the list of failed checks is too long, so the model got only its beginning"), DIFF_CUT(
-                                                    "the diff is too long, so the model got only a part of it, and had to read the rest in the files"), CHECKS_UNREADABLE(
-                                                            "the model may not have got all failed checks; give the token the right to read commit statuses and checks"), UNREADABLE(
-                                                                    "the model did not get the pull request's feedback, because the server has refused to send it; check that the token may read pull requests and their comments"), AUTHOR_UNKNOWN(
-                                                                            "the model did not get some reviews or comments, because the server does not say whether their authors may push; name these people in spec.repositories.maintainers of a task that watches the repository, or repeat their words in a follow-up");
+    CONFLICT("the branch conflicts with its base, and the swarm does not resolve conflicts"),
+    DESCRIPTION_OF_OUTSIDER(
+            "the model did not get the title and the description, because their author is not among the people who count"),
+    DESCRIPTION_EDITED(
+            "the model did not get the title and the description, because they may have been edited after the label or the review"),
+    DESCRIPTION_CUT("the description is too long, so the model got only its beginning"),
+    COMMENTS_CUT(
+            "the reviews and comments are too long, so the model got only a part of them; resolve the threads that are done"),
+    CHECKS_CUT("the list of failed checks is too long, so the model got only its beginning"),
+    DIFF_CUT("the diff is too long, so the model got only a part of it, and had to read the rest in the files"),
+    CHECKS_UNREADABLE(
+            "the model may not have got all failed checks; give the token the right to read commit statuses and checks"),
+    UNREADABLE(
+            "the model did not get the pull request's feedback, because the server has refused to send it; check that the token may read pull requests and their comments"),
+    AUTHOR_UNKNOWN(
+            "the model did not get some reviews or comments, because the server does not say whether their authors may push; name these people in spec.repositories.maintainers of a task that watches the repository, or repeat their words in a follow-up");
 
     /** It has names instead of texts, because the operator's cache drops long annotations. */
     public static final String ANNOTATION = "swarm.claudeflow.io/feedback-warnings";

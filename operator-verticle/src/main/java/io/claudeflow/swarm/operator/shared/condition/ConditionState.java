@@ -11,7 +11,9 @@ import java.util.Locale;
  */
 public record ConditionState(String type, Status status, String reason, String message) {
     public enum Status {
-        TRUE, FALSE, UNKNOWN;
+        TRUE,
+        FALSE,
+        UNKNOWN;
 
         /** {@code True}, {@code False} or {@code Unknown}, as Kubernetes writes them. */
         public String word() {

@@ -184,7 +184,9 @@ public final class LeaderLease {
     }
 
     private enum Attempt {
-        HELD, TAKEN, UNKNOWN
+        HELD,
+        TAKEN,
+        UNKNOWN
     }
 
     private Attempt attempt(long nanos) throws InterruptedException {

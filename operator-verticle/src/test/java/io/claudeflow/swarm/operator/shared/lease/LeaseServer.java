@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
 final class LeaseServer implements AutoCloseable {
     /** How a port answers. */
     enum Way {
-        WELL, SLOWLY, BUSY, SILENT, HALF
+        WELL,
+        SLOWLY,
+        BUSY,
+        SILENT,
+        HALF
     }
 
     private static final KubernetesSerialization JSON = new KubernetesSerialization();

@@ -114,7 +114,9 @@ public final class Applier {
 
     /** Result of an apply. */
     public enum Verb {
-        CREATED("created"), CONFIGURED("configured"), UNCHANGED("unchanged");
+        CREATED("created"),
+        CONFIGURED("configured"),
+        UNCHANGED("unchanged");
 
         private final String word;
 

@@ -54,7 +54,10 @@ public final class TaskItemsCommand implements Callable<Integer> {
 
     /** Output formats, spelled as on the command line. */
     enum Format {
-        table, wide, json, csv
+        table,
+        wide,
+        json,
+        csv
     }
 
     public TaskItemsCommand(CommandContext context) {

@@ -28,8 +28,9 @@ public final class Board {
 
     /** Kinds of objects on the board. */
     enum Part {
-        CLUSTER("apis/swarm.claudeflow.io/v1alpha1/swarmclusters"), POD("api/v1/pods"), AGENT(
-                "apis/swarm.claudeflow.io/v1alpha1/swarmagents");
+        CLUSTER("apis/swarm.claudeflow.io/v1alpha1/swarmclusters"),
+        POD("api/v1/pods"),
+        AGENT("apis/swarm.claudeflow.io/v1alpha1/swarmagents");
 
         private final String path;
 

@@ -8,7 +8,8 @@ public record PageContent(String text, Graphics graphics) {
     /** What the page has besides its text. */
     public enum Graphics {
         /** At most lines and logos. */
-        NONE, SMALL_PICTURES,
+        NONE,
+        SMALL_PICTURES,
         /** The page is mostly a picture, or its text cannot be extracted, so a model has to see it. */
         PICTURE,
         /** The same, but its picture is in JPEG 2000, for which Java has no decoder. */

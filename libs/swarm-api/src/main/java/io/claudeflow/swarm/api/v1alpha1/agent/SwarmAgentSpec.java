@@ -93,7 +93,11 @@ public record SwarmAgentSpec(
 
     /** How an agent thinks. */
     public enum CognitivePattern {
-        CONVERGENT, DIVERGENT, LATERAL, SYSTEMS, CRITICAL;
+        CONVERGENT,
+        DIVERGENT,
+        LATERAL,
+        SYSTEMS,
+        CRITICAL;
 
         @JsonValue
         public String word() {

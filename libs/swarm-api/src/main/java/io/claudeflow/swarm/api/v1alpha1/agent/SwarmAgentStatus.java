@@ -43,7 +43,12 @@ public record SwarmAgentStatus(
     }
 
     public enum Phase {
-        PENDING, STARTING, CONNECTED, DISCONNECTED, DRAINING, FAILED;
+        PENDING,
+        STARTING,
+        CONNECTED,
+        DISCONNECTED,
+        DRAINING,
+        FAILED;
 
         @JsonValue
         public String word() {

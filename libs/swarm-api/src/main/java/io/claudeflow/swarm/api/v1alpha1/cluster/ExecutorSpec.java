@@ -35,7 +35,8 @@ public record ExecutorSpec(
 
     /** Where tasks run by default. */
     public enum Execution {
-        AUTO, JOB;
+        AUTO,
+        JOB;
 
         @JsonValue
         public String word() {

@@ -50,7 +50,9 @@ public record MemorySpec(
         @Nullable Quantity storage) {
     /** Where the entries are stored. */
     public enum Backend {
-        REDIS, HAZELCAST, ETCD;
+        REDIS,
+        HAZELCAST,
+        ETCD;
 
         @JsonValue
         public String word() {
@@ -60,12 +62,16 @@ public record MemorySpec(
 
     /** Which entries are removed from the cache first. */
     public enum CachePolicy {
-        LRU, LFU, FIFO, TTL
+        LRU,
+        LFU,
+        FIFO,
+        TTL
     }
 
     /** When a write is complete. */
     public enum Durability {
-        ASYNC, SYNC;
+        ASYNC,
+        SYNC;
 
         @JsonValue
         public String word() {

@@ -35,7 +35,8 @@ public record MeshStatus(
 
     /** The progress of draining the swarm before its end. */
     public enum Drain {
-        DRAINING, DRAINED;
+        DRAINING,
+        DRAINED;
 
         @JsonValue
         public String word() {

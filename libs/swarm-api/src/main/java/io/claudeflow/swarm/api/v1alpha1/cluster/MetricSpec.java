@@ -42,7 +42,9 @@ public record MetricSpec(
 
     /** The source of the values. */
     public enum Type {
-        CPU, MEMORY, CUSTOM;
+        CPU,
+        MEMORY,
+        CUSTOM;
 
         @JsonValue
         public String word() {

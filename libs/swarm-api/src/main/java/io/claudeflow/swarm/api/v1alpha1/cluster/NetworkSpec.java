@@ -59,7 +59,8 @@ public record NetworkSpec(
 
     /** The name servers that agents may reach. */
     public enum Dns {
-        ANY, CLUSTER;
+        ANY,
+        CLUSTER;
 
         @JsonValue
         public String word() {

@@ -60,7 +60,9 @@ public record NeuralSpec(
 
     /** What runs the models. */
     public enum Acceleration {
-        CPU, GPU, WASM_SIMD;
+        CPU,
+        GPU,
+        WASM_SIMD;
 
         @JsonValue
         public String word() {

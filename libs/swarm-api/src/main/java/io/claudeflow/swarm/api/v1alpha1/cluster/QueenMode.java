@@ -5,7 +5,8 @@ import io.claudeflow.swarm.api.v1alpha1.schema.EnumWords;
 
 /** Whether the queen decides alone, or all voters do. */
 public enum QueenMode {
-    CENTRALIZED, DISTRIBUTED;
+    CENTRALIZED,
+    DISTRIBUTED;
 
     @JsonValue
     public String word() {

@@ -206,7 +206,8 @@ public record SwarmClusterSpec(
 
     /** The size of the resource requests of the swarm's own pods. */
     public enum ResourceProfile {
-        SMALL, PRODUCTION;
+        SMALL,
+        PRODUCTION;
 
         @JsonValue
         public String word() {

@@ -80,7 +80,11 @@ public record SwarmClusterStatus(
     }
 
     public enum Phase {
-        PENDING, STARTING, READY, DEGRADED, DRAINING;
+        PENDING,
+        STARTING,
+        READY,
+        DEGRADED,
+        DRAINING;
 
         @JsonValue
         public String word() {

@@ -5,7 +5,10 @@ import io.claudeflow.swarm.api.v1alpha1.schema.EnumWords;
 
 /** Which agents may talk to each other. This also determines which ones assign work, vote and learn together. */
 public enum Topology {
-    MESH, HIERARCHICAL, RING, STAR;
+    MESH,
+    HIERARCHICAL,
+    RING,
+    STAR;
 
     @JsonValue
     public String word() {

@@ -19,7 +19,8 @@ public record BallotsSpec(
         @Nullable Own own) {
     /** Whether agents may vote for their own answers. */
     public enum Own {
-        ALLOWED, EXCLUDED;
+        ALLOWED,
+        EXCLUDED;
 
         @JsonValue
         public String word() {

@@ -154,7 +154,11 @@ public record ConsensusSpec(
 
     /** How ballots are counted. */
     public enum Mode {
-        MAJORITY, WEIGHTED, UNANIMOUS, RANKED, QUEEN;
+        MAJORITY,
+        WEIGHTED,
+        UNANIMOUS,
+        RANKED,
+        QUEEN;
 
         @JsonValue
         public String word() {
@@ -164,7 +168,8 @@ public record ConsensusSpec(
 
     /** What the quorum is a share of. */
     public enum QuorumBase {
-        ELECTORATE, REACHABLE;
+        ELECTORATE,
+        REACHABLE;
 
         @JsonValue
         public String word() {
@@ -174,7 +179,9 @@ public record ConsensusSpec(
 
     /** Methods for ranked ballots. */
     public enum Ranked {
-        BORDA, SCHULZE, IRV;
+        BORDA,
+        SCHULZE,
+        IRV;
 
         @JsonValue
         public String word() {
@@ -184,7 +191,8 @@ public record ConsensusSpec(
 
     /** Whether all voters are asked at once. */
     public enum Poll {
-        WAVES, ALL;
+        WAVES,
+        ALL;
 
         @JsonValue
         public String word() {
@@ -194,7 +202,8 @@ public record ConsensusSpec(
 
     /** When a vote ends. */
     public enum Close {
-        EARLY, DEADLINE;
+        EARLY,
+        DEADLINE;
 
         @JsonValue
         public String word() {
@@ -204,7 +213,10 @@ public record ConsensusSpec(
 
     /** What breaks a tie. */
     public enum TieBreak {
-        STATUS_QUO, QUEEN, ORDER, RUNOFF;
+        STATUS_QUO,
+        QUEEN,
+        ORDER,
+        RUNOFF;
 
         @JsonValue
         public String word() {

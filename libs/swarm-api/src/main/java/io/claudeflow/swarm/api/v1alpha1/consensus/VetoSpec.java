@@ -26,7 +26,9 @@ public record VetoSpec(
         @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String window) {
     /** The agents that may veto. */
     public enum By {
-        NONE, QUEEN, SELECTOR;
+        NONE,
+        QUEEN,
+        SELECTOR;
 
         @JsonValue
         public String word() {

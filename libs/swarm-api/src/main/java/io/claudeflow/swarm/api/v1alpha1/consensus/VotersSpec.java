@@ -34,7 +34,9 @@ public record VotersSpec(
 
     /** How voters are picked. */
     public enum Pick {
-        DIVERSE, ALL, LOT;
+        DIVERSE,
+        ALL,
+        LOT;
 
         @JsonValue
         public String word() {

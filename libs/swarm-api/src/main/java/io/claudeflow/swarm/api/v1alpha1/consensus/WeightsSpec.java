@@ -33,7 +33,9 @@ public record WeightsSpec(
 
     /** The source of the weights. */
     public enum By {
-        EQUAL, LEARNED, EXPLICIT;
+        EQUAL,
+        LEARNED,
+        EXPLICIT;
 
         @JsonValue
         public String word() {

@@ -81,7 +81,9 @@ public record LlmSpec(
 
     /** OpenAI's Chat Completions and Responses, and Anthropic's Messages. */
     public enum Api {
-        CHAT, RESPONSES, MESSAGES;
+        CHAT,
+        RESPONSES,
+        MESSAGES;
 
         @JsonValue
         public String word() {

@@ -33,7 +33,10 @@ public record PersistentVolumeSpec(
         @Nullable AccessMode accessMode) {
     /** The access modes of Kubernetes. */
     public enum AccessMode {
-        READ_WRITE_ONCE, READ_ONLY_MANY, READ_WRITE_MANY, READ_WRITE_ONCE_POD;
+        READ_WRITE_ONCE,
+        READ_ONLY_MANY,
+        READ_WRITE_MANY,
+        READ_WRITE_ONCE_POD;
 
         @JsonValue
         public String word() {

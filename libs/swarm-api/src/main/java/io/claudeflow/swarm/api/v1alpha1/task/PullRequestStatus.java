@@ -27,7 +27,11 @@ public record PullRequestStatus(
         @Nullable String committedAt) {
     /** How far the delivery has come. */
     public enum State {
-        REFUSED, DELIVERING, DELIVERED, NO_CHANGES, FAILED;
+        REFUSED,
+        DELIVERING,
+        DELIVERED,
+        NO_CHANGES,
+        FAILED;
 
         @JsonValue
         public String word() {

@@ -26,7 +26,8 @@ public record RetriesSpec(
         @Nullable OnLost onLost) {
     /** What happens after the loss of an agent. */
     public enum OnLost {
-        RETRY, NEVER;
+        RETRY,
+        NEVER;
 
         @JsonValue
         public String word() {

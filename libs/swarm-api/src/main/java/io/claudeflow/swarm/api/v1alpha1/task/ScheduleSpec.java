@@ -30,7 +30,9 @@ public record ScheduleSpec(
 
     /** What happens when a run is due while an earlier one has not ended. */
     public enum ConcurrencyPolicy {
-        ALLOW, FORBID, REPLACE;
+        ALLOW,
+        FORBID,
+        REPLACE;
 
         @JsonValue
         public String word() {

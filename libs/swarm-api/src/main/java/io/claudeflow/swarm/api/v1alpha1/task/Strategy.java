@@ -5,7 +5,10 @@ import io.claudeflow.swarm.api.v1alpha1.schema.EnumWords;
 
 /** How the parts of a task are carried out. */
 public enum Strategy {
-    PARALLEL, SEQUENTIAL, ADAPTIVE, CONSENSUS;
+    PARALLEL,
+    SEQUENTIAL,
+    ADAPTIVE,
+    CONSENSUS;
 
     @JsonValue
     public String word() {

@@ -335,7 +335,10 @@ public record SwarmTaskSpec(
 
     /** What carries out a task. */
     public enum Executor {
-        SHELL, LLM, HTTP, PLUGIN;
+        SHELL,
+        LLM,
+        HTTP,
+        PLUGIN;
 
         @JsonValue
         public String word() {
@@ -345,7 +348,9 @@ public record SwarmTaskSpec(
 
     /** Where a task runs. */
     public enum Execution {
-        AGENT, JOB, AUTO;
+        AGENT,
+        JOB,
+        AUTO;
 
         @JsonValue
         public String word() {
@@ -355,7 +360,9 @@ public record SwarmTaskSpec(
 
     /** What an executor image contains. */
     public enum ExecutorRuntime {
-        AGENT, FOREIGN, INJECT;
+        AGENT,
+        FOREIGN,
+        INJECT;
 
         @JsonValue
         public String word() {

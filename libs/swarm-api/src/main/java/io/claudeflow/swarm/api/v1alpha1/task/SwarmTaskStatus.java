@@ -229,7 +229,12 @@ public record SwarmTaskStatus(
     }
 
     public enum Phase {
-        PENDING, RUNNING, SUSPENDED, COMPLETED, FAILED, CANCELLED;
+        PENDING,
+        RUNNING,
+        SUSPENDED,
+        COMPLETED,
+        FAILED,
+        CANCELLED;
 
         @JsonValue
         public String word() {
