@@ -154,7 +154,7 @@
       <dependency>
         <groupId>io.javaoperatorsdk</groupId><artifactId>operator-framework-core</artifactId><version>${josdk.version}</version>
         <exclusions>
-          <!-- fabric8's Vert.x client is Vert.x 4; the JDK's client is used (docs/dependencies.md). -->
+          <!-- fabric8's Vert.x client is Vert.x 4; the JDK's client is used (docs/internals/dependencies.md). -->
           <exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-vertx</artifactId></exclusion>
           <exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-okhttp</artifactId></exclusion>
         </exclusions>

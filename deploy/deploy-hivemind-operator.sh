@@ -120,7 +120,7 @@ install_monitoring() {
     kubectl create namespace monitoring
   fi
   [ -z "$(kubectl -n monitoring get services --field-selector metadata.name=grafana -l 'app.kubernetes.io/part-of!=swarm-monitoring' -o name)" ] ||
-    die "the namespace monitoring has another Grafana already: leave out --with-monitoring, and see docs/observability.md"
+    die "the namespace monitoring has another Grafana already: leave out --with-monitoring, and see docs/operating/observability.md"
   monitoring_objects | kubectl apply --server-side --force-conflicts "${dry[@]}" -f -
 }
 

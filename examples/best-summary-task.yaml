@@ -1,4 +1,4 @@
-# Each reader writes a summary, and the others say which is best: no reader judges its own (docs/decisions.md). A model would write and judge
+# Each reader writes a summary, and the others say which is best: no reader judges its own (docs/reference/decisions.md). A model would write and judge
 # where these scripts do.
 apiVersion: swarm.claudeflow.io/v1alpha1
 kind: SwarmTask

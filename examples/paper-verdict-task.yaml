@@ -1,4 +1,4 @@
-# Several readers come to a verdict each, and what enough of them say is the swarm's (docs/decisions.md). A model would read where
+# Several readers come to a verdict each, and what enough of them say is the swarm's (docs/reference/decisions.md). A model would read where
 # this script counts words.
 apiVersion: swarm.claudeflow.io/v1alpha1
 kind: SwarmTask

@@ -1,4 +1,4 @@
-# A patch for the ConfigMap argocd-cm: the health of the four kinds. See docs/gitops.md.
+# A patch for the ConfigMap argocd-cm: the health of the four kinds. See docs/operating/gitops.md.
 data:
   resource.customizations.health.swarm.claudeflow.io_SwarmCluster: &health |
     local status = obj.status or {}

@@ -1,4 +1,4 @@
-# A patch for a Kustomization of Flux 2.5 or newer: the health of the four kinds. See docs/gitops.md.
+# A patch for a Kustomization of Flux 2.5 or newer: the health of the four kinds. See docs/operating/gitops.md.
 spec:
   wait: true
   healthCheckExprs:

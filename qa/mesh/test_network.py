@@ -1,4 +1,4 @@
-"""The network faults of docs/faults.md."""
+"""The network faults of docs/operating/faults.md."""
 import time
 
 import load

@@ -1,4 +1,4 @@
-"""A frozen Redis: the memory keeps its name, and the swarm and its tasks say what they wait for (docs/memory.md)."""
+"""A frozen Redis: the memory keeps its name, and the swarm and its tasks say what they wait for (docs/reference/memory.md)."""
 import os
 import signal
 import time

@@ -1,4 +1,4 @@
-"""What docs/scaling.md promises."""
+"""What docs/operating/scaling-services.md promises."""
 import os
 import re
 import time
@@ -76,7 +76,7 @@ class Scaling(OnSwarm):
     def test_the_hpa_of_the_manual(self):
         self.addCleanup(await_pods, "memory-gateway", 1)
         self.addCleanup(scale, "memory-gateway", 1)
-        run("bash", "-ec", re.search(r"```bash cluster\n(kubectl apply.*?)```", (ROOT / "docs/scaling.md").read_text(), re.S)[1])
+        run("bash", "-ec", re.search(r"```bash cluster\n(kubectl apply.*?)```", (ROOT / "docs/operating/scaling-services.md").read_text(), re.S)[1])
         self.addCleanup(kubectl, "delete", "hpa", f"{NAME}-memory-gateway")
         token = run(os.environ["SWARM_TEST_COMMAND"], "token").strip()
         [first] = pods("memory-gateway").values()

@@ -1,4 +1,4 @@
-"""Pods that a webhook changes, as a service mesh does (docs/company-clusters.md)."""
+"""Pods that a webhook changes, as a service mesh does (docs/operating/company-clusters.md)."""
 import base64
 import ipaddress
 import json

@@ -1,4 +1,4 @@
-"""Three people share a swarm in a restricted namespace, as docs/teams.md describes."""
+"""Three people share a swarm in a restricted namespace, as docs/operating/teams.md describes."""
 import json
 import os
 import re
@@ -10,7 +10,7 @@ from pathlib import Path
 import httpx
 from mesh import NAME, ROOT, OnSwarm, Provider, apply, await_swarm, get, kubectl, run, until
 
-BLOCKS = re.findall(r"```bash cluster\n(.*?)```", (ROOT / "docs/teams.md").read_text(), re.S)
+BLOCKS = re.findall(r"```bash cluster\n(.*?)```", (ROOT / "docs/operating/teams.md").read_text(), re.S)
 #: Prints the name of each thing that it can read. The brackets keep grep from finding the script itself.
 PROBE = ("agent=$(grep -ls 'swarm.agent.Mai[n]' /proc/[0-9]*/cmdline | cut -d/ -f3); can() { (eval \"$2\") &>/dev/null && echo $1; }; "
          "can token 'cat /var/run/secrets/swarm/token'; can kubernetes 'cat /var/run/secrets/kubernetes.io/serviceaccount/token'; "

@@ -1,4 +1,4 @@
-"""Runs scripts and prompts on a swarm. See docs/python.md."""
+"""Runs scripts and prompts on a swarm. See docs/guides/python.md."""
 
 from ._errors import CombineFailed, ItemsFailed, SwarmError, SwarmWarning, TaskFailed
 from ._items import Results

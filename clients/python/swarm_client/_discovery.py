@@ -60,7 +60,7 @@ def kubernetes(path: str, body: object = None) -> Any:
     answer = httpx.request("POST" if body else "GET", url, json=body, verify=ssl.create_default_context(cafile=ACCOUNT / "ca.crt"),
                            headers={"Authorization": "Bearer " + (ACCOUNT / "token").read_text()}, trust_env=False, timeout=30)
     if answer.is_error:
-        raise SwarmError(f"Kubernetes refuses: {answer.json().get('message')}; docs/python.md lists the rights", answer.status_code)
+        raise SwarmError(f"Kubernetes refuses: {answer.json().get('message')}; docs/guides/python.md lists the rights", answer.status_code)
     return answer.json()
 
 

@@ -1,4 +1,4 @@
-"""Where the values of an answer were found. See docs/sources.md."""
+"""Where the values of an answer were found. See docs/reference/value-sources.md."""
 
 from dataclasses import dataclass, fields
 from typing import Any, Literal

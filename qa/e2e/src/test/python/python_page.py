@@ -1,4 +1,4 @@
-"""Runs the examples of docs/python.md, and then what they do not show. Arguments: the page, and the number of texts."""
+"""Runs the examples of docs/guides/python.md, and then what they do not show. Arguments: the page, and the number of texts."""
 import os
 import re
 import sys

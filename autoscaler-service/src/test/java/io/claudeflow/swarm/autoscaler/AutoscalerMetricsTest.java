@@ -13,6 +13,6 @@ class AutoscalerMetricsTest {
     void theDocumentationHasTheirTable() throws IOException {
         var table = FamilyTable.markdown(AutoscalerMetrics.FAMILIES);
 
-        assertTrue(Files.readString(Path.of("../docs/observability.md")).contains(table), table);
+        assertTrue(Files.readString(Path.of("../docs/operating/observability.md")).contains(table), table);
     }
 }

@@ -12,7 +12,7 @@ class HivemindMetricsTest {
     @Test
     void theDocumentationHasTheTableOfItsMetrics() throws IOException {
         var table = FamilyTable.markdown(HivemindMetrics.FAMILIES);
-        assertTrue(Files.readString(Path.of("../docs/observability.md")).contains(table),
-                () -> "docs/observability.md is to have this table:\n" + table);
+        assertTrue(Files.readString(Path.of("../docs/operating/observability.md")).contains(table),
+                () -> "docs/operating/observability.md is to have this table:\n" + table);
     }
 }

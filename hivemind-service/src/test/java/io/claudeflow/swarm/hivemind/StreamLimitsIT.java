@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * The limits of subscribers and bus clients in docs/events.md, at a tenth, at their full size and beyond. After each test the replica is
+ * The limits of subscribers and bus clients in docs/reference/events.md, at a tenth, at their full size and beyond. After each test the replica is
  * restarted while those clients are still connected.
  */
 @Tag("thorough")

@@ -170,6 +170,6 @@ class ModelCallTest {
     @Test
     void theDocumentationHasTheTableOfItsMetrics() throws IOException {
         var table = FamilyTable.markdown(ModelGatewayMetrics.FAMILIES);
-        assertTrue(Files.readString(Path.of("../docs/observability.md")).contains(table), table);
+        assertTrue(Files.readString(Path.of("../docs/operating/observability.md")).contains(table), table);
     }
 }

@@ -12,7 +12,7 @@ class OperatorMetricsTest {
     @Test
     void theDocumentationHasTheTableOfItsMetrics() throws IOException {
         var table = FamilyTable.markdown(OperatorMetrics.FAMILIES);
-        assertTrue(Files.readString(Path.of("../docs/observability.md")).contains(table),
-                () -> "docs/observability.md is to have this table:\n" + table);
+        assertTrue(Files.readString(Path.of("../docs/operating/observability.md")).contains(table),
+                () -> "docs/operating/observability.md is to have this table:\n" + table);
     }
 }

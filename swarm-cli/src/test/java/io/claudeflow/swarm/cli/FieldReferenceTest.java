@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/** Compares docs/fields.md with the definitions of the four kinds. Run with {@code -Dswarm.docs=write} to write the page. */
+/** Compares docs/reference/fields.md with the definitions of the four kinds. Run with {@code -Dswarm.docs=write} to write the page. */
 class FieldReferenceTest {
-    private static final Path PAGE = Path.of("../docs/fields.md");
+    private static final Path PAGE = Path.of("../docs/reference/fields.md");
 
     private final StringBuilder page = new StringBuilder(
             """

@@ -16,9 +16,9 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Compares docs/cli.md with the commands. Run with {@code -Dswarm.docs=write} to write the page. */
+/** Compares docs/reference/cli.md with the commands. Run with {@code -Dswarm.docs=write} to write the page. */
 class ReferencePageTest {
-    private static final Path PAGE = Path.of("../docs/cli.md");
+    private static final Path PAGE = Path.of("../docs/reference/cli.md");
     /** Options of most commands, which the page describes once. */
     private static final List<String> SHARED = List.of("--swarm", "--data-dir", "--kubeconfig", "--namespace",
             "--cluster");

@@ -22,7 +22,7 @@ class DependenciesTest {
     @Test
     void everyManagedGroupAndVersionStandsOnThePage() throws Exception {
         var pom = Files.readString(ROOT.resolve("pom.xml"));
-        var rows = Files.readString(ROOT.resolve("docs/dependencies.md"))
+        var rows = Files.readString(ROOT.resolve("docs/internals/dependencies.md"))
                 .lines()
                 .filter(line -> line.startsWith("|"))
                 .toList();

@@ -14,7 +14,7 @@ class NamesTest {
             .haveNameMatching(".*[.$](Base|Abstract)[A-Z].*")
             .because("a name says what differs or what it decides");
 
-    /** Words of an earlier vocabulary for which Raft, Kubernetes and Vert.x have names: docs/architecture.md says what to open for what. */
+    /** Words of an earlier vocabulary for which Raft, Kubernetes and Vert.x have names: docs/internals/architecture.md says what to open for what. */
     static final ArchRule RETIRED = noClasses().that(House.WRITTEN_BY_US)
             .should()
             .haveNameMatching(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What docs/environments.md says about borrowing, with the small projects of projects.sh. Only a local swarm borrows. */
+/** What docs/reference/project-dependencies.md says about borrowing, with the small projects of projects.sh. Only a local swarm borrows. */
 abstract class BorrowingScenarios {
     private final FilesSwarm files;
     private final ScriptedProvider provider;

@@ -27,7 +27,7 @@ abstract class ClientScenarios {
             terminal.stdout("k delete pod --now " + leader).says("deleted");
         });
         terminal.stdout(
-                "python \"$repository/qa/e2e/src/test/python/python_page.py\" \"$repository/docs/python.md\" 1000")
+                "python \"$repository/qa/e2e/src/test/python/python_page.py\" \"$repository/docs/guides/python.md\" 1000")
                 .says("the page works");
         deletion.join();
     }

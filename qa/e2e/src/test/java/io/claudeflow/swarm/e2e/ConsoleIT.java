@@ -29,7 +29,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A person answers each question of docs/console.md in a browser. Every screen is also saved as a picture in target/console, and with
+ * A person answers each question of docs/guides/console.md in a browser. Every screen is also saved as a picture in target/console, and with
  * {@code -Dswarm.docs=write} in docs/images. The tests are ordered so that the last pictures show a swarm that has been working.
  */
 @Tag("thorough")

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** docs/items.md, with the command and with Python. */
+/** docs/reference/items.md, with the command and with Python. */
 abstract class DocumentScenarios {
     private final ScriptedProvider provider;
     /** Its folder is empty at first. Its function {@code submit} waits for a task, which may fail. */

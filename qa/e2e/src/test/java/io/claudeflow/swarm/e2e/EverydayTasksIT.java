@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the examples of docs/everyday-tasks.md do not show: refusals, Jobs, and the places where a secret must not be. */
+/** What the examples of docs/guides/everyday-tasks.md do not show: refusals, Jobs, and the places where a secret must not be. */
 @OnSharedSwarm
 class EverydayTasksIT {
     private static final String TASK = """

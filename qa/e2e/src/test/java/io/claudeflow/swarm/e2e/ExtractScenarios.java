@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** docs/extract.md. */
+/** docs/reference/extract.md. */
 abstract class ExtractScenarios {
     private final ScriptedProvider provider;
     /** Its function {@code extract} has a prompt of its own, so that no test reuses the answers of another. */

@@ -49,7 +49,7 @@ class FirstJobsIT {
     @Test
     void theTutorialsModelUsesItsShellAndFillsATable(LocalSwarm swarm) throws IOException {
         assumeSandbox(swarm);
-        var jobs = ShellBlock.of("docs/tutorial.md")
+        var jobs = ShellBlock.of("docs/guides/tutorial.md")
                 .stream()
                 .filter(block -> block.text().contains("--prompt"))
                 .toList();

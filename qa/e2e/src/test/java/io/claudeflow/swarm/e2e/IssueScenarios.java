@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What docs/forges.md says about labelled issues, with a real Gitea. */
+/** What docs/reference/git-servers.md says about labelled issues, with a real Gitea. */
 abstract class IssueScenarios {
     private static final String LABEL = "swarm";
 

@@ -11,14 +11,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of agents that agree in docs/decisions.md, with a scripted provider in place of the local model. */
+/** The example of agents that agree in docs/reference/decisions.md, with a scripted provider in place of the local model. */
 @Tag("thorough")
 class JuryIT {
     private static final String CLUSTER = "examples/jury-cluster.yaml";
 
     @Test
     void theAgentsAgreeAlthoughTheLeaderIsKilled(@TempDir Path folder) throws IOException {
-        var commands = ShellBlock.under("docs/decisions.md", "Agents that agree, and survive a crash").lines().toList();
+        var commands = ShellBlock.under("docs/reference/decisions.md", "Agents that agree, and survive a crash")
+                .lines()
+                .toList();
         assertEquals("swarm up --detach --swarm jury --isolation process -f " + CLUSTER, commands.getFirst());
         try (var provider = new ScriptedProvider();
                 var swarm = new LocalSwarm(new Place("embedded", "process"), folder.resolve("data"))) {

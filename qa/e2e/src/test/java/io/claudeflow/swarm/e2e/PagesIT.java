@@ -29,9 +29,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PagesIT {
     private static final String README = "README.md";
-    private static final List<String> DOWNLOADS = List.of("docs/embeddings.md", "docs/knowledge.md");
+    private static final List<String> DOWNLOADS = List.of("docs/reference/embeddings.md",
+            "docs/reference/findings-and-lessons.md");
     /** Its 2,000 items take long, and the autoscaler adds agents that the other pages do not expect. */
-    private static final String EVERYDAY = "docs/everyday-tasks.md";
+    private static final String EVERYDAY = "docs/guides/everyday-tasks.md";
 
     private static final String HUB = "https://huggingface.co/Xenova/all-MiniLM-L6-v2/resolve/main/vocab.txt";
     private static final String START = "./swarm up -f ";
@@ -61,8 +62,10 @@ class PagesIT {
     }
 
     private static Stream<String> allPages() throws IOException {
-        try (var files = Files.list(LocalSwarm.REPOSITORY.resolve("docs"))) {
-            var pages = files.map(file -> "docs/" + file.getFileName()).filter(file -> file.endsWith(".md")).toList();
+        try (var files = Files.walk(LocalSwarm.REPOSITORY.resolve("docs"))) {
+            var pages = files.map(file -> LocalSwarm.REPOSITORY.relativize(file).toString())
+                    .filter(file -> file.endsWith(".md"))
+                    .toList();
             return Stream.concat(Stream.of(README), pages.stream().sorted());
         }
     }
@@ -76,11 +79,11 @@ class PagesIT {
     @Test
     void onlyBlocksThatAnotherTestRunsAreLeftOut() throws IOException {
         var advice = "run the new block in WalkthroughsIT, and then list its page here";
-        assertEquals(List.of("README", "console", "decisions", "python", "python"), pageOfEach(Where.UP).toList(),
+        assertEquals(List.of("README", "console", "python", "python", "decisions"), pageOfEach(Where.UP).toList(),
                 advice);
         assertEquals(
-                List.of("README", "checks", "coding-agents", "documents", "environments", "items",
-                        "pull-requests", "sources", "tables", "tutorial", "your-files"),
+                List.of("README", "claude-code-and-codex", "documents-to-tables", "patches", "pull-requests",
+                        "tutorial", "checks-and-proofs", "items", "project-dependencies", "tables", "value-sources"),
                 pageOfEach(Where.GUIDE).distinct().toList(), advice);
     }
 
@@ -88,7 +91,7 @@ class PagesIT {
         return allPages().flatMap(page -> ShellBlock.of(page)
                 .stream()
                 .filter(block -> block.where() == where)
-                .map(_ -> page.replaceAll("docs/|\\.md", "")));
+                .map(_ -> page.replaceAll(".*/|\\.md", "")));
     }
 
     private static List<ShellBlock> typed(String page) {

@@ -14,7 +14,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What docs/forges.md says about the delivery of a patch, with a real Gitea. */
+/** What docs/reference/git-servers.md says about the delivery of a patch, with a real Gitea. */
 abstract class PullRequestScenarios {
     private static final String SUBMIT = "swarm task submit --token-env TOKEN --pull-request ";
     private static final String FIX = " --tool shell --prompt 'Fix it.' --check 'grep right f'";

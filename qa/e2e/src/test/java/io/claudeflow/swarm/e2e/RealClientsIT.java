@@ -91,7 +91,7 @@ class RealClientsIT {
         clients.terminal
                 .ok("""
                         { printf 'apiVersion: rbac.authorization.k8s.io/v1\\nkind: Role\\nmetadata: {name: program}\\n'
-                          grep -A 3 ^rules: "$repository/docs/python.md" | sed s/research-swarm/clients/; } | k apply -f -
+                          grep -A 3 ^rules: "$repository/docs/guides/python.md" | sed s/research-swarm/clients/; } | k apply -f -
                         k create rolebinding program --role program --serviceaccount clients:default
                         k run program --image "$(k get pods -l component=agent -o 'jsonpath={.items[0].spec.containers[0].image}')" --command sleep 300
                         k wait --for=condition=Ready pod/program --timeout=2m

@@ -179,7 +179,8 @@ class RealClusterIT {
                 .ok();
         var result = bash("kubectl get swarmtask remembers -o 'jsonpath={.status.result}'").ok().out();
         assertEquals("https://research-swarm-memory-gateway.default.svc:7446", result);
-        var typed = ShellBlock.under("docs/kubernetes.md", "Certificates").replace("kubectl port", "$KUBECTL port");
+        var typed = ShellBlock.under("docs/operating/installation.md", "Certificates")
+                .replace("kubectl port", "$KUBECTL port");
         var list = bash("trap 'kill %1' EXIT; cd \"$(mktemp -d)\"\n" + typed).ok().out();
         assertTrue(list.contains("\"key\":\"note\""), list);
         assertEquals("kept", RealCluster.swarm("memory", "get", "team/note").ok().out());
@@ -200,7 +201,7 @@ class RealClusterIT {
     @Order(5)
     void theEverydayTasksWork() {
         var swarm = "export HOME=$(mktemp -d); swarm() { '" + String.join("' '", Launch.client()) + "' \"$@\"; }\n";
-        for (var block : ShellBlock.of("docs/everyday-tasks.md")) {
+        for (var block : ShellBlock.of("docs/guides/everyday-tasks.md")) {
             var answer = bash(swarm + block.text().replace("kubectl wait", "$KUBECTL wait")).ok();
             assertTrue(block.isAnsweredBy(answer.out()), answer::toString);
         }
@@ -220,7 +221,7 @@ class RealClusterIT {
                 $KUBECTL wait --for=condition=Ready swarmcluster/research-swarm --timeout=2m
                 """)
                 .ok();
-        var typed = ShellBlock.under("docs/events.md", "From outside a cluster")
+        var typed = ShellBlock.under("docs/reference/events.md", "From outside a cluster")
                 .replace("kubectl port", "$KUBECTL port");
         var said = bash("""
                 folder=$(mktemp -d)

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The first swarm of the user guide with real pods, in a namespace with all restrictions of docs/company-clusters.md at once. */
+/** The first swarm of the user guide with real pods, in a namespace with all restrictions of docs/operating/company-clusters.md at once. */
 @EnabledIfEnvironmentVariable(named = RealCluster.KUBECONFIG, matches = ".+", disabledReason = "SWARM_TEST_CLUSTER names no kubeconfig of a real cluster (CONTRIBUTING.md)")
 @Isolated("taints the nodes")
 class RealRestrictionsIT {
@@ -37,7 +37,8 @@ class RealRestrictionsIT {
                   limits: [{type: Container, default: {memory: 256Mi}}]
                 END
                 """).ok();
-        bash(ShellBlock.under("docs/company-clusters.md", "An example").replace("kubectl wait", "$KUBECTL wait")
+        bash(ShellBlock.under("docs/operating/company-clusters.md", "An example")
+                .replace("kubectl wait", "$KUBECTL wait")
                 + "[ $? = 0 ] || { kubectl -n team describe swarmcluster; kubectl -n team get pods; exit 1; }").ok();
 
         assertEquals("4711 4711",

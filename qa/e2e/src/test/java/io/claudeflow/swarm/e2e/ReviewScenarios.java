@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What docs/forges.md says about reviews and labels on pull requests, with a real Gitea. */
+/** What docs/reference/git-servers.md says about reviews and labels on pull requests, with a real Gitea. */
 abstract class ReviewScenarios {
     private static final String LABEL = "swarm";
     /** Issues and pull requests share their numbers. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The scans, attachments and zip files of docs/file-types.md. */
+/** The scans, attachments and zip files of docs/reference/file-types.md. */
 @Tag("thorough")
 abstract class ScanScenarios {
     private static final int PAGES = 200;

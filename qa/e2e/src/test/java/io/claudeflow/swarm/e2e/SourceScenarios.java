@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs what docs/sources.md describes, mostly with Python. */
+/** Runs what docs/reference/value-sources.md describes, mostly with Python. */
 abstract class SourceScenarios {
     private final ScriptedProvider provider;
     private final Terminal terminal;

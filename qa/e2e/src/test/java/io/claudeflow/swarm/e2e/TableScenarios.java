@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** docs/tables.md: line items, the cells of a user's workbook, and the rows to check. */
+/** docs/reference/tables.md: line items, the cells of a user's workbook, and the rows to check. */
 abstract class TableScenarios {
     private final ScriptedProvider provider;
     private final Terminal terminal;
@@ -24,7 +24,7 @@ abstract class TableScenarios {
         var answer = "SAY {\"amount\": 1438, \"due\": \"2026-10-05\", \"lines\": [{\"amount\": 1068}, {\"amount\": %s}]}";
         var redo = "swarm task retry lines --item examples/invoices/birkenfeld-hosting.pdf";
         provider.model = _ -> answer.formatted("14.04");
-        terminal.ok(ShellBlock.of("docs/tables.md").getFirst().text())
+        terminal.ok(ShellBlock.of("docs/reference/tables.md").getFirst().text())
                 .says("The table with 2 rows", "1 of 2 rows is to check", redo.replace("--item", "-n clients --item"),
                         "The table with 1 row ");
         terminal.ok("swarm task wait lines --output t.jsonl");

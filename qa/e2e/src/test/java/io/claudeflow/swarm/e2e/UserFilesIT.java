@@ -178,7 +178,7 @@ class UserFilesIT {
     void aCodingCliGivesAPatch(String heading, String program, String tool, String argument) {
         files.replies(call(tool, Map.of(argument, "echo right > f")), "SAY Fixed.");
         terminal.ok("echo wrong > f");
-        terminal.run(ShellBlock.under("docs/coding-agents.md", heading)).says("Fixed.");
+        terminal.run(ShellBlock.under("docs/guides/claude-code-and-codex.md", heading)).says("Fixed.");
         terminal.run("swarm task diff " + program).says("-wrong\n+right\n");
     }
 

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What docs/inputs.md says, with commands that are typed in a folder of the user. */
+/** What docs/reference/inputs-and-changes.md says, with commands that are typed in a folder of the user. */
 abstract class UserFilesScenarios {
     private static final String EDITS = "rm old.txt; mv moved.txt 'größer name.txt'; ln -s sum.sh link; chmod +x sum.sh; printf '\\0\\377' >> logo.bin; printf 'b\\r\\n' >> dos.txt";
 
@@ -40,7 +40,8 @@ abstract class UserFilesScenarios {
                 echo '=SUM(1,2) owes 5' > invoices/a.txt; printf 'PK\\3\\4\\0' > invoices/scan.txt
                 """);
 
-        terminal.run(ShellBlock.of("docs/items.md").getFirst().text().replace("examples/", "")).says("31 files");
+        terminal.run(ShellBlock.of("docs/reference/items.md").getFirst().text().replace("examples/", ""))
+                .says("31 files");
 
         var table = terminal.stdout("cat invoices.csv");
         table.says("item,phase,payer,amount,error\n", "invoices/März 7.txt,Completed,Jürgen,7,\n",

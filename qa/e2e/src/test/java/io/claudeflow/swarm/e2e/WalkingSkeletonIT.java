@@ -50,18 +50,18 @@ class WalkingSkeletonIT {
         swarm.kubectl("delete", "swarmtask/word-count").ok();
     }
 
-    /** As docs/tasks.md has it. */
+    /** As docs/reference/tasks.md has it. */
     private static void theLedgerIsReachedByCurl(LocalSwarm swarm) {
-        var answers = swarm.bash(ShellBlock.under("docs/tasks.md", "Tasks over HTTP")).ok().out();
+        var answers = swarm.bash(ShellBlock.under("docs/reference/tasks.md", "Tasks over HTTP")).ok().out();
         assertAll(() -> assertTrue(answers.contains("\"phase\":\"Completed\""), answers),
                 () -> assertTrue(answers.contains("\"result\":\"hello\""), answers),
                 () -> assertTrue(answers.contains("\"phase\":\"Cancelled\""), answers));
     }
 
-    /** As docs/memory.md has it; the entry outlives every agent, and not its SwarmMemory. */
+    /** As docs/reference/memory.md has it; the entry outlives every agent, and not its SwarmMemory. */
     private static void theMemoryHoldsWhatAManifestSays(LocalSwarm swarm) {
         swarm.kubectl("wait", "--for=condition=MemoryReady", "swarmcluster/notes", "--timeout=2m").ok();
-        var answers = swarm.bash(ShellBlock.under("docs/memory.md", "Declaring an entry: SwarmMemory") + """
+        var answers = swarm.bash(ShellBlock.under("docs/reference/memory.md", "Declaring an entry: SwarmMemory") + """
                 kubectl delete pods -l component=agent
                 status() { curl -sS -o /dev/null -w '%{http_code}\\n' -H "$auth" "$url/team/reading-list" "$@"; }
                 status

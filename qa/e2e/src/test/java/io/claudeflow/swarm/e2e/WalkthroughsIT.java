@@ -33,7 +33,7 @@ class WalkthroughsIT {
     @Test
     void theGuideForPatchesFixesTheShop(@TempDir Path home) throws IOException {
         try (var reader = new Walkthrough(home)) {
-            reader.follow("docs/your-files.md");
+            reader.follow("docs/guides/patches.md");
             reader.terminal.ok("python3 -m unittest").says("Ran 4 tests");
         }
     }
@@ -41,7 +41,7 @@ class WalkthroughsIT {
     @Test
     void theGuideForDocumentsGivesItsTables(@TempDir Path home) throws IOException {
         try (var reader = new Walkthrough(home)) {
-            reader.follow("docs/documents.md");
+            reader.follow("docs/guides/documents-to-tables.md");
             reader.terminal.ok("python3 -m zipfile -e invoices.xlsx workbook; grep -r 'Norrvale Foods AG' workbook");
         }
     }
@@ -57,7 +57,7 @@ class WalkthroughsIT {
                     "git -c credential.helper='!echo username=maintainer; echo password=password; :' push");
             reader.replace("YOUR_TOKEN", gitea.swarmToken());
             reader.replace("@every 2m", "@every 2s");
-            for (var block : Walkthrough.blocks("docs/pull-requests.md")) {
+            for (var block : Walkthrough.blocks("docs/guides/pull-requests.md")) {
                 reader.type(block);
                 for (var name : List.of("shop", "outlet")) {
                     if (block.text().contains("git push " + OWNER + "/" + name)) {
@@ -93,21 +93,24 @@ class WalkthroughsIT {
     void theExamplesOfTheReferencePagesRun(@TempDir Path home) throws IOException {
         try (var reader = new Walkthrough(home)) {
             reader.terminal.ok("swarm up --detach -f examples/small-cluster.yaml");
-            reader.type(Walkthrough.blocks("docs/tutorial.md").getFirst());
-            reader.follow("docs/items.md");
-            reader.follow("docs/sources.md");
-            reader.follow("docs/tables.md");
+            reader.type(Walkthrough.blocks("docs/guides/tutorial.md").getFirst());
+            reader.follow("docs/reference/items.md");
+            reader.follow("docs/reference/value-sources.md");
+            reader.follow("docs/reference/tables.md");
 
             reader.terminal.ok("cd examples/shop; touch requirements.txt");
             reader.replace("pip install", "pip install --no-index");
-            reader.follow("docs/environments.md");
+            reader.follow("docs/reference/project-dependencies.md");
             reader.terminal.exitsWith(1, "swarm task submit --wait --name fix --input . --tool shell --prompt Go."
                     + " --candidates 3 --repairs 0 --check 'python3 -m unittest misspelled'");
-            reader.follow("docs/checks.md");
+            reader.follow("docs/reference/checks-and-proofs.md");
 
-            reader.terminal.ok(whileRunning(ShellBlock.under("docs/console.md", "The console"),
+            reader.terminal.ok(whileRunning(ShellBlock.under("docs/guides/console.md", "The console"),
                     "curl -sS \"$(grep -o 'http://[^ ]*' <<<\"$line\")\" -o /dev/null -w '%{http_code}' | grep '^[23]'"));
-            var proxy = ShellBlock.of("docs/python.md").stream().filter(block -> block.where() == Where.UP).toList();
+            var proxy = ShellBlock.of("docs/guides/python.md")
+                    .stream()
+                    .filter(block -> block.where() == Where.UP)
+                    .toList();
             reader.terminal
                     .ok(whileRunning(proxy.getFirst().text(),
                             "eval \"$line\"\n" + proxy.getLast().text().replaceFirst("export .*", "")))

@@ -23,7 +23,7 @@ public final class MonitoringRulesCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
-    @Option(names = "--runbook-url", paramLabel = "URL", description = "The URL of docs/alerts.md; each alert links to it.")
+    @Option(names = "--runbook-url", paramLabel = "URL", description = "The URL of docs/operating/alerts.md; each alert links to it.")
     private String runbooks = MonitoringSettings.RUNBOOKS;
 
     public MonitoringRulesCommand(CommandContext context) {

@@ -1064,7 +1064,7 @@ components:
       required: [proven, reason, message, tests]
       properties:
         proven: {type: boolean}
-        reason: {type: string, description: "A word such as TestsFailWithoutFix or NoTest; docs/checks.md lists them."}
+        reason: {type: string, description: "A word such as TestsFailWithoutFix or NoTest; docs/reference/checks-and-proofs.md lists them."}
         message: {type: string, description: The verdict as a sentence.}
         tests: {type: array, items: {type: string}, description: "The first 8 of the patch's test files, if the check has run with them alone."}
     Voter:

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Requests to the neural service; all may be repeated. A {@code model} of null is the first one of the right type. They fail with Invalid,
- * NotFound, ModelNotLoaded, InferenceFailed, Exhausted or DeadlineExceeded; docs/models.md has the limits.
+ * NotFound, ModelNotLoaded, InferenceFailed, Exhausted or DeadlineExceeded; docs/reference/onnx-models.md has the limits.
  */
 public sealed interface NeuralCommand {
     /** Replaces the list of wanted models. Answer: Models. */

@@ -71,7 +71,7 @@ public final class ManualScaling {
             case Labels.NEURAL -> "Set spec.neural.replicas instead.";
             case Labels.HIVEMIND -> "Set spec.hiveMind.replicas instead.";
             case Labels.MEMORY -> "spec.memory.replication sets the number when the memory is created.";
-            default -> "No field of the SwarmCluster scales this service; see docs/scaling.md.";
+            default -> "No field of the SwarmCluster scales this service; see docs/operating/scaling-services.md.";
         };
     }
 

@@ -132,10 +132,10 @@ public final class ConditionMeanings {
     private static final String SECTION = "The section of the spec that the message names asks for something that this"
             + " release does not support. This does not affect Ready.";
 
-    /** One row of docs/conditions.md. */
+    /** One row of docs/reference/conditions.md. */
     public record Entry(String kind, String type, String status, String reason, String meaning) {}
 
-    /** Rows of docs/conditions.md, in its order. */
+    /** Rows of docs/reference/conditions.md, in its order. */
     public static final List<Entry> ENTRIES = List.of(
             row(CLUSTER, READY, "True", ALL_READY,
                     "The hive-mind has a quorum, every wanted agent is registered, and the shared memory, if the spec has"

@@ -44,7 +44,7 @@ public final class OperatorVariables {
     /** Further labels of PrometheusRules and dashboards, as {@code release=prometheus,team=ai}. */
     public static final String MONITORING_LABELS = "OPERATOR_MONITORING_LABELS";
 
-    /** Where the people on call can read docs/alerts.md; each alert links to its section there. */
+    /** Where the people on call can read docs/operating/alerts.md; each alert links to its section there. */
     public static final String RUNBOOK_URL = "OPERATOR_RUNBOOK_URL";
 
     /** {@code true} in a local swarm. */

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Compares docs/conditions.md with {@link ConditionCatalog}; with the system property {@code golden.write} the page is written. */
+/** Compares docs/reference/conditions.md with {@link ConditionCatalog}; with the system property {@code golden.write} the page is written. */
 class CataloguePageTest {
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
-    private static final Path PAGE = Path.of("../docs/conditions.md");
+    private static final Path PAGE = Path.of("../docs/reference/conditions.md");
 
     @Test
     void thePageIsWhatTheCatalogueSays() throws IOException {

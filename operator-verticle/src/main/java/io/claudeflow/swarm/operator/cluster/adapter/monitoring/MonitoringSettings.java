@@ -9,11 +9,11 @@ import java.util.Map;
  * What an administrator sets for the monitoring of all swarms.
  *
  * @param labels   further labels of PrometheusRules and dashboards, by which a Prometheus or a Grafana selects them
- * @param runbooks the URL of docs/alerts.md
+ * @param runbooks the URL of docs/operating/alerts.md
  * @param local    whether the swarms run on one machine, where it is normal to have no Prometheus
  */
 public record MonitoringSettings(Map<String, String> labels, String runbooks, boolean local) {
-    public static final String RUNBOOKS = "docs/alerts.md";
+    public static final String RUNBOOKS = "docs/operating/alerts.md";
 
     public MonitoringSettings {
         labels = Map.copyOf(labels);

@@ -34,7 +34,7 @@ public record SwarmRules(ObjectNode file, List<String> problems) {
         return of(Serialization.unmarshal(cluster.toString(), SwarmCluster.class), runbooks);
     }
 
-    /** @param runbooks the URL of docs/alerts.md */
+    /** @param runbooks the URL of docs/operating/alerts.md */
     public static SwarmRules of(SwarmCluster cluster, String runbooks) {
         var swarm = new Swarm(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
         var file = Json.MAPPER.createObjectNode();

@@ -1,5 +1,5 @@
 # The default alerts of every swarm. SwarmRules limits each to its swarm, and puts in $replicas and $quorum of the hive-mind.
-# docs/alerts.md has a section for each one, and alerts.test.yaml a case in which it fires and one in which it is quiet.
+# docs/operating/alerts.md has a section for each one, and alerts.test.yaml a case in which it fires and one in which it is quiet.
 
 # A new swarm has ten minutes to elect its first leader.
 - alert: SwarmWithoutLeader
