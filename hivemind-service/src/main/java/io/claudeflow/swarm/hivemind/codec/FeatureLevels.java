@@ -5,7 +5,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import io.claudeflow.swarm.hivemind.ledger.Registers;
 import io.claudeflow.swarm.hivemind.ledger.llm.LlmImage;
-import io.claudeflow.swarm.hivemind.ledger.task.Proofs;
+import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskLimits;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 

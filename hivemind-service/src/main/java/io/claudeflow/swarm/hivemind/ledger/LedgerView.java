@@ -223,7 +223,7 @@ public final class LedgerView {
     /** A task's state in the form that is sent over the event bus, with its decision if several agents do it. */
     public TaskState state(Task task) {
         var models = llm.isEmpty() ? null : llm.state(task.uid());
-        var state = models == null ? task.state() : task.state().with(models);
+        var state = models == null ? TaskStates.of(task) : TaskStates.of(task).with(models);
         if (task.spec().strategy() != Strategy.CONSENSUS) {
             return state;
         }

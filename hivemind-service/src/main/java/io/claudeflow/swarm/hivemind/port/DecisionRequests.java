@@ -3,7 +3,7 @@ package io.claudeflow.swarm.hivemind.port;
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.ActOnDecision.Act;
-import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.vertx.core.Future;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.hivemind.port;
 
+import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
-import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.ErrorCode.Blame;
 import io.claudeflow.swarm.kit.error.SwarmException;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
+import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.ledger.task.LedgerBytes;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -117,7 +118,8 @@ class CapacityTest extends TestLeader {
 
         var task = ledger.image().tasks().getFirst();
         assertEquals(TaskPhase.CANCELLED, task.phase());
-        assertTrue(String.valueOf(task.state().message()).contains("ledger is at 140 %"), task.state().message());
+        assertTrue(String.valueOf(TaskStates.of(task).message()).contains("ledger is at 140 %"),
+                TaskStates.of(task).message());
         assertEquals(LedgerBytes.of(task), usage().used(), "the running sum");
     }
 

@@ -91,7 +91,7 @@ final class GraphChecker {
         for (var other : needed(task, subtask)) {
             var given = assign.getEnvironmentMap().get(AgentVariables.result(other.name()));
             for (var step : steps(task, other)) {
-                Violation.unless(given != null && given.contains(step.said()),
+                Violation.unless(given != null && given.contains(step.resultOrEmpty()),
                         "not given the result of " + step.path() + ": " + given, task);
             }
         }

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.hivemind.adapter.http;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.Question;
-import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests.Seen;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.text.EnumNames;

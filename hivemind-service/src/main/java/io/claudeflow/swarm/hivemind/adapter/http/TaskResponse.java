@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
+import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.ledger.task.Results;
-import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Page;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Seen;
 import io.claudeflow.swarm.kit.config.Durations;

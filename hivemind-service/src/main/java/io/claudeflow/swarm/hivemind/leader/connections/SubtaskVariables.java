@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.hivemind.leader.connections;
 
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.step.ResultReaders;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
-import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.task.Results;
 import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -130,7 +130,7 @@ public final class SubtaskVariables {
 
     private static Said said(Task task, Step step, boolean forPrompt) {
         var end = step.end();
-        var said = Said.newBuilder().setText(step.said()).setTruncated(end != null && end.truncated());
+        var said = Said.newBuilder().setText(step.resultOrEmpty()).setTruncated(end != null && end.truncated());
         var item = forPrompt ? task.spec().workflow().item(step.path()) : null;
         if (item != null) {
             said.setItem(item);
@@ -157,7 +157,7 @@ public final class SubtaskVariables {
         var workflow = task.spec().workflow();
         if (path.startsWith(StepKey.CHECK)) {
             var answer = task.step(StepKey.checkedBy(path));
-            return Map.of(AgentVariables.ANSWER, answer == null ? "" : answer.said());
+            return Map.of(AgentVariables.ANSWER, answer == null ? "" : answer.resultOrEmpty());
         }
         if (workflow.none()) {
             return Map.of();

@@ -6,12 +6,12 @@ import io.claudeflow.swarm.hivemind.leader.term.ReleaseCompatibility;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.patch.BaselineStop;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
+import io.claudeflow.swarm.hivemind.ledger.patch.Repairs;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
-import io.claudeflow.swarm.hivemind.ledger.task.BaselineStop;
-import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
-import io.claudeflow.swarm.hivemind.ledger.task.Proofs;
-import io.claudeflow.swarm.hivemind.ledger.task.Repairs;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
 import io.claudeflow.swarm.hivemind.scheduler.AgentRequirements;
@@ -143,7 +143,7 @@ public final class CandidateAnswers {
         var checked = key.path().startsWith(StepKey.CHECK)
                 ? task.step(StepKey.checkedBy(key.path()))
                 : null;
-        var digest = answers.digest(checked == null ? value : checked.said(), field);
+        var digest = answers.digest(checked == null ? value : checked.resultOrEmpty(), field);
         return task.spec().votesOnPatches()
                 ? PatchVote.content(checked == null ? output : checked.finalOutput(), digest,
                         decision != null && decision.rules().hasCheckRules())

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.hivemind.leader.decisions;
 
+import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
-import io.claudeflow.swarm.hivemind.ledger.task.TaskWarnings;
 import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.Resume;

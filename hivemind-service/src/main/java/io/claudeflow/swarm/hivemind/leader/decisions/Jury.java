@@ -3,8 +3,8 @@ package io.claudeflow.swarm.hivemind.leader.decisions;
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
-import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
 import io.claudeflow.swarm.mesh.agent.OutputLimits;
@@ -67,7 +67,7 @@ final class Jury {
                 .stream()
                 .filter(step -> step.path().startsWith(StepKey.CANDIDATE) && PatchVote.passed(task, step.path()))
                 .collect(Collectors.toMap(Step::path, step -> PatchVote.content(step.finalOutput(),
-                        answers.digest(step.said(), decision.rules().compareField()),
+                        answers.digest(step.resultOrEmpty(), decision.rules().compareField()),
                         decision.rules().hasCheckRules())));
     }
 
@@ -79,7 +79,7 @@ final class Jury {
         if (step == null || output == null) {
             return option.content();
         }
-        return step.said() + "\n\n" + (output.patchBytes() == 0 ? "It has changed no file." : output.patch())
+        return step.resultOrEmpty() + "\n\n" + (output.patchBytes() == 0 ? "It has changed no file." : output.patch())
                 + (output.patchBytes() > OutputLimits.MAX_PATCH_CHARS ? JudgePrompt.CUT : "");
     }
 

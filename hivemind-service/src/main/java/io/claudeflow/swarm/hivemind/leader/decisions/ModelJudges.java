@@ -7,7 +7,7 @@ import io.claudeflow.swarm.hivemind.leader.term.Admission;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
-import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;

@@ -43,7 +43,7 @@ final class ConditionInputs {
         }
         var whole = new HashMap<String, String>();
         var fetched = shortened.stream()
-                .map(step -> whole(step, outputs, memory).onSuccess(text -> whole.put(step.said(), text)))
+                .map(step -> whole(step, outputs, memory).onSuccess(text -> whole.put(step.resultOrEmpty(), text)))
                 .toList();
         return Future.all(fetched).map(_ -> ended.stream().collect(Collectors.toMap(Subtask::name, subtask -> {
             var results = graph.said(subtask).stream().map(result -> whole.getOrDefault(result, result)).toList();
@@ -54,7 +54,7 @@ final class ConditionInputs {
 
     private static Future<String> whole(Step step, TaskOutputs outputs, SharedMemory memory) {
         var subject = "when: the result of " + outputs.label(step) + " ";
-        var digest = HeadAndTail.name(step.said());
+        var digest = HeadAndTail.name(step.resultOrEmpty());
         return digest.isEmpty()
                 ? Future.failedFuture(subject + ResultFlaws.NO_MEMORY)
                 : memory.ask(new MemoryCommand.ReadResult(digest.get()), MemoryReply.Result.class)

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.hivemind.leader.tasks;
 
+import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
 import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
-import io.claudeflow.swarm.hivemind.ledger.task.TaskWarnings;
 import io.claudeflow.swarm.kit.http.UnreadableRequestException;
 import io.claudeflow.swarm.mesh.task.TasksClient;
 import io.claudeflow.swarm.mesh.task.v1.Accepted;

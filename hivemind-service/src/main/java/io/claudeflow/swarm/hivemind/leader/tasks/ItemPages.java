@@ -41,7 +41,8 @@ final class ItemPages {
                     return new TaskRequests.Items(page, String.valueOf(at - 1));
                 }
                 page.add(StepSummary.of(task, step));
-                chars += step.said().length() + (page.getLast().sources() == null ? 0 : ItemSources.MAX_LEDGER_BYTES);
+                chars += step.resultOrEmpty().length()
+                        + (page.getLast().sources() == null ? 0 : ItemSources.MAX_LEDGER_BYTES);
             }
         }
         return new TaskRequests.Items(page, null);

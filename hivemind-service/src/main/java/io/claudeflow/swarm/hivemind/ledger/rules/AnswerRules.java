@@ -6,13 +6,13 @@ import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Decisions;
-import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
-import io.claudeflow.swarm.hivemind.ledger.task.Proofs;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -166,12 +166,12 @@ final class AnswerRules {
                         : task.spec().votesOnPatches()
                                 ? decision.with(PatchVote.with(task, decision.question(),
                                         new Question.Option(candidate.path(), digest)))
-                                : collected(decision, candidate.said())));
+                                : collected(decision, candidate.resultOrEmpty())));
             }
             return;
         }
         var agent = Objects.requireNonNull(candidate.assignment()).agentUid();
-        store(cast(decision, agent, task.key(candidate), well ? digest : null, candidate.said()));
+        store(cast(decision, agent, task.key(candidate), well ? digest : null, candidate.resultOrEmpty()));
     }
 
     /** Adds an answer as an option to be judged; equal answers are one option. */
@@ -357,7 +357,7 @@ final class AnswerRules {
         if (decision.rules().judged()) {
             var option = decision.question().options().get(outcome.option());
             return task.spec().votesOnPatches()
-                    ? Objects.requireNonNull(task.step(option.name())).said()
+                    ? Objects.requireNonNull(task.step(option.name())).resultOrEmpty()
                     : option.content();
         }
         var chosen = List.of(outcome.option());

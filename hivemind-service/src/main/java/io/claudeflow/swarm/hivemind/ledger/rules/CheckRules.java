@@ -2,12 +2,12 @@ package io.claudeflow.swarm.hivemind.ledger.rules;
 
 import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
+import io.claudeflow.swarm.hivemind.ledger.patch.BaselineStop;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
+import io.claudeflow.swarm.hivemind.ledger.patch.Repairs;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
-import io.claudeflow.swarm.hivemind.ledger.task.BaselineStop;
-import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
-import io.claudeflow.swarm.hivemind.ledger.task.Proofs;
-import io.claudeflow.swarm.hivemind.ledger.task.Repairs;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -104,7 +104,7 @@ final class CheckRules {
         var baseline = task.step(StepKey.BASELINE);
         return task.steps()
                 .stream()
-                .filter(PatchVote::won)
+                .filter(Step::isChosen)
                 .filter(winner -> baseline != null && Objects.equals(baseline.exitCode(), 0) && winner.output() != null
                         && winner.output().patchBytes() > 0 && !new Proofs(task).isProven(winner.path()))
                 .findFirst()
@@ -118,7 +118,7 @@ final class CheckRules {
     Task limit(Task task) {
         var open = open(task);
         var next = task;
-        if (task.steps().stream().noneMatch(PatchVote::won) && PatchVote.isCertain(task, open.size())) {
+        if (task.winner().isEmpty() && PatchVote.isCertain(task, open.size())) {
             for (var step : open) {
                 next = stop(next, step, "it was stopped, because another patch has a majority");
             }

@@ -5,7 +5,6 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Decisions;
-import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.task.PendingOutcome;
 import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -61,7 +60,7 @@ final class Reruns {
     /** Whether the task's vote was decided. This is inferred from the task, because the ledger keeps the decision itself only for a day. */
     private static boolean decided(Task task) {
         return task.phase() == TaskPhase.COMPLETED || PendingOutcome.beforeFailure(task) != null
-                || task.steps().stream().anyMatch(PatchVote::won)
+                || task.winner().isPresent()
                 || task.transitions()
                         .stream()
                         .anyMatch(transition -> transition.kind().equals(Decisions.news(Decision.Outcome.Kind.VETOED)));

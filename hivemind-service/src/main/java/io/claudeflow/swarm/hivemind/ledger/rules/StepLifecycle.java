@@ -203,7 +203,9 @@ final class StepLifecycle {
             state.put(task);
         } else {
             var agreed = answers.agreed(task);
-            boolean truncated = task.tree().having(StepTrait.TRUNCATED).anyMatch(step -> step.said().equals(agreed));
+            boolean truncated = task.tree()
+                    .having(StepTrait.TRUNCATED)
+                    .anyMatch(step -> step.resultOrEmpty().equals(agreed));
             conclude(task, task.root(), phase(termination),
                     new Why(reason(termination), termination.reason(), agreed, truncated));
         }

@@ -6,10 +6,10 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Done;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Refused;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Submitted;
 import io.claudeflow.swarm.hivemind.ledger.client.ClientTask;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
-import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.task.PendingOutcome;
 import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -274,7 +274,7 @@ final class TaskRules {
     void due(Deadline deadline) {
         var task = state.task(deadline.taskUid());
         if (task != null && deadline.path().equals(Deadline.WHOLE) && PendingOutcome.of(task) == null
-                && task.steps().stream().anyMatch(PatchVote::won)) {
+                && task.winner().isPresent()) {
             // Only the run with invalid files is left, which cannot change the result.
             attempts.end(task, new TerminationRequest(TerminationRequest.Kind.DECIDED, PatchVote.message(task)));
             return;

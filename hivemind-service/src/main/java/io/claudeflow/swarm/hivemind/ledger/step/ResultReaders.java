@@ -45,6 +45,6 @@ public final class ResultReaders {
     /** Whether a flaw in the source's result keeps a step from reading it. A model is meant to see secrets masked, so it minds only a cut. */
     public static boolean mindsFlaw(TaskSpec step, Step source) {
         return !step.executor().equals(ExecutorType.LLM.word())
-                || StepTrait.TRUNCATED.holds(source) && HeadAndTail.name(source.said()).isEmpty();
+                || StepTrait.TRUNCATED.holds(source) && HeadAndTail.name(source.resultOrEmpty()).isEmpty();
     }
 }

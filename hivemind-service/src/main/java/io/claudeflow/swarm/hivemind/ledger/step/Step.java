@@ -209,8 +209,17 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
     }
 
     /** The result that a subtask's step ended with; empty: none. */
-    public String said() {
+    public String resultOrEmpty() {
         return end == null || end.result() == null ? "" : end.result();
+    }
+
+    public boolean hasCompleted() {
+        return end != null && end.kind() == End.Kind.COMPLETED;
+    }
+
+    /** Whether this step is the candidate whose patch has won. */
+    public boolean isChosen() {
+        return end != null && end.chosen();
     }
 
     /** The agent that holds it now, or null. */

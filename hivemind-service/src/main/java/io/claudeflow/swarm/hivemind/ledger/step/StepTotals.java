@@ -26,7 +26,7 @@ public record StepTotals(int some, int every, int attempts, int busy, int parts,
         boolean exit = step.path().equals(StepKey.EXIT);
         boolean part = !exit && !step.path().startsWith(StepKey.HEDGE);
         return new StepTotals(traits, traits, exit ? 0 : step.begun(), busy(step.phase()) ? 1 : 0, part ? 1 : 0,
-                part && step.done() ? 1 : 0, part ? step.said().getBytes(StandardCharsets.UTF_8).length : 0,
+                part && step.done() ? 1 : 0, part ? step.resultOrEmpty().getBytes(StandardCharsets.UTF_8).length : 0,
                 step.startedAt());
     }
 

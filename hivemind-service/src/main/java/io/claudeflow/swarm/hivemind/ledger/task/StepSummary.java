@@ -40,7 +40,7 @@ public record StepSummary(String subtask, @Nullable String item, String phase, @
                 assignment == null ? null : assignment.agentName(), step.begun(),
                 last == null ? null : Durations.format(Duration.ofMillis(last.millis())), step.exitCode(),
                 end == null ? null : end.result(), end != null && end.truncated(), message(step),
-                Results.key(step.said(), end != null && end.truncated()), step.path(),
+                Results.key(step.resultOrEmpty(), end != null && end.truncated()), step.path(),
                 warnings.isEmpty() ? null : warnings,
                 sources.flatMap(own -> ItemSources.parse(own.json())).orElse(null),
                 sources.filter(own -> !own.digest().isEmpty())

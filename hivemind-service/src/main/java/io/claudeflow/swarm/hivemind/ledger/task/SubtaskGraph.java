@@ -40,7 +40,7 @@ public final class SubtaskGraph {
 
     /** The results of a subtask, one for each item; a subtask without items has one. */
     public List<String> said(Subtask subtask) {
-        return subtask.idle() ? List.of() : steps(subtask).stream().map(Step::said).toList();
+        return subtask.idle() ? List.of() : steps(subtask).stream().map(Step::resultOrEmpty).toList();
     }
 
     /** The subtasks whose results a step receives: those it depends on; for the task's own script: all. */
@@ -107,7 +107,7 @@ public final class SubtaskGraph {
     }
 
     /** Counts and names the failed items of each subtask, as the beginning of a sentence; empty: there are none. */
-    String failedItems() {
+    public String failedItems() {
         var workflow = task.spec().workflow();
         var text = new StringBuilder();
         for (var subtask : workflow.subtasks()) {
@@ -126,7 +126,7 @@ public final class SubtaskGraph {
     }
 
     /** Whether its only subtask is the one that the command and the Python client create for items. Their users know of no subtask. */
-    boolean isTable() {
+    public boolean isTable() {
         var subtasks = task.spec().workflow().subtasks();
         return subtasks.size() == 1 && subtasks.getFirst().listed() && subtasks.getFirst().name().equals("each");
     }
@@ -147,7 +147,7 @@ public final class SubtaskGraph {
      * stay so, because all releases derive the same state from a log.
      */
     @Nullable
-    String message(@Nullable String reason, @Nullable String stored) {
+    public String message(@Nullable String reason, @Nullable String stored) {
         if (stored == null) {
             return null;
         }
@@ -158,7 +158,7 @@ public final class SubtaskGraph {
     }
 
     /** What the steps of the task are called in a message. */
-    String stepsNoun() {
+    public String stepsNoun() {
         return isTable() ? noun() + "s" : "steps";
     }
 
@@ -170,7 +170,7 @@ public final class SubtaskGraph {
         return subtask == null ? step.path() : item == null ? subtask.name() : subtask.name() + " (" + item + ")";
     }
 
-    List<SubtaskState> states() {
+    public List<SubtaskState> states() {
         return task.spec().workflow().subtasks().stream().map(this::state).toList();
     }
 

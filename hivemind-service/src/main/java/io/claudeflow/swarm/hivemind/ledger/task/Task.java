@@ -7,24 +7,20 @@ import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTree;
-import io.claudeflow.swarm.mesh.hivemind.CheckpointInfo;
-import io.claudeflow.swarm.mesh.hivemind.ChosenStrategy;
-import io.claudeflow.swarm.mesh.hivemind.JobAttempt;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
-import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.mesh.hivemind.TaskTransition;
 import io.claudeflow.swarm.mesh.hivemind.Topology;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,6 +162,16 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         return step.path().startsWith(StepKey.CANDIDATE) && !spec().votesOnPatches();
     }
 
+    /** The steps of its candidates, including those that have not run since a retry. */
+    public List<Step> candidates() {
+        return steps.stream().filter(step -> step.path().startsWith(StepKey.CANDIDATE)).toList();
+    }
+
+    /** The candidate whose patch has won. */
+    public Optional<Step> winner() {
+        return steps.stream().filter(Step::isChosen).findFirst();
+    }
+
     /** The answer of one agent, in a task that several agents do; empty: none. */
     public String answer(String agentUid) {
         return answers().getOrDefault(agentUid, "");
@@ -177,7 +183,7 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         for (var step : steps) {
             var by = step.assignment();
             if (by != null && step.path().startsWith(StepKey.CANDIDATE)) {
-                answers.putIfAbsent(by.agentUid(), step.said());
+                answers.putIfAbsent(by.agentUid(), step.resultOrEmpty());
             }
         }
         return answers;
@@ -195,7 +201,7 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         }
         var answer = answer(agentUid);
         long alike = steps.stream()
-                .filter(step -> step.path().startsWith(StepKey.CANDIDATE) && step.said().equals(answer))
+                .filter(step -> step.path().startsWith(StepKey.CANDIDATE) && step.resultOrEmpty().equals(answer))
                 .count();
         var contents = decision.question().options().stream().map(Question.Option::content).toList();
         return alike > 1 ? -1 : contents.indexOf(answer);
@@ -206,7 +212,7 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         long size = spec().size() + (outcome == null || outcome.result() == null ? 0 : outcome.result().length());
         for (var step : steps) {
             var checkpoint = step.checkpoint();
-            size += step.said().length() + (checkpoint == null ? 0 : checkpoint.data().size());
+            size += step.resultOrEmpty().length() + (checkpoint == null ? 0 : checkpoint.data().size());
         }
         return size;
     }
@@ -264,39 +270,6 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
                 && !tree().any(StepTrait.HELD);
     }
 
-    /** The state in the form that is sent over the event bus. */
-    public TaskState state() {
-        var root = root();
-        var agents = agents();
-        var progress = TaskProgress.of(this);
-        var outputs = new TaskOutputs(this);
-        return new TaskState(uid(), about.origin(), about.namespace(), about.name(), about.generation(), seq,
-                phase(),
-                tree().totals().attempts(), agents, progress == null ? null : progress.percent(),
-                progress == null ? null : progress.message(), birth.at(), startedAt(),
-                outcome == null ? null : outcome.finishedAt(), root.exitCode(),
-                outcome == null ? null : outcome.result(), outcome != null && outcome.truncated(),
-                outcome == null ? null : outcome.reason(), message(), saved(root),
-                jobs(), new SubtaskGraph(this).states(), transitions, null,
-                birth.choice() == null ? null : new ChosenStrategy(spec().strategy(), birth.choice()), placedBy(), null,
-                outcome != null && about.origin() == TaskOrigin.KUBERNETES
-                        ? LedgerBytes.of(this)
-                        : 0,
-                outputs.summary());
-    }
-
-    private @Nullable String message() {
-        return outcome == null ? null : new SubtaskGraph(this).message(outcome.reason(), outcome.message());
-    }
-
-    private @Nullable String placedBy() {
-        return tree().having(StepTrait.PLACED_BY_MODEL)
-                .findFirst()
-                .map(Step::assignment)
-                .map(Assignment::model)
-                .orElse(null);
-    }
-
     /** Names of the agents that hold a step of it. */
     public List<String> holders() {
         return tree().having(StepTrait.HELD)
@@ -307,31 +280,10 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
                 .toList();
     }
 
-    /** Names of the agents that hold a step of it; if there are none and it is not running, of those that did last. */
-    private List<String> agents() {
-        var names = holders();
-        return names.isEmpty() && phase() != TaskPhase.RUNNING ? tree().agents() : names;
-    }
-
     /** When the first attempt of any step began; null: none has. */
     @Nullable
     public Instant startedAt() {
         return tree().totals().startedAt();
-    }
-
-    private static CheckpointInfo saved(Step step) {
-        var checkpoint = step.checkpoint();
-        return new CheckpointInfo(step.count().resumed(), checkpoint == null ? null : checkpoint.number(),
-                checkpoint == null ? null : checkpoint.takenAt(), Duration.ofMillis(step.work().lostMillis()));
-    }
-
-    private List<JobAttempt> jobs() {
-        return spec().place().job()
-                ? tree().having(StepTrait.UNDER_WAY)
-                        .map(step -> new JobAttempt(key(step), step.phase() != StepPhase.JOB_WANTED,
-                                PendingOutcome.variables(this)))
-                        .toList()
-                : List.of();
     }
 
     public Task with(Step changed) {

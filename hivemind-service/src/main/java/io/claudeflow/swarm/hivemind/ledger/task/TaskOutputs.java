@@ -7,6 +7,7 @@ import io.claudeflow.swarm.mesh.agent.ResultFlaws;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.TaskOutput;
@@ -73,8 +74,8 @@ public final class TaskOutputs {
     }
 
     private boolean outvoted(Step step) {
-        return step.path().startsWith(StepKey.CANDIDATE) && !PatchVote.won(step)
-                && (task.phase() == TaskPhase.COMPLETED || task.steps().stream().anyMatch(PatchVote::won));
+        return step.path().startsWith(StepKey.CANDIDATE) && !step.isChosen()
+                && (task.phase() == TaskPhase.COMPLETED || task.winner().isPresent());
     }
 
     /** Describes how a step's result differs from what the step has produced, as a phrase that follows the words "the result". Empty if it does not differ. */
@@ -87,7 +88,7 @@ public final class TaskOutputs {
         var outcome = task.outcome();
         var result = step.path().isEmpty() && step.begun() > 0 && outcome != null
                 ? Objects.toString(outcome.result(), "")
-                : step.said();
+                : step.resultOrEmpty();
         if (!task.spec().referencedVariables().isEmpty() && result.contains(SecretMask.STARS)) {
             return ResultFlaws.masked(task.spec().referencedVariables());
         }
@@ -133,21 +134,21 @@ public final class TaskOutputs {
     }
 
     /** Whether the step has completed without a record of its output. In a task with artifacts, this means that an older release ran the step. */
-    boolean unrecorded(Step step) {
+    public boolean unrecorded(Step step) {
         return completed(step) && step.finalOutput() == null;
     }
 
     /** The ledger's sequence number at a step's end; 0: unknown. */
-    long endedAt(Step step) {
+    public long endedAt(Step step) {
         var output = of(step);
         return output == null ? 0 : output.seq();
     }
 
     /** Summarizes the task's output. The totals and the reuse counts need a pass over all steps, so they are computed only once the task has ended. */
-    TaskOutput summary() {
-        return new TaskOutput(TaskWarnings.of(task), task.terminal() ? totals() : List.of(),
+    public TaskOutput summary(List<String> warnings, @Nullable Proof proof) {
+        return new TaskOutput(warnings, task.terminal() ? totals() : List.of(),
                 task.terminal() && ItemSettings.of(task.spec().agentFields()).reuse() != null ? reuse() : null,
-                Proofs.ofWinner(task));
+                proof);
     }
 
     private TaskOutput.Reuse reuse() {
@@ -161,7 +162,7 @@ public final class TaskOutputs {
     }
 
     /** What was cut, dropped, masked or ignored in one step. */
-    List<String> warnings(Step step) {
+    public List<String> warnings(Step step) {
         return Stream
                 .concat(Stream.of(flaw(step)).filter(flaw -> !flaw.isEmpty()).map(flaw -> "the result " + flaw),
                         Stream.ofNullable(of(step)).flatMap(output -> output.warnings().stream()))

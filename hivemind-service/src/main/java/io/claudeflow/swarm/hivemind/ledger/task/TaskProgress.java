@@ -9,14 +9,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** How far a task has come, as its status shows it. Pure. */
-final class TaskProgress {
+public final class TaskProgress {
     /** What remains when a step that has reported nothing itself no longer waits for a service. */
     private static final Step.Progress AFTER_A_WAIT = new Step.Progress(null, "");
 
     private TaskProgress() {}
 
     /** The progress that the task's own step reported; else, for a graph, the share of steps that have ended. */
-    static Step.@Nullable Progress of(Task task) {
+    public static Step.@Nullable Progress of(Task task) {
         var root = task.root();
         var own = root.end() == null ? root.progress() : new Step.Progress(null, "onExit runs" + waitOfAStep(task));
         var totals = task.tree().totals();

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Read-only queries on where the values of a task's items were found. */
-final class TaskSources {
+public final class TaskSources {
     /** A replica of release 0.4.0 drops the sources that an agent reports. */
     private static final StepOutput.Sources UNRECORDED = new StepOutput.Sources(ItemSources.NOT_CHECKED,
             ItemSources.NONE.json(), "",
@@ -22,7 +22,7 @@ final class TaskSources {
     private final TaskOutputs outputs;
     private final boolean wanted;
 
-    TaskSources(Task task) {
+    public TaskSources(Task task) {
         this.task = task;
         outputs = new TaskOutputs(task);
         wanted = ItemSettings.of(task.spec().agentFields()).looksUp();
@@ -38,7 +38,7 @@ final class TaskSources {
     }
 
     /** Returns at most three sentences, however many items there are. It reads all steps. */
-    List<String> warnings() {
+    public List<String> warnings() {
         var items = wanted ? task.steps().stream().filter(step -> of(step).isPresent()).toList() : List.<Step>of();
         return Stream.of(
                 summary(items, "to check",

@@ -1,4 +1,4 @@
-/** A task as the ledger stores it, and what follows from it alone: its graph, results, warnings, size and limits. No I/O. */
+/** A task as the ledger stores it, and what follows from it alone: its graph, results, size and limits. No I/O. */
 @NullMarked
 package io.claudeflow.swarm.hivemind.ledger.task;
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.leader.TestLeader;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
+import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -129,7 +130,7 @@ class TaskDataTest extends TestLeader {
     void aRetryMakesLostArtifactsAgainAndWhatWasMadeFromThem() {
         start(subtask("each", ":").each(List.of("ann", "bob")), subtask("sum", ":", "each"), subtask("other", ":"));
         List.of("each/1", "each/0", "sum", "other").forEach(step -> run(step, true, "", DataPiece.Kind.ARTIFACTS));
-        assertEquals(List.of(new TaskOutput.Total("artifacts", 4, 40)), task().state().output().data());
+        assertEquals(List.of(new TaskOutput.Total("artifacts", 4, 40)), TaskStates.of(task()).output().data());
         lostSteps.add("sub/each/1");
 
         assertEquals("[each/1, sum]", retry());
@@ -160,7 +161,7 @@ class TaskDataTest extends TestLeader {
         var masked = ResultFlaws.masked(List.of("NAME"));
         run("list", true, masked);
 
-        assertEquals("subtask each failed: itemsFrom: the result of list " + masked, task().state().message());
+        assertEquals("subtask each failed: itemsFrom: the result of list " + masked, TaskStates.of(task()).message());
         assertEquals("[list, each]", retry());
     }
 
@@ -179,7 +180,7 @@ class TaskDataTest extends TestLeader {
         start(subtask("first", ":"), subtask("second", ":", "first"), subtask("third", ":", dependency));
         List.of("first", "second", "third").forEach(step -> run(step, true, ""));
 
-        assertEquals(warns, task().state().output().warnings().toString().contains("have each produced out/a"));
+        assertEquals(warns, TaskStates.of(task()).output().warnings().toString().contains("have each produced out/a"));
     }
 
     @Test
@@ -187,7 +188,7 @@ class TaskDataTest extends TestLeader {
         start(subtask("each", ":").each(IntStream.range(0, 40).mapToObj(String::valueOf).toList()));
         IntStream.range(0, 40).forEach(item -> run("each/" + item, true, item < 30 ? "is cut" : "has flaw " + item));
 
-        var warnings = task().state().output().warnings();
+        var warnings = TaskStates.of(task()).output().warnings();
 
         assertEquals("artifacts: no step has produced *.csv in its working directory", warnings.get(0));
         assertTrue(warnings.get(1).startsWith("artifacts: item 0 and 39 other items have each produced out/a"),

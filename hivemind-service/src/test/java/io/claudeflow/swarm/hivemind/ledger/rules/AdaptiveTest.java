@@ -11,6 +11,7 @@ import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
+import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
@@ -71,7 +72,7 @@ class AdaptiveTest {
     }
 
     private ChosenStrategy chosen(String uid) {
-        return Objects.requireNonNull(ledger.task(uid).state().chosen());
+        return Objects.requireNonNull(TaskStates.of(ledger.task(uid)).chosen());
     }
 
     private Step step(String uid, String path) {
@@ -160,9 +161,9 @@ class AdaptiveTest {
         assertInstanceOf(LedgerResult.Refused.class, assign(uid, "hedge/f/20", "a"), "it has it already");
         assertInstanceOf(LedgerResult.Done.class, assign(uid, "hedge/f/20", "b"));
         end(uid, "hedge/f/20", "b", Ending.SUCCEEDED, 1_000, "done");
-        assertEquals("done", step(uid, "sub/f/20").said());
+        assertEquals("done", step(uid, "sub/f/20").resultOrEmpty());
         end(uid, "sub/f/20", "a", Ending.SUCCEEDED, 9_000, "late");
-        assertEquals("done", step(uid, "sub/f/20").said(), "the first result is the one");
+        assertEquals("done", step(uid, "sub/f/20").resultOrEmpty(), "the first result is the one");
     }
 
     @Test

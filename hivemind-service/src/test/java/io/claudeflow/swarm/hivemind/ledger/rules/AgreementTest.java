@@ -13,6 +13,7 @@ import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
+import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
@@ -98,7 +99,7 @@ class AgreementTest {
         say(3, "42");
         assertEquals("COMPLETED 42 null", end());
         assertEquals(4, decision().ballots().size());
-        assertEquals("agreed on by 3 of 4 agents, margin 0.5", ledger.task("t").state().message());
+        assertEquals("agreed on by 3 of 4 agents, margin 0.5", TaskStates.of(ledger.task("t")).message());
         assertEquals(Decision.Outcome.Kind.SELECTED, Objects.requireNonNull(decision().outcome()).kind());
     }
 

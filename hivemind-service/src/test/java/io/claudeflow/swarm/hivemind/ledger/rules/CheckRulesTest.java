@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.claudeflow.swarm.hivemind.decision.AnswerVote;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
+import io.claudeflow.swarm.hivemind.ledger.TaskStates;
+import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
-import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
-import io.claudeflow.swarm.hivemind.ledger.task.TaskWarnings;
-import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -87,7 +88,7 @@ class CheckRulesTest {
     }
 
     private String outcome() {
-        return ledger.task("t").phase() + ": " + ledger.task("t").state().message();
+        return ledger.task("t").phase() + ": " + TaskStates.of(ledger.task("t")).message();
     }
 
     /** An agent of release 0.2.0 reports a failing baseline as a failed step. */

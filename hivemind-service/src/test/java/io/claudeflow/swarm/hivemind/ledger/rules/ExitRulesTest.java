@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
+import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
 import io.claudeflow.swarm.hivemind.ledger.task.PendingOutcome;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
@@ -59,7 +60,7 @@ class ExitRulesTest {
             assertEquals(told, PendingOutcome.variables(ledger.task("t")).get("SWARM_PHASE"));
             run(StepKey.EXIT, exit);
             assertEquals(Arrays.asList(phase, reason, "of ", round), Arrays.asList(outcome().phase(),
-                    outcome().reason(), outcome().result(), ledger.task("t").state().attempts()));
+                    outcome().reason(), outcome().result(), TaskStates.of(ledger.task("t")).attempts()));
             assertEquals(exit == Ending.FAILED, String.valueOf(outcome().message()).contains("onExit failed"));
             ledger.apply(new LedgerCommand.Rerun("t", round + 1L, true, Map.of()));
         }
@@ -94,7 +95,7 @@ class ExitRulesTest {
     @Test
     void aRestoreDoesNotRunItAgain() {
         run("", Ending.SUCCEEDED);
-        var restored = RestoredLedger.of(ledger.image(), 2, Instant.EPOCH).tasks().getFirst().state();
+        var restored = TaskStates.of(RestoredLedger.of(ledger.image(), 2, Instant.EPOCH).tasks().getFirst());
         assertEquals(
                 "completed, but onExit failed: the swarm was restored from a backup, and the task may have run since",
                 restored.message());
@@ -109,6 +110,6 @@ class ExitRulesTest {
         ledger.tick(60_000);
         assertNull(ledger.task("v").outcome());
         ledger.tick(ExitRules.DEADLINE.toMillis());
-        assertEquals("QueueTimeout", ledger.task("v").state().reason());
+        assertEquals("QueueTimeout", TaskStates.of(ledger.task("v")).reason());
     }
 }

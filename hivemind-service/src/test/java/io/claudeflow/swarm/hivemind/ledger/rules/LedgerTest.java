@@ -16,6 +16,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Verdict;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Verdict.Kind;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
@@ -140,8 +141,8 @@ class LedgerTest {
         var outcome = Objects.requireNonNull(ledger.task("t").outcome());
         assertEquals(TaskPhase.FAILED, outcome.phase());
         assertEquals("ExitCode", outcome.reason());
-        assertEquals(3, ledger.task("t").state().attempts());
-        assertEquals(1, ledger.task("t").state().exitCode());
+        assertEquals(3, TaskStates.of(ledger.task("t")).attempts());
+        assertEquals(1, TaskStates.of(ledger.task("t")).exitCode());
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.hivemind.decision.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.llm.Account;
 import io.claudeflow.swarm.hivemind.ledger.llm.Pause;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
@@ -152,7 +153,7 @@ class LlmRulesTest {
     @Test
     void aSpentBudgetIsNotRetried() {
         ledger.apply(Samples.finished("t", 1, "a", LedgerCommand.Ending.BUDGET_SPENT));
-        assertEquals("BudgetSpent", ledger.task("t").state().reason());
+        assertEquals("BudgetSpent", TaskStates.of(ledger.task("t")).reason());
     }
 
     @Test

@@ -8,13 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.claudeflow.swarm.hivemind.decision.AnswerVote;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
+import io.claudeflow.swarm.hivemind.ledger.TaskStates;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.Repairs;
+import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
-import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
-import io.claudeflow.swarm.hivemind.ledger.task.Repairs;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
-import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.agent.WaitMessage;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
@@ -113,7 +114,7 @@ class ProofRulesTest {
         begin(2, 0, TestFinding.CHECK_PASSED);
         var key = start(StepKey.CANDIDATE + 0);
         ledger.apply(new LedgerCommand.StepProgress(key, "a", null, WaitMessage.of("model gateway", "it is away")));
-        assertTrue(String.valueOf(task().state().progressMessage())
+        assertTrue(String.valueOf(TaskStates.of(task()).progressMessage())
                 .endsWith("; a step waits for the swarm's model gateway: it is away"));
 
         ledger.apply(
@@ -144,8 +145,8 @@ class ProofRulesTest {
         open().stream()
                 .filter(path -> path.startsWith(StepKey.INVALID))
                 .forEach(path -> report(path, TestFinding.UNKNOWN));
-        var proof = task().state().output().proof();
-        return task().state().message() + (proof == null ? "" : " (" + proof.reason() + ")");
+        var proof = TaskStates.of(task()).output().proof();
+        return TaskStates.of(task()).message() + (proof == null ? "" : " (" + proof.reason() + ")");
     }
 
     @Test
@@ -162,8 +163,8 @@ class ProofRulesTest {
         assertEquals("candidate/2 was chosen; 3 of 3 candidates passed the check (TestsFailWithoutFix)", outcome());
         assertEquals(new Proof(true, Proof.TESTS_FAIL_WITHOUT_FIX,
                 "Proven: the patch's tests in test_a.py fail without its fix, and pass with it.", List.of("test_a.py")),
-                task().state().output().proof());
-        assertEquals(List.of(), task().state().output().warnings());
+                TaskStates.of(task()).output().proof());
+        assertEquals(List.of(), TaskStates.of(task()).output().warnings());
         var vote = VoteSummary.of(task(), null);
         assertEquals("it is the only candidate that had a proven patch", vote.reason());
         assertEquals("output of check/proof-2", vote.proofOutput());
@@ -201,7 +202,7 @@ class ProofRulesTest {
         round(0, 5, patch, changedTest, true);
         assertNull(task().step("check/proof-0"));
         assertEquals("candidate/0 was chosen; 1 of 1 candidates passed the check (" + reason + ")", outcome());
-        assertEquals(reason.equals("CheckFailedBefore") ? 0 : 1, task().state().output().warnings().size());
+        assertEquals(reason.equals("CheckFailedBefore") ? 0 : 1, TaskStates.of(task()).output().warnings().size());
     }
 
     @Test
@@ -267,7 +268,7 @@ class ProofRulesTest {
         }
         assertEquals("candidate/0 was chosen; 1 of 1 candidates passed the check" + rounds + " (NoTest)", outcome());
         assertEquals(List.of("Not proven: the patch adds no test, and the check passes without the patch too."),
-                task().state().output().warnings());
+                TaskStates.of(task()).output().warnings());
     }
 
     @ParameterizedTest
@@ -287,7 +288,7 @@ class ProofRulesTest {
         round(0, 5, TestFinding.NO_TESTS, true);
         assertEquals("candidate/0 was chosen; 1 of 1 candidates passed the check in " + (modelFails ? 3 : 4)
                 + " rounds (NoTest)", outcome());
-        assertTrue(task().state().output().warnings().getLast().contains("its earlier patch counts"));
+        assertTrue(TaskStates.of(task()).output().warnings().getLast().contains("its earlier patch counts"));
     }
 
     @ParameterizedTest
@@ -363,6 +364,6 @@ class ProofRulesTest {
         assertEquals("candidate/2 was chosen; 3 of 3 candidates passed the check (CheckFailedBefore)", outcome());
         assertEquals(List.of(
                 "3 judges gave no verdict and abstained, so the choice among the patches of the best rank was arbitrary; see swarm decision explain"),
-                task().state().output().warnings());
+                TaskStates.of(task()).output().warnings());
     }
 }

@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.claudeflow.swarm.hivemind.decision.AnswerVote;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
+import io.claudeflow.swarm.hivemind.ledger.TaskStates;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.Repairs;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
-import io.claudeflow.swarm.hivemind.ledger.task.PatchVote;
-import io.claudeflow.swarm.hivemind.ledger.task.Repairs;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -93,7 +94,7 @@ class RepairsTest {
     }
 
     private String message() {
-        return String.valueOf(ledger.task("t").state().message());
+        return String.valueOf(TaskStates.of(ledger.task("t")).message());
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
+import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
@@ -105,8 +106,9 @@ class ReplayTest {
             var after = ledger.task(uid);
             hash = 31 * hash + List.of(applied.results(), applied.seq(), applied.nextDeadline(), after.steps(),
                     after.transitions(), String.valueOf(after.outcome()), String.valueOf(after.termination()),
-                    after.state().subtasks(), after.state().attempts(),
-                    String.valueOf(after.state().progressMessage()), String.valueOf(after.state().startedAt()))
+                    TaskStates.of(after).subtasks(), TaskStates.of(after).attempts(),
+                    String.valueOf(TaskStates.of(after).progressMessage()),
+                    String.valueOf(TaskStates.of(after).startedAt()))
                     .toString()
                     .replace(", output=null", "")
                     .replace(", fresh=false", "")

@@ -1,9 +1,10 @@
-package io.claudeflow.swarm.hivemind.ledger.task;
+package io.claudeflow.swarm.hivemind.ledger.patch;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.DecisionTransitions;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
@@ -39,7 +40,8 @@ public record VoteSummary(List<PatchVote.Candidate> candidates, @Nullable String
     public static HivemindReply.Evidence evidence(Task task, @Nullable Decision decision) {
         var vote = of(task, decision);
         var check = vote.winner() == null ? null : PatchVote.check(task, vote.winner());
-        return new HivemindReply.Evidence(Objects.toString(vote.baseline(), ""), check == null ? "" : check.said(),
+        return new HivemindReply.Evidence(Objects.toString(vote.baseline(), ""),
+                check == null ? "" : check.resultOrEmpty(),
                 vote.reason() == null
                         ? ""
                         : vote.reason() + " (" + PatchVote.counts(task) + ")",
@@ -49,9 +51,9 @@ public record VoteSummary(List<PatchVote.Candidate> candidates, @Nullable String
     private static boolean won(Task task, Step step) {
         var outcome = task.outcome();
         return task.spec().votesOnPatches()
-                ? PatchVote.won(step)
+                ? step.isChosen()
                 : outcome != null && outcome.phase() == TaskPhase.COMPLETED
-                        && step.said().equals(Objects.toString(outcome.result(), ""));
+                        && step.resultOrEmpty().equals(Objects.toString(outcome.result(), ""));
     }
 
     private static String reason(Task task, Step winner, List<Step> allPassed, Proofs proofs,
@@ -93,6 +95,6 @@ public record VoteSummary(List<PatchVote.Candidate> candidates, @Nullable String
     }
 
     private static String content(Step step) {
-        return PatchVote.content(step.finalOutput(), step.said(), false);
+        return PatchVote.content(step.finalOutput(), step.resultOrEmpty(), false);
     }
 }

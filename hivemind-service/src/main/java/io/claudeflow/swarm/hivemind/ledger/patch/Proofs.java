@@ -1,10 +1,11 @@
-package io.claudeflow.swarm.hivemind.ledger.task;
+package io.claudeflow.swarm.hivemind.ledger.patch;
 
 import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
@@ -117,7 +118,7 @@ public final class Proofs {
     /** Null: no patch has won, or the vote does not use the proof. */
     public static @Nullable Proof ofWinner(Task task) {
         return apply(task)
-                ? PatchVote.winner(task).map(winner -> new Proofs(task).of(winner.path())).orElse(null)
+                ? task.winner().map(winner -> new Proofs(task).of(winner.path())).orElse(null)
                 : null;
     }
 
@@ -143,7 +144,7 @@ public final class Proofs {
     String output(String candidate) {
         return Optional.ofNullable(verdicts.get(candidate))
                 .map(verdict -> runs.get(verdict.content()))
-                .map(Step::said)
+                .map(Step::resultOrEmpty)
                 .orElse("");
     }
 
@@ -198,7 +199,7 @@ public final class Proofs {
     }
 
     private static String content(Step candidate) {
-        return PatchVote.content(candidate.finalOutput(), candidate.said(), false);
+        return PatchVote.content(candidate.finalOutput(), candidate.resultOrEmpty(), false);
     }
 
     private Verdict verdict(Step candidate) {

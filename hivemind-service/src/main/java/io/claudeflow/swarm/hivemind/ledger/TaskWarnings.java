@@ -1,7 +1,12 @@
-package io.claudeflow.swarm.hivemind.ledger.task;
+package io.claudeflow.swarm.hivemind.ledger;
 
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchWarnings;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.hivemind.ledger.task.TaskOutputs;
+import io.claudeflow.swarm.hivemind.ledger.task.TaskSources;
 import io.claudeflow.swarm.mesh.agent.ResultFlaws;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
@@ -64,7 +69,7 @@ public final class TaskWarnings {
                         "the vote was a tie, so the result is only one of several answers; see swarm decision explain");
             }
             if (task.spec().votesOnPatches()) {
-                PatchVote.winner(task).ifPresent(winner -> warnings.addAll(PatchWarnings.of(task, winner)));
+                task.winner().ifPresent(winner -> warnings.addAll(PatchWarnings.of(task, winner)));
             }
             if (!task.spec().artifacts().isEmpty()) {
                 artifacts();

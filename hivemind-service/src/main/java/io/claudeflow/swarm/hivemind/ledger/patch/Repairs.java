@@ -1,8 +1,9 @@
-package io.claudeflow.swarm.hivemind.ledger.task;
+package io.claudeflow.swarm.hivemind.ledger.patch;
 
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import java.util.ArrayList;
@@ -171,7 +172,8 @@ public final class Repairs {
                 : task.step(candidate.path().replace(StepKey.CANDIDATE, StepKey.CHECK));
         return check == null
                 ? ""
-                : (check.said().isEmpty() ? check.failure() : check.said()) + "\n(This was attempt " + check.begun()
+                : (check.resultOrEmpty().isEmpty() ? check.failure() : check.resultOrEmpty()) + "\n(This was attempt "
+                        + check.begun()
                         + " of the check.)";
     }
 

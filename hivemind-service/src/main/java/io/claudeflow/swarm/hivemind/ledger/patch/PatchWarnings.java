@@ -1,18 +1,19 @@
-package io.claudeflow.swarm.hivemind.ledger.task;
+package io.claudeflow.swarm.hivemind.ledger.patch;
 
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.ArrayList;
 import java.util.List;
 
 /** What a vote on patches does not show about its winner. Pure. */
-final class PatchWarnings {
+public final class PatchWarnings {
 
     private PatchWarnings() {}
 
-    static List<String> of(Task task, Step winner) {
+    public static List<String> of(Task task, Step winner) {
         var warnings = new ArrayList<String>();
         if (task.spec().checked()) {
             warnings.addAll(ofPatch(task, winner));

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.ledger.task;
+package io.claudeflow.swarm.hivemind.ledger.patch;
 
 /** Why a patch that has passed is proven or not. The names, in Pascal case, are part of the API. */
 enum ProofReason {

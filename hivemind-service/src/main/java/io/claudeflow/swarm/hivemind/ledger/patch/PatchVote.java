@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.hivemind.ledger.task;
+package io.claudeflow.swarm.hivemind.ledger.patch;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.DecisionTransitions;
@@ -8,6 +8,9 @@ import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.hivemind.ledger.task.TaskOutputs;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -114,7 +117,7 @@ public final class PatchVote {
     /** How the check has ended on the unchanged inputs, with its last lines; null: it has not. */
     public static @Nullable String baseline(Task task) {
         var step = current(task, StepKey.BASELINE);
-        return step == null || step.said().isEmpty() ? null : step.said();
+        return step == null || step.resultOrEmpty().isEmpty() ? null : step.resultOrEmpty();
     }
 
     public static boolean passed(Task task, String candidate) {
@@ -160,14 +163,6 @@ public final class PatchVote {
         return outcome.reason().startsWith("TieBroken") || outcome.reason().equals(DecisionTransitions.NO_VERDICT);
     }
 
-    static Optional<Step> winner(Task task) {
-        return task.steps().stream().filter(PatchVote::won).findFirst();
-    }
-
-    public static boolean won(Step step) {
-        return step.end() != null && step.end().chosen();
-    }
-
     public static List<Candidate> candidates(Task task) {
         var proofs = new Proofs(task);
         return task.steps()
@@ -198,7 +193,7 @@ public final class PatchVote {
 
     /** The message of a task whose vote has ended. */
     public static String message(Task task) {
-        var winner = winner(task);
+        var winner = task.winner();
         if (winner.isPresent()) {
             return winner.get().path() + " was chosen; " + counts(task);
         }
