@@ -1,5 +1,5 @@
 # The same four steps look different in each topology: a ring does them in turn, a star brings the end to its hub, a tree gives them to one
-# team, a mesh to whoever is free (docs/operating/topology.md). A tool or a model would work where these say who they are.
+# team, a mesh to whoever is free (docs/reference/topologies.md). A tool or a model would work where these say who they are.
 apiVersion: swarm.claudeflow.io/v1alpha1
 kind: SwarmTask
 metadata:

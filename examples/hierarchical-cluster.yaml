@@ -1,5 +1,5 @@
 # A tree: the coordinator with the highest priority is its root, the other one is below it, and the coders are dealt to both. A
-# task's subtasks stay in one team, and its coordinator brings the results together (docs/operating/topology.md).
+# task's subtasks stay in one team, and its coordinator brings the results together (docs/reference/topologies.md).
 apiVersion: swarm.claudeflow.io/v1alpha1
 kind: SwarmCluster
 metadata:

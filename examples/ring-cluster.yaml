@@ -1,5 +1,5 @@
 # A ring of three: a task's subtasks are a chain, and each goes to the next agent in the order of types below; a member that is
-# gone is left out (docs/operating/topology.md).
+# gone is left out (docs/reference/topologies.md).
 apiVersion: swarm.claudeflow.io/v1alpha1
 kind: SwarmCluster
 metadata:

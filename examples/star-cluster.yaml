@@ -1,5 +1,5 @@
 # A star: the coordinator with the highest priority is the hub. It gathers results and does what no spoke may do; the rest is
-# the spokes' work. When it is gone, the deputy is the hub within a lease (docs/operating/topology.md).
+# the spokes' work. When it is gone, the deputy is the hub within a lease (docs/reference/topologies.md).
 apiVersion: swarm.claudeflow.io/v1alpha1
 kind: SwarmCluster
 metadata:

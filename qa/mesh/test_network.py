@@ -1,4 +1,4 @@
-"""The network faults of docs/operating/faults.md."""
+"""The network faults of docs/operating/fault-tolerance.md."""
 import time
 
 import load

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Everything that docs/operating/faults.md has, and more of it by chance, on a real cluster that runs on this machine, while 100 tasks run: none is lost,
+ * Everything that docs/operating/fault-tolerance.md has, and more of it by chance, on a real cluster that runs on this machine, while 100 tasks run: none is lost,
  * and each has one result, that of its last attempt. What the page says of a fault is seen each time. Meanwhile certificates are good for two
  * minutes. {@code -Dfaults.seed} plays a run again, {@code -Dfaults.minutes} goes on with faults and tasks for so long.
  */
@@ -242,7 +242,7 @@ class RealFaultsIT {
         var lines = new String(Files.readAllBytes(seen), StandardCharsets.UTF_8).substring((int) before)
                 .lines()
                 .toList();
-        var row = Files.readString(LocalSwarm.REPOSITORY.resolve("docs/operating/faults.md"))
+        var row = Files.readString(LocalSwarm.REPOSITORY.resolve("docs/operating/fault-tolerance.md"))
                 .lines()
                 .filter(line -> line.startsWith("| " + fault.words + " |"))
                 .findFirst()
