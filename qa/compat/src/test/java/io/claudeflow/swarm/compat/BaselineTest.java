@@ -25,7 +25,7 @@ class BaselineTest {
     private static final String ADVICE = """
             Restore what was removed and mark it as deprecated, or accept again what the releases accepted.
             If a change is deliberate or harmless, copy its line to %s below a reason,
-            and describe what users must do in docs/operating/upgrading/README.md.""".formatted(EXCEPTIONS);
+            and describe what users must do in docs/operating/upgrading/unreleased.md.""".formatted(EXCEPTIONS);
 
     private static final Map<String, Surface> RELEASES = new TreeMap<>();
     /** Each breaking change with the releases that it affects. */
