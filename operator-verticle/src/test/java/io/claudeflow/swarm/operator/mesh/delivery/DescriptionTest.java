@@ -111,6 +111,25 @@ class DescriptionTest {
         assertEquals(merged, Description.merged(merged, own));
     }
 
+    /** Release 0.5.0 wrote it for a first task and one follow-up. */
+    @Test
+    void aDescriptionWithTwoReleasedSectionsGetsAThirdOne() throws IOException {
+        var released = golden("description-2-follow-up-release.txt");
+        var third = task("third", FOLLOW_UP, "result: Moved., " + USAGE);
+
+        assertTrue(Description.isOf(task("uid", "", ""), released) && Description.isOf(task("next", "", ""), released));
+        assertFalse(Description.isOf(third, released));
+        var merged = Description.merged(released, Description.of(third, NO_EVIDENCE));
+        assertContains(
+                released.substring(released.indexOf("<!-- swarm: first"), released.lastIndexOf("<!-- swarm: done")),
+                merged);
+        for (var part : List.of("<!-- swarm: follow-up third-7000 4 12000 500 0.012345 -->", "### Follow-up 2",
+                "Moved.",
+                "Calls of models: 12. Tokens: 36,000 input, 1,500 output. Cost: 0.037.")) {
+            assertContains(part, merged);
+        }
+    }
+
     @Test
     void theNextRunOfAScheduleReplacesTheSwarmsPartOrAppendsItIfAPersonHasRemovedIt() throws IOException {
         var own = Description.of(task("next", CHECKED, ""), NO_EVIDENCE);
