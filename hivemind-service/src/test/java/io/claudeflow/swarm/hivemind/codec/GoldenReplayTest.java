@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.ledger.rules.Ledger;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
-import io.claudeflow.swarm.hivemind.ledger.task.VoteSummary;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -204,7 +204,7 @@ class GoldenReplayTest {
         if (!task.spec().votesOnPatches()) {
             return List.of();
         }
-        var state = task.state();
+        var state = view.state(task);
         var proof = state.output().proof();
         return List.of(
                 state.phase() + " " + state.reason() + ", winner "
@@ -222,7 +222,7 @@ class GoldenReplayTest {
     }
 
     private static List<String> wording(Task task, LedgerView view) {
-        var state = task.state();
+        var state = view.state(task);
         var lines = new ArrayList<String>();
         if (state.message() != null) {
             lines.add("message: " + state.message());
