@@ -166,7 +166,7 @@ public final class Sandbox {
         }
         return Files.isExecutable(SEATBELT)
                 ? "start the swarm from a terminal that is not in a sandbox itself"
-                : "allow user namespaces for bubblewrap, on Ubuntu in AppArmor as docs/reference/sandbox.md shows";
+                : "allow user namespaces for bubblewrap, on Ubuntu in AppArmor as docs/guides/local-swarm.md shows";
     }
 
     private static IOException unavailable(String problem, String advice) {
