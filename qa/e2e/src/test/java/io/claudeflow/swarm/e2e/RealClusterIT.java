@@ -179,7 +179,7 @@ class RealClusterIT {
                 .ok();
         var result = bash("kubectl get swarmtask remembers -o 'jsonpath={.status.result}'").ok().out();
         assertEquals("https://research-swarm-memory-gateway.default.svc:7446", result);
-        var typed = ShellBlock.under("docs/operating/installation.md", "Certificates")
+        var typed = ShellBlock.under("docs/operating/network-policies-and-tls.md", "Certificates")
                 .replace("kubectl port", "$KUBECTL port");
         var list = bash("trap 'kill %1' EXIT; cd \"$(mktemp -d)\"\n" + typed).ok().out();
         assertTrue(list.contains("\"key\":\"note\""), list);
