@@ -22,7 +22,7 @@ class FieldReferenceTest {
             """
                     # Fields of the four kinds
 
-                    This page is generated from the [definitions](../k8s/crds). `kubectl explain swarmtask.spec.retries` shows the same texts.
+                    This page is generated from the [definitions](../../k8s/crds). `kubectl explain swarmtask.spec.retries` shows the same texts.
                     `[]` marks the elements of a list, and `*` the values of a map. Types of Kubernetes, such as tolerations, are not expanded.
                     """);
     /** The first field of the kind that has these subfields. */
