@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -20,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Data directories of local swarms as the releases 7bfbc09, dd4c9eb, c98a341c, 2bc9ff61 and fdf905eb left them after {@code swarm down}, opened at another
- * path. They have the folders {@code journal}, {@code volumes} and {@code borrowed}, and not the certificates, which would expire. Deadlines of decisions
+ * Data directories of local swarms as the releases 7bfbc09, dd4c9eb, c98a341c, 2bc9ff61, fdf905eb and 2f9eba43 left them after {@code swarm down}, opened at
+ * another path. They have the folders {@code journal}, {@code volumes} and {@code borrowed}, and not the certificates, which would expire. Deadlines of decisions
  * do not: they count the ledger's time, which stands still while a swarm is down.
  */
 class StoredSwarmIT {
@@ -135,6 +137,92 @@ class StoredSwarmIT {
             assertFalse(provider.served.stream().anyMatch(turn -> turn.prompt().contains("FACTfirst\n1\n2\n")),
                     "the first part was read again");
         }
+    }
+
+    /**
+     * It has votes on patches with each kind of end, one that waits for approval in the round that asks for a test, and two tables of
+     * {@code swarm extract}: one of documents, and one of the rows of a workbook. Its clock and its journal were treated like those of 2bc9ff61.
+     */
+    @Tag("fault")
+    @Test
+    void aSwarmOf2f9eba43KeepsItsProofsSourcesAndAnswers(@TempDir Path folder) throws URISyntaxException, IOException {
+        try (var provider = new ScriptedProvider(); var swarm = start("swarm-2f9eba43.zip", folder)) {
+            provider.model = turn -> turn.outputs().isEmpty() ? ScriptedProvider.shell("date") : "SAY Done.";
+            replaceAgents(swarm, 3, true);
+            // This comes first, because the kept answers belong to the stored provider, and not to one at another address.
+            assertTablesAreKept(swarm, folder);
+
+            swarm.bash("""
+                    KEY=%s swarm llm use scripted --endpoint %s --key-env KEY --wait-timeout 2m
+                    kubectl wait --for=condition=Ready swarmcluster/kept --timeout=2m
+                    """.formatted(ScriptedProvider.KEY, provider.endpoint())).ok();
+            provider.served.clear();
+            swarm.bash("""
+                    exec 2>&1; swarm task diff fix-tsxwk; swarm task diff tie
+                    swarm task approve waiting; swarm task wait waiting; swarm task diff waiting
+                    """)
+                    .ok()
+                    .inOrder("+    return price * quantity", "+# Variant 3", "+    return price * quantity",
+                            "+++ b/tests/test_total.sh");
+            assertEquals(1, provider.served.size(), "the open vote needs only the model's last answer");
+            assertEquals("""
+                    cheat Completed candidate/0 ChangesTests
+                    fix-swgff Completed <none> <none>
+                    fix-tsxwk Completed candidate/1 CheckFailedBefore
+                    judged Completed candidate/2 CheckFailedBefore
+                    missing Failed <none> <none>
+                    repaired Completed candidate/0 CheckFailedBefore
+                    required Failed <none> <none>
+                    silent Completed candidate/0 CheckFailedBefore
+                    tested Completed candidate/0 TestsFailWithoutFix
+                    tie Completed candidate/1 CheckFailedBefore
+                    untested Completed candidate/0 NoTest
+                    waiting Completed candidate/0 TestsFailWithoutFix
+                    weak Completed candidate/0 TestsPassWithoutFix
+                    """, swarm
+                    .bash("""
+                            kubectl get swarmtasks --no-headers \\
+                              -o custom-columns=:metadata.name,:status.phase,:status.decision.winner,:status.proof.reason | grep -v ^extract- | tr -s ' '
+                            """)
+                    .ok()
+                    .out());
+        }
+    }
+
+    /** Reads the two tables of 2f9eba43, and repeats the command that has made the first one. */
+    private static void assertTablesAreKept(LocalSwarm swarm, Path folder) throws IOException {
+        var invoices = Files.createDirectories(folder.resolve("office/invoices"));
+        Files.writeString(invoices.resolve("alder.txt"), "INVOICE 1\nBill to: Alder Books\nTotal: 120.50\n");
+        Files.writeString(invoices.resolve("birch.txt"), "INVOICE 2\nBill to: Birch Cafe\nTotal: 95.90\n");
+        Files.writeString(invoices.resolve("cedar.txt"), "INVOICE 3\nBill to: Cedar Labs\nTotal: 2068.61\n");
+        for (var command : List.of("task items extract-927wc -o csv",
+                "extract invoices --fields 'payer, amount:number'")) {
+            swarm.bash("cd '%s'; swarm %s".formatted(invoices.getParent(), command))
+                    .ok()
+                    .inOrder("invoices/alder.txt,Completed,Alder Books,120.5,,\n",
+                            "invoices/birch.txt,Completed,Birch Cafe,99.5,,to check: ",
+                            "invoices/cedar.txt,Completed,Cedar Labs,2068.61,,\n");
+        }
+        assertEquals(
+                """
+                        0 3 3
+                        3 0 <none>
+                        """, swarm
+                        .bash("""
+                                kubectl get swarmtasks --no-headers -o custom-columns=:metadata.name,:status.reuse.reused,:status.reuse.ran,:status.usage.calls \\
+                                  | awk '/^extract-/ && $1 != "extract-cq58w" { print $2, $3, $4 }' | sort
+                                """)
+                        .ok()
+                        .out(),
+                "the items that were reused and run, and the calls, of the stored task and of the new one");
+        swarm.bash("swarm task items extract-927wc -o json | tr -d ' \\n'")
+                .ok()
+                .inOrder("\"/amount\":{\"found\":true,\"line\":3,\"before\":\"Total:\",\"match\":\"120.50\"",
+                        "\"status\":\"toCheck\"", "\"/amount\":{\"found\":false}");
+        // The workbook shows these numbers rounded, so only the stored cells have their decimals.
+        swarm.bash("swarm task items extract-cq58w -o csv")
+                .ok()
+                .inOrder("Alder Books in Ulm,1234.56,Ulm,", "Birch Cafe in Kiel,7000.25,Bonn,,to check: ");
     }
 
     /** Repeats the words of a document that begin with FACT. For any other prompt, it adds one line to a file in each round. */
