@@ -22,7 +22,7 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>operator-verticle</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>hivemind-service</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>memory-gateway</artifactId></dependency>
-    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>model-gateway</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>model-gateway</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>neural-service</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>autoscaler-service</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>agent-runtime</artifactId></dependency>

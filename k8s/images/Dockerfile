@@ -51,13 +51,13 @@ FROM memory-gateway AS memory-member
 ENTRYPOINT ["java", "@/app/jvm.args", "@/app/aot.args", "-cp", "@/app/classpath", "io.claudeflow.swarm.memory.adapter.hazelcast.member.Main"]
 
 FROM memory-gateway AS neural
-ENTRYPOINT ["java", "@/app/jvm.args", "@/app/aot.args", "-cp", "@/app/classpath", "io.claudeflow.swarm.neural.Main"]
+ENTRYPOINT ["/app/neural-or-gateway", "java", "@/app/jvm.args", "@/app/aot.args", "-cp", "@/app/classpath"]
 
 FROM memory-gateway AS autoscaler
 ENTRYPOINT ["java", "@/app/jvm.args", "@/app/aot.args", "-XX:TieredStopAtLevel=1", "-cp", "@/app/classpath", "io.claudeflow.swarm.autoscaler.Main"]
 
 FROM app AS neural-gpu
-ENTRYPOINT ["java", "@/app/jvm.args", "-cp", "@/app/classpath", "io.claudeflow.swarm.neural.Main"]
+ENTRYPOINT ["/app/neural-or-gateway", "java", "@/app/jvm.args", "-cp", "@/app/classpath"]
 
 # The memory's servers, for clusters that cannot get their makers' images.
 FROM system AS redis

@@ -8,6 +8,6 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        System.exit(ServiceRunner.run(NeuralVerticle.ofImage(Environment.of(System.getenv()))));
+        System.exit(ServiceRunner.run(NeuralVerticle.orDownload(Environment.of(System.getenv()))));
     }
 }

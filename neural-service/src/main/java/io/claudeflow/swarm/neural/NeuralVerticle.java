@@ -69,26 +69,11 @@ public final class NeuralVerticle extends ServiceVerticle {
         super("neural", environment);
     }
 
-    /** The verticle of the neural service's image: the service, the model gateway, or the init container of the local language model. */
-    public static ServiceVerticle ofImage(Environment environment) {
-        if (environment.variables().containsKey(LlmVariables.GATEWAY)) {
-            return modelGateway(environment);
-        }
+    /** The neural service's image also runs the init container that downloads the local language model. */
+    public static ServiceVerticle orDownload(Environment environment) {
         return environment.variables().containsKey(LlmVariables.SOURCE)
                 ? new DownloadVerticle(environment)
                 : new NeuralVerticle(environment);
-    }
-
-    /** Operators of all releases start the gateway through this image's entry point. It is loaded by name, because no service depends on another. */
-    private static ServiceVerticle modelGateway(Environment environment) {
-        try {
-            return Class.forName("io.claudeflow.swarm.gateway.ModelGatewayVerticle")
-                    .asSubclass(ServiceVerticle.class)
-                    .getConstructor(Environment.class)
-                    .newInstance(environment);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this image lacks the jar of the model gateway", e);
-        }
     }
 
     @Override

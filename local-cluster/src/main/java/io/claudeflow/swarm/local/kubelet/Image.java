@@ -13,13 +13,18 @@ public sealed interface Image {
      * One of the swarm's own services.
      *
      * @param verticle     creates its verticle, for {@link Isolation#THREAD}
-     * @param mainClass    its main class, for {@link Isolation#PROCESS}
+     * @param mainClass    names its main class, for {@link Isolation#PROCESS}
      * @param jvmArguments JVM arguments other than the heap size, for {@link Isolation#PROCESS}
      */
-    record Service(Function<Environment, ServiceVerticle> verticle, String mainClass,
+    record Service(Function<Environment, ServiceVerticle> verticle, Function<Environment, String> mainClass,
             List<String> jvmArguments) implements Image {
         public Service {
             jvmArguments = List.copyOf(jvmArguments);
+        }
+
+        /** An image that has only one main class. */
+        public Service(Function<Environment, ServiceVerticle> verticle, String mainClass, List<String> jvmArguments) {
+            this(verticle, _ -> mainClass, jvmArguments);
         }
     }
 

@@ -52,7 +52,8 @@ final class House {
             new Module("local-cluster", "local", Set.of("kit"), 100),
             // The one module that depends on every service: it hands the table of images to the kubelet.
             new Module("swarm-cli", "cli",
-                    Set.of("api", "kit", "mesh", "hivemind", "memory", "neural", "autoscaler", "agent", "operator",
+                    Set.of("api", "kit", "mesh", "hivemind", "memory", "gateway", "neural", "autoscaler", "agent",
+                            "operator",
                             "local", "taskjson", "workspace", "documents", "sandbox", "forges"),
                     50),
             new Module("benchmarks", "benchmarks",

@@ -2,13 +2,16 @@ package io.claudeflow.swarm.cli.image;
 
 import io.claudeflow.swarm.autoscaler.AutoscalerVerticle;
 import io.claudeflow.swarm.cli.image.agent.LocalAgent;
+import io.claudeflow.swarm.gateway.ModelGatewayVerticle;
 import io.claudeflow.swarm.hivemind.HivemindVerticle;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.kubelet.Image;
 import io.claudeflow.swarm.local.process.SearchPath;
 import io.claudeflow.swarm.memory.MemoryGatewayVerticle;
 import io.claudeflow.swarm.memory.adapter.hazelcast.member.MemberVerticle;
+import io.claudeflow.swarm.mesh.gateway.LlmVariables;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.neural.NeuralVerticle;
 import io.claudeflow.swarm.operator.BackupVerticle;
@@ -23,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import redis.embedded.core.ExecutableProvider;
@@ -63,8 +67,7 @@ public final class ImageTable {
                 MemoryBackend.HAZELCAST.server().repository(),
                 new Image.Service(MemberVerticle::new,
                         io.claudeflow.swarm.memory.adapter.hazelcast.member.Main.class.getName(), jvm),
-                "claudeflow/swarm-neural",
-                new Image.Service(NeuralVerticle::ofImage, io.claudeflow.swarm.neural.Main.class.getName(), jvm),
+                "claudeflow/swarm-neural", neuralOrGateway(jvm),
                 "claudeflow/swarm-autoscaler",
                 new Image.Service(AutoscalerVerticle::new, io.claudeflow.swarm.autoscaler.Main.class.getName(),
                         jvm),
@@ -85,6 +88,17 @@ public final class ImageTable {
             }
         }
         return images;
+    }
+
+    /** Chooses by the same variable as the entry point of the real image, {@code k8s/images/neural-or-gateway}. */
+    private static Image neuralOrGateway(List<String> jvm) {
+        Predicate<Environment> isGateway = pod -> pod.variables().containsKey(LlmVariables.GATEWAY);
+        return new Image.Service(
+                pod -> isGateway.test(pod) ? new ModelGatewayVerticle(pod) : NeuralVerticle.orDownload(pod),
+                pod -> isGateway.test(pod)
+                        ? io.claudeflow.swarm.gateway.Main.class.getName()
+                        : io.claudeflow.swarm.neural.Main.class.getName(),
+                jvm);
     }
 
     /** The Redis from a Maven artifact, extracted at the first start, or again when the file is gone, and moved out of the temporary folder, where a killed swarm would leave it. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.cli.image.agent.LocalAgent;
+import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.kubelet.Image;
 import io.claudeflow.swarm.local.process.SearchPath;
@@ -15,6 +16,7 @@ import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +45,9 @@ class ImageTableTest {
                 .filter(Image.Service.class::isInstance)
                 .map(Image.Service.class::cast)
                 .forEach(image -> assertAll(
-                        () -> Class.forName(image.mainClass(), false, getClass().getClassLoader())
+                        () -> Class
+                                .forName(image.mainClass().apply(Environment.of(Map.of())), false,
+                                        getClass().getClassLoader())
                                 .getMethod("main", String[].class)));
     }
 
