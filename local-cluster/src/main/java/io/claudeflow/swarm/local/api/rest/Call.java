@@ -1,7 +1,9 @@
 package io.claudeflow.swarm.local.api.rest;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.local.api.auth.User;
 import io.claudeflow.swarm.local.api.error.ApiException;
+import io.claudeflow.swarm.local.api.json.Meta;
 import io.claudeflow.swarm.local.api.resource.ResourceType;
 import io.claudeflow.swarm.local.api.store.ObjectKey;
 import java.util.List;
@@ -47,6 +49,24 @@ public record Call(ResourceType type, String namespace, String name, String subr
         }
         var agent = userAgent.isEmpty() ? "unknown" : userAgent.split("[/ ]", 2)[0];
         return agent.substring(0, Math.min(agent.length(), MAX_MANAGER));
+    }
+
+    /** Refuses an object that has another name than the URL. It may have none. */
+    void checkName(ObjectNode object) {
+        var given = Meta.name(object);
+        if (!given.isEmpty() && !given.equals(name)) {
+            throw ApiException.badRequest(
+                    "the name of the object (" + given + ") does not match the name on the URL (" + name + ")");
+        }
+    }
+
+    /** Refuses an object that has another namespace than the URL. It may have none. */
+    void checkNamespace(ObjectNode object) {
+        var given = Meta.namespace(object);
+        if (!given.isEmpty() && !given.equals(namespace)) {
+            throw ApiException.badRequest(
+                    "the namespace of the provided object does not match the namespace sent on the request");
+        }
     }
 
     public ObjectKey key() {

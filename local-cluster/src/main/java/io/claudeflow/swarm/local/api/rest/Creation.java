@@ -102,11 +102,7 @@ public final class Creation {
     }
 
     private static void namespace(Call call, ObjectNode object) {
-        var given = Meta.namespace(object);
-        if (!given.isEmpty() && !given.equals(call.namespace())) {
-            throw ApiException.badRequest(
-                    "the namespace of the provided object does not match the namespace sent on the request");
-        }
+        call.checkNamespace(object);
         if (call.namespace().isEmpty()) {
             throw ApiException.badRequest("an empty namespace may not be set during creation");
         }

@@ -100,7 +100,8 @@ public final class Patching {
             throw ApiException.badRequest("metadata.managedFields must be nil");
         }
         Incoming.acceptApplied(call, applied);
-        checkName(call, applied);
+        call.checkName(applied);
+        call.checkNamespace(applied);
         var resourceVersion = Meta.resourceVersion(applied);
         var uid = Meta.uid(applied);
         var config = restricted(call, applied);
@@ -143,19 +144,6 @@ public final class Patching {
             var applied = ownership.apply(manager, FieldOwnership.nothing(type.schema()), owned, true);
             Meta.of(object).set("managedFields", applied.path("metadata").path("managedFields").deepCopy());
         }), true);
-    }
-
-    private static void checkName(Call call, ObjectNode applied) {
-        var name = Meta.name(applied);
-        if (!name.isEmpty() && !name.equals(call.name())) {
-            throw ApiException.badRequest("the name of the object (" + name + ") does not match the name on the URL ("
-                    + call.name() + ")");
-        }
-        var namespace = Meta.namespace(applied);
-        if (!namespace.isEmpty() && !namespace.equals(call.namespace())) {
-            throw ApiException.badRequest(
-                    "the namespace of the provided object does not match the namespace sent on the request");
-        }
     }
 
     /**

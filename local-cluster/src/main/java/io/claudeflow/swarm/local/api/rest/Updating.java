@@ -100,16 +100,8 @@ public final class Updating {
 
     private static void checkIdentity(Call call, ObjectNode live, ObjectNode body) {
         var type = call.type();
-        var name = Meta.name(body);
-        if (!name.isEmpty() && !name.equals(call.name())) {
-            throw ApiException.badRequest("the name of the object (" + name + ") does not match the name on the URL ("
-                    + call.name() + ")");
-        }
-        var namespace = Meta.namespace(body);
-        if (!namespace.isEmpty() && !namespace.equals(call.namespace())) {
-            throw ApiException.badRequest(
-                    "the namespace of the provided object does not match the namespace sent on the request");
-        }
+        call.checkName(body);
+        call.checkNamespace(body);
         var uid = Meta.uid(body);
         if (!uid.isEmpty() && !uid.equals(Meta.uid(live))) {
             throw type.conflict(call.name(), "Precondition failed: UID in precondition: " + uid
