@@ -10,10 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param namespaced whether its objects belong to namespaces
  */
 record ResourceKind(String group, String version, String plural, String kind, boolean namespaced) {
-    String apiVersion() {
-        return group.isEmpty() ? version : group + "/" + version;
-    }
-
     /** The same for all versions of the kind. */
     String identity() {
         return plural + "." + group;

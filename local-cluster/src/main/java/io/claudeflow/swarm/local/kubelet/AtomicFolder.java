@@ -34,10 +34,6 @@ final class AtomicFolder {
         this.folder = folder;
     }
 
-    Path path() {
-        return folder;
-    }
-
     /** Replaces the folder's files by these, given by relative path; does nothing when they are unchanged. */
     void write(Map<String, Content> files) throws IOException {
         if (written && same(files)) {

@@ -196,13 +196,6 @@ final class ContainerSlot {
         return killAt;
     }
 
-    void kill() {
-        var instance = running;
-        if (instance != null) {
-            instance.kill();
-        }
-    }
-
     /** When the next instance may start; null: at once. */
     @Nullable
     Instant startAt() {

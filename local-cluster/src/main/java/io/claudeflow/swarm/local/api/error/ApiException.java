@@ -28,11 +28,6 @@ public final class ApiException extends RuntimeException {
         return code;
     }
 
-    /** The reason in Kubernetes' Status, a single word. */
-    public String reason() {
-        return reason;
-    }
-
     /** The Status object (kind Status, apiVersion v1). */
     public ObjectNode status() {
         var status = KubeJson.object().put("kind", "Status").put("apiVersion", "v1");

@@ -16,7 +16,6 @@ public final class Catalog {
     private final Map<String, List<ResourceType>> custom = new LinkedHashMap<>();
     private final Map<String, ResourceType> byPath = new HashMap<>();
     private List<ResourceType> all = List.of();
-    private long generation;
 
     public Catalog(Schemas schemas) {
         this.schemas = schemas;
@@ -46,7 +45,6 @@ public final class Catalog {
         all = List.copyOf(types);
         byPath.clear();
         all.forEach(type -> byPath.putIfAbsent(path(type.group(), type.version(), type.plural()), type));
-        generation++;
     }
 
     private static String path(String group, String version, String plural) {
@@ -64,10 +62,5 @@ public final class Catalog {
 
     public List<ResourceType> all() {
         return all;
-    }
-
-    /** Changes with the catalog, so that derived data can be cached until then. */
-    public long generation() {
-        return generation;
     }
 }

@@ -85,11 +85,6 @@ public final class Store {
         return Meta.namespace(object) + "/" + Meta.name(object);
     }
 
-    /** The resources that have objects. */
-    public List<GroupResource> resources() {
-        return objects.entrySet().stream().filter(e -> !e.getValue().isEmpty()).map(Map.Entry::getKey).toList();
-    }
-
     public long revision() {
         return revision;
     }
