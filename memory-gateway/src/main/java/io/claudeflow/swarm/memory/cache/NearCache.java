@@ -2,11 +2,10 @@ package io.claudeflow.swarm.memory.cache;
 
 import io.claudeflow.swarm.memory.entry.Changed;
 import io.claudeflow.swarm.memory.entry.EntryId;
-import io.claudeflow.swarm.memory.entry.Listed;
 import io.claudeflow.swarm.memory.entry.Stored;
 import io.claudeflow.swarm.memory.port.Changes;
 import io.claudeflow.swarm.memory.port.EntryStore;
-import io.claudeflow.swarm.mesh.memory.MemoryReply;
+import io.claudeflow.swarm.memory.port.ForwardingStore;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -23,9 +22,8 @@ import org.jspecify.annotations.Nullable;
  * cache, the store is asked for the changes that it has not reported yet, so a read sees every write that was acknowledged before it began.
  * Reads that arrive together share that check.
  */
-public final class NearCache implements EntryStore {
+public final class NearCache extends ForwardingStore {
 
-    private final EntryStore store;
     private final BoundedCache cache;
     private final LongSupplier nanos;
     private final SharedCall<Predicate<EntryId>> checks;
@@ -42,45 +40,10 @@ public final class NearCache implements EntryStore {
      * @param nanos a monotonic clock
      */
     public NearCache(EntryStore store, CachePolicy policy, long room, LongSupplier nanos) {
-        this.store = store;
+        super(store);
         this.cache = new BoundedCache(policy, room, new SplittableRandom());
         this.nanos = nanos;
         this.checks = new SharedCall<>(store::unreported);
-    }
-
-    @Override
-    public Future<Void> start() {
-        return store.start();
-    }
-
-    @Override
-    public Future<Void> stop() {
-        return store.stop();
-    }
-
-    @Override
-    public Future<Void> probe() {
-        return store.probe();
-    }
-
-    @Override
-    public Future<MemoryReply.Usage> usage() {
-        return store.usage();
-    }
-
-    @Override
-    public Future<MemoryReply.Usage> exactUsage() {
-        return store.exactUsage();
-    }
-
-    @Override
-    public Future<Void> compact() {
-        return store.compact();
-    }
-
-    @Override
-    public boolean connected() {
-        return store.connected();
     }
 
     @Override
@@ -92,16 +55,6 @@ public final class NearCache implements EntryStore {
             var cached = cached(id, unreported);
             return cached == null ? fetch(id) : cached;
         });
-    }
-
-    @Override
-    public boolean tracksUnreported() {
-        return store.tracksUnreported();
-    }
-
-    @Override
-    public Future<Predicate<EntryId>> unreported() {
-        return store.unreported();
     }
 
     /** Whether a check of {@link #unreported} is likely to let the cache answer. Any thread. */
@@ -207,16 +160,6 @@ public final class NearCache implements EntryStore {
         return known != null && known.stored().map(Stored::version).equals(stored.map(Stored::version))
                 ? known.stored()
                 : stored;
-    }
-
-    @Override
-    public Future<List<Listed>> list(String namespace, String prefix, String after, int most) {
-        return store.list(namespace, prefix, after, most);
-    }
-
-    @Override
-    public Future<String> namespaceAfter(String namespace) {
-        return store.namespaceAfter(namespace);
     }
 
     @Override

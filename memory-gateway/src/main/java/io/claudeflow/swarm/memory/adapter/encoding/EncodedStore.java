@@ -1,64 +1,30 @@
 package io.claudeflow.swarm.memory.adapter.encoding;
 
 import io.claudeflow.swarm.memory.entry.EntryId;
-import io.claudeflow.swarm.memory.entry.Listed;
 import io.claudeflow.swarm.memory.entry.Stored;
-import io.claudeflow.swarm.memory.port.Changes;
 import io.claudeflow.swarm.memory.port.EntryStore;
-import io.claudeflow.swarm.mesh.memory.MemoryReply;
+import io.claudeflow.swarm.memory.port.ForwardingStore;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Compresses and encrypts values, as their entries require, before it writes them to another store. An entry that was tampered with is
  * returned with an unreadable value, so that it can still be deleted. Used on one Vert.x context.
  */
-public final class EncodedStore implements EntryStore {
-    private final EntryStore store;
+public final class EncodedStore extends ForwardingStore {
     private final ValueCodec codec;
 
     /** @param compressed whether values are compressed by default */
     public EncodedStore(EntryStore store, Keyring keys, boolean compressed, EncodingMetrics meters) {
-        this.store = store;
+        super(store);
         this.codec = new ValueCodec(keys, compressed, meters);
-    }
-
-    @Override
-    public Future<Void> start() {
-        return store.start();
     }
 
     @Override
     public Future<Void> stop() {
         return store.stop().onComplete(_ -> codec.close());
-    }
-
-    @Override
-    public Future<Void> probe() {
-        return store.probe();
-    }
-
-    @Override
-    public Future<MemoryReply.Usage> usage() {
-        return store.usage();
-    }
-
-    @Override
-    public Future<MemoryReply.Usage> exactUsage() {
-        return store.exactUsage();
-    }
-
-    @Override
-    public Future<Void> compact() {
-        return store.compact();
-    }
-
-    @Override
-    public boolean connected() {
-        return store.connected();
     }
 
     @Override
@@ -89,30 +55,5 @@ public final class EncodedStore implements EntryStore {
             }
         }
         return written;
-    }
-
-    @Override
-    public Future<List<Listed>> list(String namespace, String prefix, String after, int most) {
-        return store.list(namespace, prefix, after, most);
-    }
-
-    @Override
-    public Future<String> namespaceAfter(String namespace) {
-        return store.namespaceAfter(namespace);
-    }
-
-    @Override
-    public void follow(Changes changes) {
-        store.follow(changes);
-    }
-
-    @Override
-    public boolean tracksUnreported() {
-        return store.tracksUnreported();
-    }
-
-    @Override
-    public Future<Predicate<EntryId>> unreported() {
-        return store.unreported();
     }
 }
