@@ -1,20 +1,19 @@
 package io.claudeflow.swarm.memory.adapter.encoding;
 
 import io.claudeflow.swarm.memory.adapter.walk.EntryWalk;
+import io.claudeflow.swarm.memory.adapter.walk.RepeatedJob;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.entry.Listed;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,9 +32,8 @@ public final class Rotation {
     private final EntryWalk entries;
     private final Keyring keys;
     private final InstantSource clock;
-    private final Promise<Void> ended = Promise.promise();
+    private final RepeatedJob job = new RepeatedJob();
     private final AtomicLong outdated = new AtomicLong();
-    private @Nullable Thread thread;
     /** The key that all readable entries use. */
     private volatile String settled = "";
     private final AtomicBoolean stale = new AtomicBoolean();
@@ -54,16 +52,17 @@ public final class Rotation {
     }
 
     public Future<Void> start() {
-        thread = Thread.ofVirtual().name("key rotation").start(this::run);
+        job.start("key rotation", () -> {
+            if (store.connected()) {
+                rotate();
+            }
+            return POLL_INTERVAL;
+        });
         return Future.succeededFuture();
     }
 
     public Future<Void> stop() {
-        if (thread == null) {
-            return Future.succeededFuture();
-        }
-        thread.interrupt();
-        return ended.future();
+        return job.stop();
     }
 
     /** The number of entries that are known to need another key than the current one. Any thread. */
@@ -80,19 +79,6 @@ public final class Rotation {
     public MemoryReply.Encryption progress() {
         boolean done = keys.newest().filter(key -> key.id().equals(settled)).isPresent();
         return new MemoryReply.Encryption(keys.writing().isPresent(), done, outdated.get());
-    }
-
-    private void run() {
-        try {
-            while (true) {
-                if (store.connected()) {
-                    rotate();
-                }
-                Thread.sleep(POLL_INTERVAL);
-            }
-        } catch (InterruptedException e) {
-            ended.complete();
-        }
     }
 
     private void rotate() throws InterruptedException {

@@ -1,14 +1,13 @@
 package io.claudeflow.swarm.memory.adapter.etcd;
 
 import io.claudeflow.swarm.memory.adapter.walk.EntryWalk;
+import io.claudeflow.swarm.memory.adapter.walk.RepeatedJob;
 import io.claudeflow.swarm.memory.entry.Listed;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.time.Duration;
 import java.time.InstantSource;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +24,7 @@ final class ExpiredEntryCleaner {
 
     private final EntryStore store;
     private final InstantSource clock;
-    private final Promise<Void> ended = Promise.promise();
-    private @Nullable Thread thread;
+    private final RepeatedJob job = new RepeatedJob();
 
     ExpiredEntryCleaner(EntryStore store, InstantSource clock) {
         this.store = store;
@@ -36,25 +34,11 @@ final class ExpiredEntryCleaner {
     /** @param context of the store */
     void start(Context context) {
         var walk = new EntryWalk(context, store);
-        thread = Thread.ofVirtual().name("leftovers").start(() -> run(walk));
+        job.start("leftovers", () -> collect(walk) ? PERIOD : RETRY);
     }
 
     Future<Void> stop() {
-        if (thread == null) {
-            return Future.succeededFuture();
-        }
-        thread.interrupt();
-        return ended.future();
-    }
-
-    private void run(EntryWalk walk) {
-        try {
-            while (true) {
-                Thread.sleep(collect(walk) ? PERIOD : RETRY);
-            }
-        } catch (InterruptedException e) {
-            ended.complete();
-        }
+        return job.stop();
     }
 
     private boolean collect(EntryWalk walk) throws InterruptedException {

@@ -4,10 +4,8 @@ import io.claudeflow.swarm.memory.access.Quotas;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.HashMap;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,8 +17,7 @@ public final class UsageSurvey {
 
     private final EntryWalk walk;
     private final Quotas quotas;
-    private final Promise<Void> ended = Promise.promise();
-    private @Nullable Thread thread;
+    private final RepeatedJob job = new RepeatedJob();
 
     /** @param context of the store and of the quotas */
     public UsageSurvey(Context context, EntryStore store, Quotas quotas) {
@@ -31,27 +28,13 @@ public final class UsageSurvey {
     /** Starts the survey if there is a quota. */
     public Future<Void> start() {
         if (quotas.wanted()) {
-            thread = Thread.ofVirtual().name("survey").start(this::run);
+            job.start("survey", () -> count() ? PERIOD : RETRY);
         }
         return Future.succeededFuture();
     }
 
     public Future<Void> stop() {
-        if (thread == null) {
-            return Future.succeededFuture();
-        }
-        thread.interrupt();
-        return ended.future();
-    }
-
-    private void run() {
-        try {
-            while (true) {
-                Thread.sleep(count() ? PERIOD : RETRY);
-            }
-        } catch (InterruptedException e) {
-            ended.complete();
-        }
+        return job.stop();
     }
 
     private boolean count() throws InterruptedException {
