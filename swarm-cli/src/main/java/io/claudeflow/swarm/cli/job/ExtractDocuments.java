@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Collects the documents of files, folders, patterns and zip files. Git's rules do not apply, because documents are often ignored on purpose.
  * The files of a zip file can be read until this is closed.
  */
-final class ExtractDocuments implements Closeable {
+public final class ExtractDocuments implements Closeable {
     private static final long MAX_UNPACKED_BYTES = 1L << 30;
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[{]");
     private static final String HIDDEN = "hidden and system files";
@@ -48,7 +48,7 @@ final class ExtractDocuments implements Closeable {
     private long unpackedBytes;
 
     /** @param output the file that will get the table */
-    ExtractDocuments(Path directory, @Nullable Path output) {
+    public ExtractDocuments(Path directory, @Nullable Path output) {
         this.directory = directory;
         this.output = output;
     }

@@ -36,7 +36,7 @@ record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
     private static final String SAVED = "No file was changed. The patch is saved in ";
 
     /** Returns the exit code. */
-    int deliver(JobTask.Ended ended) throws InterruptedException {
+    int deliver(JobRunner.Ended ended) throws InterruptedException {
         try (var api = KubeApi.open(ended.target());
                 var memory = ServiceOptions.memory(api, ended.task().swarm());
                 var stored = new TaskChanges(memory)) {

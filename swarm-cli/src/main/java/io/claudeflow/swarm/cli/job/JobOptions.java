@@ -1,34 +1,18 @@
 package io.claudeflow.swarm.cli.job;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.llm.ModelChoice;
-import io.claudeflow.swarm.cli.llm.ModelConnection;
-import io.claudeflow.swarm.cli.llm.ModelOffers;
-import io.claudeflow.swarm.cli.llm.ModelSetting;
-import io.claudeflow.swarm.cli.local.KubeTarget;
+import io.claudeflow.swarm.cli.local.SwarmSelection;
+import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.client.Clusters;
-import io.claudeflow.swarm.cli.terminal.Phrases;
-import io.claudeflow.swarm.cli.up.AutoStart;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Selects the swarm and the model of a job. */
-public final class JobOptions {
-    private static final Duration MODEL_TIMEOUT = Duration.ofMinutes(30);
-
-    @Option(names = "--model", paramLabel = "PROVIDER/MODEL", description = "Connect this model if the swarm has none, as 'swarm llm use' does. With --endpoint, give only its name.")
-    private @Nullable String model;
-    @Option(names = "--endpoint", paramLabel = "URL", description = "Any compatible server for --model.")
-    private @Nullable String endpoint;
-    @Option(names = "--key-env", paramLabel = "NAME", description = "The environment variable with the key for --model.")
-    private @Nullable String keyVariable;
+/** The options of both commands that say where and how a job runs. */
+final class JobOptions {
+    @Mixin
+    private ModelOptions model = new ModelOptions();
     @Option(names = "--swarm", paramLabel = "NAME", description = "The local swarm, which starts if needed. Default: local. --data-dir, --kubeconfig, --namespace and --cluster work too.")
     private @Nullable String swarm;
     @Option(names = "--data-dir", hidden = true)
@@ -39,98 +23,13 @@ public final class JobOptions {
     private @Nullable String namespace;
     @Option(names = "--cluster", hidden = true)
     private @Nullable String cluster;
+    @Option(names = "--dry-run", description = "Print the SwarmTask, and start nothing.")
+    boolean dryRun;
+    @Option(names = "--wait-timeout", hidden = true, converter = DurationConverter.class)
+    @Nullable
+    Duration waitTimeout;
 
-    /**
-     * Starts the local swarm if it is selected and does not run, connects the model, and prints both. Call it after the other options have
-     * been checked, and not for a dry run.
-     */
-    public KubeTarget prepare(CommandContext context) throws InterruptedException {
-        var local = KubeTarget.localData(context, kubeconfig, swarm, dataDirectory);
-        var choice = namedModel(context);
-        if (choice == null && local.filter(data -> !Files.exists(data.kubeconfig())).isPresent()) {
-            // A new swarm has no model, so nothing is started without one.
-            choice = ModelOffers.ask(context);
-        }
-        var start = local.map(data -> new AutoStart(context, data));
-        if (start.isPresent()) {
-            start.get().ensureRunning();
-        }
-        var target = target(context);
-        try (var api = KubeApi.open(target)) {
-            var chosen = new Clusters(api, namespace == null ? api.namespace() : namespace).choose(cluster);
-            if (!ModelSetting.exists(chosen)) {
-                // Before the wait for the pods, so that those of a new swarm start with the model and need no restart.
-                chosen = connect(new ModelConnection(context, choice == null ? ModelOffers.ask(context) : choice), api,
-                        chosen);
-            } else if (choice != null) {
-                var connection = new ModelConnection(context, choice);
-                if (!connection.isIn(chosen)) {
-                    throw new SwarmException(ErrorCode.INVALID,
-                            "the swarm already uses " + ModelSetting.describe(chosen)
-                                    + "; leave out --model, or replace it for all users with: swarm llm use"
-                                    + modelArguments());
-                }
-                if (local.isPresent() && connection.hasAnotherKey(api, chosen)) {
-                    context.terminal()
-                            .say("swarm: the swarm does not use the key in " + choice.keyVariable()
-                                    + "; to store that key, run: "
-                                    + context.command() + " llm use" + modelArguments()
-                                    + api.selection(chosen.namespace()));
-                }
-            }
-            if (start.isPresent()) {
-                start.get().awaitReady(api, chosen);
-            }
-            context.terminal()
-                    .say("Using the SwarmCluster " + chosen.name()
-                            + local.map(data -> " in " + data.path()).orElseGet(() -> " at " + api.address())
-                            + ", with " + ModelSetting.describe(chosen) + ".");
-        }
-        return target;
-    }
-
-    private @Nullable ModelChoice namedModel(CommandContext context) {
-        if (model == null && (endpoint != null || keyVariable != null)) {
-            throw new SwarmException(ErrorCode.INVALID, "--endpoint and --key-env describe a model; add --model NAME");
-        }
-        return model == null ? null : ModelChoice.of(model, endpoint, keyVariable, context.variables());
-    }
-
-    private String modelArguments() {
-        return " " + (model == null ? "PROVIDER/MODEL" : Phrases.quoted(model))
-                + (endpoint == null ? "" : " --endpoint " + Phrases.quoted(endpoint))
-                + (keyVariable == null ? "" : " --key-env " + keyVariable)
-                + (cluster == null ? "" : " --cluster " + cluster);
-    }
-
-    private static KubeObject connect(ModelConnection connection, KubeApi api, KubeObject cluster)
-            throws InterruptedException {
-        var connected = connection.write(api, cluster).await(MODEL_TIMEOUT, connection.context().terminal());
-        if (!connection.isIn(connected)) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "another command has just connected " + ModelSetting.describe(connected)
-                            + "; to use it, leave out --model");
-        }
-        if (!connected.holds("LlmReady")) {
-            throw new SwarmException(ErrorCode.INVALID, "the model is not ready"
-                    + connected.condition("LlmReady").map(ready -> ": " + ready.message()).orElse("")
-                    + "; correct it with: swarm llm use PROVIDER/MODEL");
-        }
-        return connected;
-    }
-
-    /** The selected API server. Starts nothing, and throws Unavailable for a local swarm that does not run. */
-    public KubeTarget target(CommandContext context) {
-        return KubeTarget.choose(context, kubeconfig, swarm, dataDirectory);
-    }
-
-    /** Null: the namespace of the kubeconfig. */
-    public @Nullable String namespace() {
-        return namespace;
-    }
-
-    /** Null: the only SwarmCluster of the namespace. */
-    public @Nullable String cluster() {
-        return cluster;
+    JobRunner runner(CommandContext context) {
+        return new JobRunner(context, new SwarmSelection(kubeconfig, swarm, dataDirectory, namespace, cluster), model);
     }
 }

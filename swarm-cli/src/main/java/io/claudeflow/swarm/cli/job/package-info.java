@@ -1,4 +1,7 @@
-/** {@code swarm fix} and {@code swarm extract}: one command for each main job. They run on the main thread, and block. */
+/**
+ * The two main jobs. {@link io.claudeflow.swarm.cli.job.FixJob} and {@link io.claudeflow.swarm.cli.job.ExtractJob} describe them and have their
+ * defaults, and {@link io.claudeflow.swarm.cli.job.JobRunner} runs them. The commands add the questions to a person. Everything blocks.
+ */
 @NullMarked
 package io.claudeflow.swarm.cli.job;
 

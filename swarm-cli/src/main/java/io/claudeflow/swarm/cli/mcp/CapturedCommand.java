@@ -1,14 +1,16 @@
 package io.claudeflow.swarm.cli.mcp;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.task.client.TaskWait;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToIntFunction;
 
 /**
  * Runs a command of {@code swarm} in this process, and keeps one page of its output.
@@ -20,6 +22,8 @@ public record CapturedCommand(Runner runner, CommandContext context, List<String
     private static final int PAGE_BYTES = 48_000;
     private static final int COLUMNS = 200;
     private static final int LAST_MESSAGES = 12;
+    /** No script has this exit code. */
+    private static final int GOES_ON = -1;
 
     /** Returns the exit code. */
     @FunctionalInterface
@@ -27,8 +31,23 @@ public record CapturedCommand(Runner runner, CommandContext context, List<String
         int run(CommandContext context, String... arguments);
     }
 
+    /** Returns the exit code. */
+    @FunctionalInterface
+    interface Work {
+        int run(CommandContext context) throws InterruptedException;
+    }
+
     /** @param messages the last lines of standard error */
-    record Output(int exitCode, String text, String messages) {}
+    record Output(int exitCode, String text, String messages) {
+        /** Whether the time to wait was over before the task had ended. */
+        boolean goesOn() {
+            return exitCode == GOES_ON;
+        }
+
+        boolean failed() {
+            return exitCode != ExitCode.OK && !goesOn();
+        }
+    }
 
     /** @param command such as {@code task logs} */
     Output run(String command, List<String> arguments, long offset) {
@@ -40,13 +59,12 @@ public record CapturedCommand(Runner runner, CommandContext context, List<String
         return capture(command, offset, captured -> runner.run(captured, words.toArray(String[]::new)));
     }
 
-    /** @param work returns the exit code */
-    Output capture(String command, long offset, ToIntFunction<CommandContext> work) {
+    Output capture(String command, long offset, Work work) {
         var page = new Page(offset);
         var errors = new ByteArrayOutputStream();
         var terminal = new Terminal(new PrintStream(page, true, StandardCharsets.UTF_8),
                 new PrintStream(errors, true, StandardCharsets.UTF_8), false, false, 0, COLUMNS);
-        int exitCode = work.applyAsInt(new CommandContext(terminal, context.variables(), context.directory()));
+        int exitCode = attempt(work, new CommandContext(terminal, context.variables(), context.directory()));
         var messages = new ArrayList<>(errors.toString(StandardCharsets.UTF_8).lines().toList());
         var text = page.kept.toString(StandardCharsets.UTF_8);
         if (text.contains("\uFFFD")) {
@@ -59,6 +77,18 @@ public record CapturedCommand(Runner runner, CommandContext context, List<String
         }
         return new Output(exitCode, text,
                 String.join("\n", messages.subList(Math.max(0, messages.size() - LAST_MESSAGES), messages.size())));
+    }
+
+    private static int attempt(Work work, CommandContext context) {
+        try {
+            return work.run(context);
+        } catch (SwarmException e) {
+            context.terminal().say("swarm: " + e.getMessage());
+            return e.code().equals(TaskWait.NOT_ENDED) ? GOES_ON : ExitCode.FAILED;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return GOES_ON;
+        }
     }
 
     private static final class Page extends OutputStream {

@@ -4,9 +4,7 @@ import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.input.PrivateOptions;
-import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,16 +42,9 @@ public final class McpCommand implements Callable<Integer> {
                 .filter(option -> !option.longestName().matches("--borrow-path|--env"))
                 .map(option -> option.longestName() + "=" + option.originalStringValues().getLast())
                 .toList();
-        new McpServers(
-                new SwarmTools(new CapturedCommand(commands, context, options), this::await, context.directory(),
-                        named.arguments()))
+        var limits = new AssistantLimits(context.directory(), named);
+        new McpServers(new SwarmTools(new CapturedCommand(commands, context, options), where, limits))
                 .serve(System.in, context.terminal().out());
         return ExitCode.OK;
-    }
-
-    private int await(CommandContext captured, String task, Duration timeout) throws InterruptedException {
-        try (var api = where.api(captured)) {
-            return new TaskOutput(api, captured.terminal()).await(where, task, timeout);
-        }
     }
 }

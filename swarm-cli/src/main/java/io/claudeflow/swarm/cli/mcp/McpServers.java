@@ -29,7 +29,7 @@ final class McpServers {
 
     private final SwarmTools tools;
 
-    public McpServers(SwarmTools tools) {
+    McpServers(SwarmTools tools) {
         this.tools = tools;
     }
 

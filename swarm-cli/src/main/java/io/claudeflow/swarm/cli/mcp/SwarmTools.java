@@ -1,40 +1,27 @@
 package io.claudeflow.swarm.cli.mcp;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.claudeflow.swarm.cli.process.Usage.require;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.client.TaskWait;
-import io.claudeflow.swarm.kit.error.SwarmException;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
+import io.claudeflow.swarm.cli.task.result.TaskOutput;
+import io.claudeflow.swarm.cli.task.submit.ScriptFile;
+import io.claudeflow.swarm.cli.task.submit.Submission;
+import io.claudeflow.swarm.cli.task.submit.TaskRequest;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/**
- * The tools of tools.json. The servers have checked the arguments against its schemas. A value is always joined to its option, so it cannot
- * become an option itself.
- *
- * @param folder from below which inputs may come
- * @param borrowed the options with which the owner has added to what tasks with inputs borrow
- */
-public record SwarmTools(CapturedCommand swarm, Waiter waiter, Path folder, List<String> borrowed) {
+/** The tools of tools.json. A value for a command is always joined to its option, so it cannot become an option itself. */
+record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits limits) {
     /** Clients give up after 60 s. */
     private static final int MAX_WAIT_SECONDS = 45;
-    /** No script has this exit code. */
-    private static final int GOES_ON = -1;
-
-    /** What {@code swarm task wait} does. It returns the exit code, or throws {@link TaskWait#NOT_ENDED}. */
-    public interface Waiter {
-        int await(CommandContext context, String task, Duration timeout) throws InterruptedException;
-    }
 
     /** As MCP's CallToolResult. */
     record Result(List<Map<String, String>> content, boolean isError) {
@@ -46,36 +33,32 @@ public record SwarmTools(CapturedCommand swarm, Waiter waiter, Path folder, List
         }
 
         static Result of(CapturedCommand.Output output) {
-            return of(output.exitCode() != ExitCode.OK, output.text(), output.messages());
+            return of(output.failed(), output.text(), output.messages());
         }
     }
 
     /** Blocks. */
-    Result call(String tool, ObjectNode arguments) {
-        var until = Instant.now().plusSeconds(arguments.path("wait_seconds").asInt(MAX_WAIT_SECONDS));
-        var task = arguments.path("task").asText();
-        long offset = arguments.path("offset").asLong();
-        try {
-            return switch (tool) {
-                case "status" -> status();
-                case "submit" -> submit(arguments, until);
-                case "ask_jury" -> submit(arguments.put("prompt", arguments.path("question").asText())
-                        .put("candidates", arguments.path("candidates").asInt(3)), until);
-                case "result" -> arguments.path("items").asBoolean() || arguments.path("sources").asBoolean()
-                        ? items(task, arguments.path("sources").asBoolean() ? "json" : "csv", offset)
-                        : await(task, until, offset, "");
-                case "logs", "diff", "cancel" -> Result.of(swarm.run("task " + tool,
-                        Stream.concat(options(arguments, "item"), Stream.of("--", task)).toList(), offset));
-                case "recall" ->
-                    Result.of(swarm.run("knowledge search", List.of("--", arguments.path("query").asText()), 0));
-                default -> throw new IllegalArgumentException("there is no tool " + tool);
-            };
-        } catch (IOException | IllegalArgumentException e) {
-            return Result.of(true,
-                    e instanceof NoSuchFileException
-                            ? "inputs: there is no " + e.getMessage()
-                            : String.valueOf(e.getMessage()));
-        }
+    Result call(String tool, ObjectNode json) {
+        var until = Instant.now().plusSeconds(json.path("wait_seconds").asInt(MAX_WAIT_SECONDS));
+        var arguments = new Arguments(json);
+        var task = json.path("task").asText();
+        long offset = arguments.offset();
+        return switch (tool) {
+            case "status" -> status();
+            case "submit" -> submit(arguments, until);
+            case "ask_jury" -> submit(new Arguments(json.put("prompt", arguments.text("question"))
+                    .put("candidates", json.path("candidates").asInt(3))), until);
+            case "result" -> arguments.flag("items") || arguments.flag("sources")
+                    ? items(task, arguments.flag("sources") ? "json" : "csv", offset)
+                    : await(task, until, offset, "");
+            case "logs", "diff", "cancel" -> Result.of(swarm.run("task " + tool,
+                    arguments.has("item")
+                            ? List.of("--item=" + arguments.text("item"), "--", task)
+                            : List.of("--", task),
+                    offset));
+            case "recall" -> Result.of(swarm.run("knowledge search", List.of("--", json.path("query").asText()), 0));
+            default -> Result.of(true, "there is no tool " + tool);
+        };
     }
 
     private Result items(String task, String format, long offset) {
@@ -91,80 +74,67 @@ public record SwarmTools(CapturedCommand swarm, Waiter waiter, Path folder, List
         return Result.of(false, status.text(), tasks.text(), tasks.messages());
     }
 
-    private Result submit(JsonNode arguments, Instant until) throws IOException {
-        if (arguments.has("script") == arguments.has("prompt")) {
-            throw new IllegalArgumentException("give either script or prompt");
-        }
+    private Result submit(Arguments arguments, Instant until) {
         var name = "mcp-" + UUID.randomUUID().toString().substring(0, 8);
-        var words = new ArrayList<>(List.of("--sandbox", "--no-stdin", "--confined", "--name=" + name));
-        options(arguments, "prompt", "each", "candidates", "check", "setup", "timeout", "reuse", "sheet", "combine")
-                .forEach(words::add);
-        Stream.of("raw", "cut", "sources")
-                .filter(flag -> arguments.path(flag).asBoolean())
-                .forEach(flag -> words.add("--" + flag));
-        if (arguments.path("requireProof").asBoolean()) {
-            words.add("--require-proof");
-        }
-        arguments.path("items").forEach(item -> words.add("--item=" + item.asText()));
-        for (var input : arguments.path("inputs")) {
-            words.add("--input=" + inside(input.asText()));
-        }
-        if (!arguments.path("inputs").isEmpty()) {
-            words.addAll(borrowed);
-        }
-        if (arguments.has("rows")) {
-            words.add("--rows=" + inside(arguments.path("rows").asText()));
-        }
-        var script = Files.createTempFile("swarm-", ".sh");
-        var schema = Files.createTempFile("swarm-", ".json");
-        try {
-            if (arguments.has("answer")) {
-                words.add("--answer=" + Files.writeString(schema, arguments.path("answer").toString()));
+        var submitted = swarm.capture("task submit", 0, context -> {
+            var submission = new Submission(request(name, arguments), context);
+            var target = where.selection().target(context);
+            try (var api = KubeApi.open(target)) {
+                var _ = submission.submit(target, api, where.namespace(api));
+                return ExitCode.OK;
             }
-            if (arguments.has("script")) {
-                words.add(Files.writeString(script, arguments.path("script").asText()).toString());
-            } else if (arguments.path("shell").asBoolean()) {
-                words.add("--tool=shell");
-            }
-            var submitted = swarm.run("task submit", words, 0);
-            return submitted.exitCode() == ExitCode.OK
-                    ? await(name, until, 0, "The task's name is " + name + ".\n" + submitted.messages())
-                    : Result.of(submitted);
-        } finally {
-            Files.delete(script);
-            Files.delete(schema);
-        }
+        });
+        return submitted.exitCode() == ExitCode.OK
+                ? await(name, until, 0, "The task's name is " + name + ".\n" + submitted.messages())
+                : Result.of(submitted);
     }
 
-    private Path inside(String input) throws IOException {
-        var path = folder.resolve(input).normalize();
-        if (!path.startsWith(folder) || !path.toRealPath().startsWith(folder.toRealPath())) {
-            throw new IllegalArgumentException(
-                    "inputs: " + input + " is not below " + folder + ", where swarm mcp was started");
-        }
-        return path;
+    private TaskRequest request(String name, Arguments arguments) {
+        require(arguments.has("script") != arguments.has("prompt"), "give either script or prompt");
+        var request = new TaskRequest();
+        var script = arguments.text("script");
+        var rows = arguments.text("rows");
+        request.name = name;
+        request.cluster = where.selection().cluster();
+        request.script = script == null
+                ? null
+                : ScriptFile.script("script", ScriptFile.text("script", script.getBytes(StandardCharsets.UTF_8)));
+        request.setup = arguments.text("setup");
+        request.timeout = arguments.text("timeout");
+        request.inputs.paths = arguments.texts("inputs").stream().map(input -> limits.inside("inputs", input)).toList();
+        request.model.prompt = arguments.text("prompt");
+        request.model.tools = script == null && arguments.flag("shell") ? List.of("shell") : List.of();
+        request.model.schema = arguments.json().get("answer");
+        request.vote.candidates = arguments.has("candidates")
+                ? Integer.valueOf(arguments.json().path("candidates").asInt())
+                : null;
+        request.vote.check = arguments.text("check");
+        request.vote.requireProof = arguments.flag("requireProof");
+        request.items.texts = arguments.texts("items");
+        request.items.each = arguments.text("each");
+        request.items.rows = rows == null ? null : limits.inside("rows", rows).toString();
+        request.items.sheet = arguments.text("sheet");
+        request.items.combine = arguments.text("combine");
+        request.items.reuse = arguments.text("reuse");
+        request.items.raw = arguments.trueOrNull("raw");
+        request.items.cut = arguments.trueOrNull("cut");
+        request.items.sources = arguments.trueOrNull("sources");
+        limits.applyTo(request);
+        return request;
     }
 
     private Result await(String task, Instant until, long offset, String note) {
         var output = swarm.capture("task wait", offset, context -> {
-            try {
-                return waiter.await(context, task,
-                        Duration.ofSeconds(Math.max(1, Instant.now().until(until).toSeconds())));
-            } catch (SwarmException e) {
-                context.terminal().say("swarm: " + e.getMessage());
-                return e.code().equals(TaskWait.NOT_ENDED) ? GOES_ON : ExitCode.FAILED;
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return GOES_ON;
+            try (var api = where.api(context)) {
+                return new TaskOutput(api, context.terminal()).await(where, task, timeLeft(until));
             }
         });
-        boolean goesOn = output.exitCode() == GOES_ON;
-        return Result.of(!goesOn && output.exitCode() != ExitCode.OK,
-                goesOn ? "The task goes on. Call result with the task " + task + "." : output.text(), note,
+        return Result.of(output.failed(),
+                output.goesOn() ? "The task goes on. Call result with the task " + task + "." : output.text(), note,
                 output.messages());
     }
 
-    private static Stream<String> options(JsonNode arguments, String... names) {
-        return Stream.of(names).filter(arguments::has).map(name -> "--" + name + "=" + arguments.path(name).asText());
+    static Duration timeLeft(Instant until) {
+        return Duration.ofSeconds(Math.max(1, Instant.now().until(until).toSeconds()));
     }
 }

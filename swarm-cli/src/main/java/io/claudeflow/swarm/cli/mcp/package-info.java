@@ -1,4 +1,4 @@
-/** The swarm as an MCP server. Each tool runs commands of {@code swarm}, so it has no logic of its own. */
+/** The swarm as an MCP server. Its tools use the code of the commands, within the limits for an assistant. Calls block, and may overlap. */
 @NullMarked
 package io.claudeflow.swarm.cli.mcp;
 

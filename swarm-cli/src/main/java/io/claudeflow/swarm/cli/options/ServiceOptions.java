@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.options;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.local.SwarmSelection;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.service.AutoscalerClient;
 import io.claudeflow.swarm.cli.service.Endpoints;
@@ -61,6 +62,12 @@ public final class ServiceOptions {
         try (var api = api(context)) {
             return open(api, cluster(api), service, agent);
         }
+    }
+
+    public SwarmSelection selection() {
+        var server = where.server;
+        return new SwarmSelection(server.kubeconfig, server.swarm.name, server.swarm.dataDirectory, where.namespace,
+                cluster);
     }
 
     public KubeApi api(CommandContext context) {

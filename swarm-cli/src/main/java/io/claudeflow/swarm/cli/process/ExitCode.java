@@ -23,7 +23,7 @@ public final class ExitCode {
     private ExitCode() {}
 
     public static int of(ErrorCode code) {
-        if (code.equals(ErrorCode.INVALID)) {
+        if (code.equals(ErrorCode.INVALID) || code.equals(Usage.UPLOAD_OVER_LIMIT)) {
             return USAGE;
         }
         if (code.equals(ErrorCode.UNAVAILABLE)) {

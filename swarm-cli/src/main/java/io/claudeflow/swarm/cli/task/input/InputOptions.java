@@ -27,16 +27,16 @@ import picocli.CommandLine.Option;
 /** The options for the inputs of a task, and for what it borrows. */
 public final class InputOptions {
     @Option(names = "--input", paramLabel = "PATH", description = "A file or folder for the working directory of every step; may be repeated. The rules of .gitignore and .swarmignore apply.")
-    private List<Path> paths = List.of();
+    public List<Path> paths = List.of();
 
     @Option(names = "--borrow", negatable = true, description = "On a local swarm, let commands use the toolchains and dependencies that are installed for the inputs. Default: on, unless the task has items.")
-    private @Nullable Boolean borrow;
+    public @Nullable Boolean borrow;
 
     @Mixin
-    private PrivateOptions named = new PrivateOptions();
+    public PrivateOptions named = new PrivateOptions();
 
-    @Option(names = "--confined", hidden = true, description = "Borrow nothing from above the current folder unless it is named. swarm mcp uses this.")
-    private boolean confined;
+    @Option(names = "--confined", hidden = true, description = "Borrow nothing from above the current folder unless it is named.")
+    public boolean confined;
 
     /** Throws Invalid if other options need inputs. */
     public boolean given() {

@@ -2,26 +2,17 @@ package io.claudeflow.swarm.cli.task.input;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options with which the owner of a local swarm lets a task borrow what is private by default. */
 public final class PrivateOptions {
     @Option(names = "--borrow-path", paramLabel = "PATH", description = "On a local swarm, also borrow this file or folder, such as an ignored .env; may be repeated. Commands get a copy.")
-    List<Path> paths = List.of();
+    public List<Path> paths = List.of();
 
     @Option(names = "--env", paramLabel = "NAME", description = "On a local swarm, give commands this variable of your terminal; may be repeated. Its value is masked, and is not stored in the task.")
-    List<String> variables = List.of();
+    public List<String> variables = List.of();
 
     boolean given() {
         return !paths.isEmpty() || !variables.isEmpty();
-    }
-
-    /** The same options for another command. */
-    public List<String> arguments() {
-        return Stream
-                .concat(paths.stream().map(path -> "--borrow-path=" + path),
-                        variables.stream().map(name -> "--env=" + name))
-                .toList();
     }
 }

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.task.input;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.http.Json;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.terminal.Progress;
 import io.claudeflow.swarm.cli.terminal.Terminal;
@@ -97,7 +98,7 @@ public record Uploader(MemoryClient memory, KubeObject cluster, Terminal termina
                 .limit(NAMED)
                 .map(folder -> folder.getKey() + " (" + Progress.size(folder.getValue()) + ")")
                 .collect(Collectors.joining(", "));
-        return new SwarmException(ErrorCode.INVALID,
+        return new SwarmException(Usage.UPLOAD_OVER_LIMIT,
                 "the inputs have more than 64 MiB when they are compressed. The largest are " + largest
                         + ". List what is not needed in a .swarmignore, or set spec.artifacts.path of the SwarmCluster to a folder in S3");
     }

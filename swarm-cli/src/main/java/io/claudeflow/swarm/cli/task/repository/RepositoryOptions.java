@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.cli.task.repository;
 
+import static io.claudeflow.swarm.cli.process.Usage.require;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.forges.RepositoryUrl;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.workspace.input.InputFiles;
 import java.util.List;
 import java.util.Optional;
@@ -21,32 +21,32 @@ public final class RepositoryOptions {
     private static final int NAMED_DUPLICATES = 5;
 
     @Option(names = "--repo", paramLabel = "URL", description = "A git repository, whose files are the input; may be repeated. Each of several gets a task of its own, with its own --tokens.")
-    private List<String> urls = List.of();
+    public List<String> urls = List.of();
 
     @Option(names = "--repos", paramLabel = "FILE", description = "A file with up to 1,000 such addresses, one on each line. A # begins a comment.")
-    private @Nullable String file;
+    public @Nullable String file;
 
     @Option(names = "--token-env", paramLabel = "NAME", description = "The variable with the token for the repositories, which is stored in a Secret. Default: GH_TOKEN or GITHUB_TOKEN for github.com, "
             + "GH_ENTERPRISE_TOKEN for the server in GH_HOST, and GITLAB_TOKEN for the server in GITLAB_HOST, or else for gitlab.com.")
-    private @Nullable String tokenVariable;
+    public @Nullable String tokenVariable;
 
     @Option(names = "--pull-request", description = "Deliver the patch of each repository as a draft pull request. It needs a token that may write.")
-    private boolean pullRequest;
+    public boolean pullRequest;
 
     @Option(names = "--author", paramLabel = "AUTHOR", description = "The author of the commits of pull requests, as 'Name <address>', for servers that accept only known authors.")
-    private @Nullable String author;
+    public @Nullable String author;
 
     @Option(names = "--issue-label", paramLabel = "LABEL", description = "Look for open issues with this label every two minutes, and open a pull request for each. It needs --tokens.")
-    private @Nullable String issueLabel;
+    public @Nullable String issueLabel;
 
     @Option(names = "--maintainer", paramLabel = "USER", description = "With --issue-label: only the labels and comments of this user count; may be repeated. Default: everybody who may push.")
-    private List<String> maintainers = List.of();
+    public List<String> maintainers = List.of();
 
     @Option(names = "--reviews", description = "With --issue-label: the label on a pull request, or a review that requests changes on one of the swarm's, starts a further commit.")
-    private boolean reviews;
+    public boolean reviews;
 
     @Option(names = "--review-branch", paramLabel = "PATTERN", description = "With --reviews: branches such as 'renovate/*' that may get a commit, besides those below swarm/; may be repeated.")
-    private List<String> branches = List.of();
+    public List<String> branches = List.of();
 
     /** Whether the options name repositories. */
     public boolean given() {
@@ -149,11 +149,5 @@ public final class RepositoryOptions {
         var secret = token.store(api, swarm);
         terminal.say("The token from " + token.variable() + " is in the Secret " + secret + ".");
         return secret;
-    }
-
-    private static void require(boolean holds, String message) {
-        if (!holds) {
-            throw new SwarmException(ErrorCode.INVALID, message);
-        }
     }
 }

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.task.submit;
 
+import static io.claudeflow.swarm.cli.process.Usage.require;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.terminal.Phrases;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.workspace.input.InputFiles;
 import io.claudeflow.swarm.workspace.input.UserRepository;
 import java.util.List;
@@ -13,26 +13,29 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code swarm task submit} for candidates, and for the check that chooses among them. */
-final class CandidateOptions {
+/** The part of a {@link TaskRequest} for candidates, and for the check that chooses among them. */
+public final class CandidateOptions {
     @Option(names = "--candidates", paramLabel = "N", description = "How many agents answer independently. If the answers to a prompt differ, their models judge them.")
-    private @Nullable Integer candidates;
+    public @Nullable Integer candidates;
 
     @Option(names = "--check", paramLabel = "SCRIPT", description = "Has to succeed for a candidate to count. It gets $ANSWER, and a copy of the inputs with that candidate's changes.")
-    @Nullable
-    String check;
+    public @Nullable String check;
 
     @Option(names = "--no-baseline", description = "Run the check only on the candidates' patches, for a check with side effects. No patch is then proven.")
-    private boolean noBaseline;
+    public boolean noBaseline;
 
     @Option(names = "--require-proof", description = "Fail unless a patch is proven: the check has to fail without its fix, and pass with it.")
-    private boolean requireProof;
+    public boolean requireProof;
 
     @Option(names = "--repairs", paramLabel = "N", description = "How often the models go on with the output of their checks when no patch passes. One of these rounds asks for a test if no patch is proven. Default: 2, and 0 with --no-baseline.")
-    private @Nullable Integer repairs;
+    public @Nullable Integer repairs;
 
     @Option(names = "--protect", paramLabel = "GLOB", description = "Reject a patch that adds, changes or deletes such a file. The pattern is written as in .gitignore; may be repeated.")
-    private List<String> protect = List.of();
+    public List<String> protect = List.of();
+
+    /** These two end the task after its baseline, before a model is paid. Only {@code swarm fix} sets them. */
+    public boolean stopIfPassing;
+    public boolean stopIfMissing;
 
     boolean given() {
         return candidates != null || check != null;
@@ -40,23 +43,21 @@ final class CandidateOptions {
 
     /** Throws Invalid for options that do not go together. */
     void validate(PromptOptions model, boolean hasFiles, boolean copies, boolean sandboxChosen) {
-        if (noBaseline && (check == null || !hasFiles) || !protect.isEmpty() && !hasFiles && !copies) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "--protect needs --input, and --no-baseline needs --input and --check; --repo can replace --input");
-        }
-        if (requireProof && (check == null || !hasFiles || noBaseline)) {
-            throw new SwarmException(ErrorCode.INVALID, noBaseline
-                    ? "--require-proof does not go with --no-baseline, because a proof runs the check without the patch; remove one of them"
-                    : "--require-proof needs --input and --check; --repo can replace --input");
-        }
-        if (repairs != null && (check == null || !hasFiles || !model.given())) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "--repairs needs --prompt, --input and --check; --repo can replace --input");
-        }
-        if (candidates != null && model.tools.contains("shell") && !hasFiles && !sandboxChosen) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "--candidates with --tool shell has no files to work on; add --input . for a patch of this folder, or --sandbox if the candidates need no files");
-        }
+        require((!noBaseline || check != null && hasFiles) && (protect.isEmpty() || hasFiles || copies),
+                "--protect needs --input, and --no-baseline needs --input and --check; --repo can replace --input");
+        require(!requireProof || !noBaseline,
+                "--require-proof does not go with --no-baseline, because a proof runs the check without the patch; remove one of them");
+        require(!requireProof || check != null && hasFiles,
+                "--require-proof needs --input and --check; --repo can replace --input");
+        require(repairs == null || check != null && hasFiles && model.given(),
+                "--repairs needs --prompt, --input and --check; --repo can replace --input");
+        require(candidates == null || !model.tools.contains("shell") || hasFiles || sandboxChosen,
+                "--candidates with --tool shell has no files to work on; add --input . for a patch of this folder, or --sandbox if the candidates need no files");
+    }
+
+    /** How many agents work on the task independently. */
+    int count(boolean hasFiles) {
+        return Objects.requireNonNullElse(candidates, hasFiles || check == null ? 1 : 3);
     }
 
     void addTo(ObjectNode fields, PromptOptions model, boolean hasFiles) {
@@ -64,7 +65,7 @@ final class CandidateOptions {
         if (given()) {
             var consensus = fields.put("strategy", "consensus")
                     .putObject("consensus")
-                    .put("candidates", Objects.requireNonNullElse(candidates, hasFiles ? 1 : 3))
+                    .put("candidates", count(hasFiles))
                     .put("judge", model.given());
             Optional.ofNullable(repairs).ifPresent(limit -> consensus.put("repairs", limit));
             if (requireProof) {
@@ -74,6 +75,12 @@ final class CandidateOptions {
                 consensus.put("baseline", false);
             }
             Optional.ofNullable(check).ifPresent(script -> consensus.putObject("check").put("task", script));
+            if (stopIfPassing) {
+                consensus.put("stopIfPassing", true);
+            }
+            if (stopIfMissing) {
+                consensus.put("stopIfMissing", true);
+            }
         }
     }
 

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.cli.task.submit;
 
+import static io.claudeflow.swarm.cli.process.Usage.require;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.http.Json;
@@ -15,32 +17,34 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code swarm task submit} for a language model. */
-final class PromptOptions {
+/** The part of a {@link TaskRequest} for a language model. */
+public final class PromptOptions {
     @Option(names = "--prompt", paramLabel = "TEXT", description = "A prompt for the swarm's language model, instead of a script; - reads it from standard input.")
-    private @Nullable String prompt;
+    public @Nullable String prompt;
 
     @Option(names = "--stdin", negatable = true, description = "Append standard input to the prompt. With --no-stdin it is never read.")
-    private @Nullable Boolean stdin;
+    public @Nullable Boolean stdin;
 
     @Option(names = "--tool", paramLabel = "NAME", description = "A tool that the model may use, such as shell, files or memory; may be repeated.")
-    List<String> tools = List.of();
+    public List<String> tools = List.of();
 
     @Option(names = "--approve", paramLabel = "TOOL", description = "Each call of this tool waits for 'swarm task approve'; may be repeated.")
-    private List<String> approve = List.of();
+    public List<String> approve = List.of();
 
     @Option(names = "--turns", paramLabel = "N", description = "The most answers of the model in each conversation. Default: 40, and 200 with a shell and inputs.")
-    private @Nullable Integer turns;
+    public @Nullable Integer turns;
 
     @Option(names = "--tokens", paramLabel = "N", description = "The budget of the whole task, or of each repository or issue. No call starts once it is spent, so the last ones can exceed it. Default: no limit.")
-    private @Nullable Long tokens;
+    public @Nullable Long tokens;
+
+    @Option(names = "--answer", paramLabel = "FILE", description = "The JSON Schema that the answer to the prompt has to fit.")
+    public @Nullable String schemaFile;
+
+    /** The same schema, for a caller that has no file. */
+    public @Nullable JsonNode schema;
 
     boolean given() {
         return prompt != null;
-    }
-
-    boolean hasTokenLimit() {
-        return tokens != null;
     }
 
     /** Null: the task is no prompt. Call it once. */
@@ -53,9 +57,7 @@ final class PromptOptions {
             throw new SwarmException(ErrorCode.INVALID, "--stdin needs --prompt");
         }
         var input = ScriptFile.standardInput("save it as a file, and name that with --input");
-        if (input.isBlank()) {
-            throw new SwarmException(ErrorCode.INVALID, "standard input is empty, so the prompt would lack its text");
-        }
+        require(!input.isBlank(), "standard input is empty, so the prompt would lack its text");
         return prompt.equals("-") ? input : prompt + "\n\n" + input;
     }
 
@@ -71,26 +73,31 @@ final class PromptOptions {
         }
     }
 
-    void addTo(ObjectNode spec) {
+    /** @param budget in tokens; null: there is no limit */
+    void addTo(ObjectNode spec, @Nullable Long budget) {
         approve.forEach(tool -> spec.withArrayProperty("approve").add(tool));
-        if (turns != null || tokens != null) {
-            spec.putObject("budget").put("turns", turns).put("tokens", tokens).removeNulls();
+        if (turns != null || budget != null) {
+            spec.putObject("budget").put("turns", turns).put("tokens", budget).removeNulls();
         }
     }
 
-    /** Reads the file of --answer. */
-    JsonNode schema(CommandContext context, String file) {
+    /** Null: the answer is free text. Throws Invalid. */
+    @Nullable
+    JsonNode readSchema(CommandContext context) {
+        var read = schemaFile == null ? schema : json(context, schemaFile);
+        require(read == null || given()
+                && Stream.of("type", "properties", "enum", "const", "anyOf", "oneOf", "allOf", "$ref")
+                        .anyMatch(read::has),
+                "--answer needs --prompt, and a JSON Schema such as {\"type\": \"object\", \"required\": [\"amount\"]}");
+        return read;
+    }
+
+    private static JsonNode json(CommandContext context, String file) {
         try {
-            var schema = Json.read(ScriptFile.text(file, context.read(file, 1 << 20)).getBytes(StandardCharsets.UTF_8));
-            if (given() && Stream.of("type", "properties", "enum", "const", "anyOf", "oneOf", "allOf", "$ref")
-                    .anyMatch(schema::has)) {
-                return schema;
-            }
+            return Json.read(ScriptFile.text(file, context.read(file, 1 << 20)).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new SwarmException(ErrorCode.INVALID, "--answer: " + file + " is not JSON: "
                     + String.valueOf(e.getMessage()).lines().findFirst().orElse(""), e);
         }
-        throw new SwarmException(ErrorCode.INVALID,
-                "--answer needs --prompt, and a JSON Schema such as {\"type\": \"object\", \"required\": [\"amount\"]}");
     }
 }

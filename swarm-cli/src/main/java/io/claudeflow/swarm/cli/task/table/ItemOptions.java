@@ -1,11 +1,14 @@
 package io.claudeflow.swarm.cli.task.table;
 
+import static io.claudeflow.swarm.cli.process.Usage.require;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.input.Uploader;
 import io.claudeflow.swarm.cli.terminal.Phrases;
@@ -25,60 +28,60 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code swarm task submit} that run its script or prompt once for each of many items. */
+/** The part of a request for a task that runs its script or prompt once for each of many items. */
 public final class ItemOptions {
     private static final int MAX_TABLE_BYTES = 64 << 20;
 
     @Option(names = "--each", paramLabel = "GLOB", description = "Run once for each input that matches; quote it. A prompt gets the content of the document or picture, and a script its path in $ITEM.")
-    @Nullable
-    public String each;
+    public @Nullable String each;
 
     @Option(names = "--isolate", negatable = true, description = "With --each: an item gets only its own file and the inputs that do not match, which is much faster. Default: on with --reuse.")
-    private @Nullable Boolean isolate;
+    public @Nullable Boolean isolate;
 
     @Option(names = "--item", paramLabel = "TEXT", description = "Run once for this item, which a script gets in $ITEM; may be repeated.")
-    private List<String> texts = List.of();
+    public List<String> texts = List.of();
 
     @Option(names = "--rows", paramLabel = "FILE", description = "Run once for each row of a CSV, TSV, Excel or JSON file, which it gets as a JSON object. The result is that table with the answers.")
-    private @Nullable String rows;
+    public @Nullable String rows;
 
     @Option(names = "--sheet", paramLabel = "NAME", description = "With --rows: the sheet of an .xlsx workbook, by its name or number. Default: the first that has cells.")
-    private @Nullable String sheet;
+    public @Nullable String sheet;
 
     @Option(names = "--output", paramLabel = "FILE", description = "Wait, and write the table of the items to this .csv, .xlsx or .jsonl file; - prints it.")
-    private @Nullable String output;
+    public @Nullable String output;
 
     @Option(names = "--explode", paramLabel = "FIELD", description = "The table gets one row for each element of this array of the answers; . if the answer is the array.")
-    private @Nullable String explode;
+    public @Nullable String explode;
 
     @Option(names = "--sources", negatable = true, description = "Look each value of an answer up in its document or row, without a model. The table says where it was found, and marks the cells to check.")
-    private @Nullable Boolean sources;
+    public @Nullable Boolean sources;
 
     @Option(names = "--combine", paramLabel = "PROMPT", description = "Answer this question over the names and answers of all items. That answer is the task's result.")
-    @Nullable
-    public String combine;
+    public @Nullable String combine;
 
     @Option(names = "--raw", description = "With --each: a model gets HTML, RTF and mail files unchanged, instead of their text.")
-    private @Nullable Boolean raw;
+    public @Nullable Boolean raw;
 
     @Option(names = "--cut", description = "An item that is too long for one request loses its middle, with a warning, instead of being read in parts.")
-    private @Nullable Boolean cut;
+    public @Nullable Boolean cut;
 
     @Option(names = "--failed", description = "With --from: only the items that have not completed there.")
-    private boolean failed;
+    public boolean failed;
 
     @Option(names = "--parallelism", paramLabel = "N", description = "How many items or repositories may run at once. Default: as many scripts as the agents take, up to 256 calls of a model, and 4 repositories.")
-    private @Nullable Integer parallelism;
+    public @Nullable Integer parallelism;
 
     @Option(names = "--sample", paramLabel = "N", description = "Run only N items, wait for them, print their rows, and project the tokens and the cost of all.")
-    @Nullable
-    public Integer sample;
+    public @Nullable Integer sample;
 
     @Option(names = "--reuse", paramLabel = "NAME", description = "Keep the items' results under this name for 30 days, and run only the items that are new, changed or have failed.")
-    private @Nullable String reuse;
+    public @Nullable String reuse;
+
+    /** The documents that {@code swarm extract} has collected. They are both the items and the task's inputs. */
+    public @Nullable ItemList documents;
 
     public boolean given() {
-        return each != null || rows != null || !texts.isEmpty();
+        return documents != null || each != null || rows != null || !texts.isEmpty();
     }
 
     /** Returns {@code --parallelism} for a task with repositories. It then no longer applies to items. */
@@ -100,12 +103,6 @@ public final class ItemOptions {
         require(raw == null || each != null || copies, "--raw needs --each");
         require(combine == null || !combine.isBlank(), "--combine needs a prompt");
         require(sample == null || sample > 0, "--sample needs a number of at least 1");
-    }
-
-    private static void require(boolean holds, String message) {
-        if (!holds) {
-            throw new SwarmException(ErrorCode.INVALID, message);
-        }
     }
 
     /** Null: the table goes to standard output. Throws Invalid. */
@@ -136,7 +133,9 @@ public final class ItemOptions {
 
     /** The items that the options name; empty if they name none. */
     public ItemList read(CommandContext context, @Nullable InputFiles files) {
-        if (rows == null) {
+        if (documents != null) {
+            return documents;
+        } else if (rows == null) {
             return ItemList.of(each == null || files == null
                     ? texts
                     : Stream.concat(texts.stream(), ItemPattern.matching(files, each, context.terminal()::say).stream())
@@ -199,7 +198,7 @@ public final class ItemOptions {
         try (var memory = ServiceOptions.memory(api, swarm)) {
             return new Uploader(memory, swarm, terminal).upload(items.data());
         } catch (SwarmException e) {
-            if (items.documents() && String.valueOf(e.getMessage()).startsWith("the inputs have more than 64 MiB")) {
+            if (items.documents() && e.code().equals(Usage.UPLOAD_OVER_LIMIT)) {
                 throw new SwarmException(ErrorCode.INVALID, "the documents have "
                         + Progress.size(items.data().values().stream().mapToLong(FileVersion::size).sum())
                         + ", and this swarm takes at most 64 MiB at once, after compression. Run the command for each"

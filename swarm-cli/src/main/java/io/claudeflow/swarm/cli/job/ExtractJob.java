@@ -1,0 +1,124 @@
+package io.claudeflow.swarm.cli.job;
+
+import static io.claudeflow.swarm.cli.process.Usage.require;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.task.submit.Submission;
+import io.claudeflow.swarm.cli.task.submit.TaskRequest;
+import io.claudeflow.swarm.cli.task.table.ItemList;
+import io.claudeflow.swarm.cli.task.table.TableFile;
+import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.cli.terminal.Terminal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Describes the job that turns documents or rows into a table, with its defaults. The command, and through it Python, and the MCP server fill its fields. */
+public final class ExtractJob {
+    /** It is part of the key of each kept answer, so a change makes users pay again. */
+    private static final String DEFAULT_PROMPT = "Extract the fields from this item. Copy names and codes exactly. Use null for a value that it does not have.";
+    private static final String LABEL = "swarm.claudeflow.io/extract";
+
+    @Parameters(arity = "1..*", paramLabel = "INPUT", description = "Folders, zip files, patterns and files (PDF, scans, office, mail, text) give a row for each document. One .csv, .tsv, .xlsx or .jsonl file gives one for each of its rows.")
+    public List<String> inputs = List.of();
+    @Option(names = "--fields", paramLabel = "FIELDS", description = "The columns, as NAME or NAME:TYPE. Types: text (default), number, integer, boolean, date, or a choice such as paid|open. NAME[](FIELDS) is a list, with a row for each element. A missing value stays empty.")
+    public @Nullable String fields;
+    @Option(names = "--prompt", paramLabel = "TEXT", description = "A question or instructions for each item; - reads standard input.")
+    public @Nullable String prompt;
+    @Option(names = {"-o",
+        "--output"}, paramLabel = "FILE", description = "A .xlsx, .csv or .jsonl file. Default: columns, and CSV in a pipe.")
+    public String output = TableFile.STANDARD_OUTPUT;
+    @Option(names = "--answer", paramLabel = "FILE", description = "A whole JSON Schema, instead of --fields.")
+    public @Nullable String schemaFile;
+    @Option(names = "--explode", paramLabel = "FIELD", description = "The list whose elements become rows. Default: the first in --fields.")
+    public @Nullable String explode;
+    @Option(names = "--each", description = "Read a single table as one document.")
+    public boolean each;
+    @Option(names = "--rows", description = "Read the file as a table, whatever its name.")
+    public boolean rows;
+    @Option(names = "--sheet", paramLabel = "NAME", description = "The sheet with the rows. Default: the first that has cells.")
+    public @Nullable String sheet;
+    @Option(names = "--sources", negatable = true, description = "Mark values that are not in their item. Default: on for the fields of documents.")
+    public @Nullable Boolean sources;
+    @Option(names = "--tokens", paramLabel = "N", description = "The budget. The default is printed at the start.")
+    public @Nullable Long tokens;
+    /** The same as {@link #schemaFile}, for a caller that has no file. */
+    public @Nullable JsonNode schema;
+
+    /** The task. It can be submitted until {@code documents} is closed, which gets the job's documents. Throws Invalid. */
+    public Submission read(CommandContext context, ExtractDocuments documents) throws InterruptedException {
+        boolean hasSchema = schemaFile != null || schema != null;
+        require(fields != null || hasSchema || prompt != null,
+                "say what to extract, as in: --fields 'payer, amount:number, due:date'");
+        require(fields == null || !hasSchema, "--fields is a short form of --answer, so give only one of them");
+        require(prompt == null || !prompt.isBlank(), "--prompt is empty; give it a text, or leave it out");
+        var columns = fields == null ? null : ExtractFields.parse(fields);
+        boolean isTable = readsRows(context);
+        var request = TaskRequest.ofJob("extract-", Objects.requireNonNullElse(prompt, DEFAULT_PROMPT), tokens);
+        request.model.stdin = "-".equals(prompt);
+        request.model.schemaFile = schemaFile;
+        request.model.schema = columns == null ? schema : columns.schema();
+        request.items.output = output;
+        request.items.sheet = sheet;
+        request.items.explode = explodedList(columns == null ? List.of() : columns.lists(), context.terminal());
+        if (Objects.requireNonNullElse(sources, !isTable && (fields != null || hasSchema))) {
+            request.items.sources = true;
+        }
+        request.items.rows = isTable ? inputs.getFirst() : null;
+        request.items.documents = isTable ? null : collect(documents, context.terminal());
+        var submission = new Submission(request, context);
+        if (isTable) {
+            context.terminal().say("items: each row of " + inputs.getFirst() + "; --each reads it as one document");
+        }
+        request.items.reuse = "extract-" + submission.questionDigest();
+        request.labels = Map.of(LABEL, submission.questionDigest());
+        return submission;
+    }
+
+    /** Selects the tasks that ask the same question of all their items. */
+    static String labelSelector(Submission submission) {
+        return LABEL + "=" + submission.questionDigest();
+    }
+
+    private boolean readsRows(CommandContext context) {
+        var first = inputs.getFirst();
+        var file = context.resolve(Path.of(first));
+        require(!(each && rows), "--each and --rows are opposites, so give only one of them");
+        require(!rows || inputs.size() == 1 && !Files.isDirectory(file),
+                "--rows takes one file; run the command once for each table");
+        boolean isTable = rows || !each && inputs.size() == 1 && (first.equals("-")
+                || Files.isRegularFile(file) && first.matches("(?is).*\\.(csv|tsv|xlsx|jsonl|ndjson)"));
+        require(sheet == null || isTable, "--sheet needs a single workbook, and does not go with --each");
+        return isTable;
+    }
+
+    private ItemList collect(ExtractDocuments documents, Terminal terminal) {
+        inputs.forEach(documents::add);
+        documents.notices().forEach(terminal::say);
+        int count = documents.files().size();
+        require(count > 0, "there is no document in " + String.join(", ", inputs));
+        var single = count == 1 && !each ? inputs.getFirst() : "";
+        var hint = single.matches("(?is).*\\.(xls|xlsm|ods)")
+                ? "; for an answer to each of its rows, save it as .xlsx or .csv"
+                : single.matches("(?is).*\\.(json|txt)") ? "; --rows reads the file as a table" : "";
+        terminal.say("items: " + Phrases.counted(count, "document") + hint);
+        return ItemList.ofDocuments(documents.files());
+    }
+
+    private @Nullable String explodedList(List<String> lists, Terminal terminal) {
+        if (explode != null || lists.isEmpty()) {
+            return explode;
+        }
+        if (lists.size() > 1) {
+            terminal.say("Each element of " + lists.getFirst()
+                    + " gets a row, and each other list stays in one cell; --explode chooses another");
+        }
+        return lists.getFirst();
+    }
+}

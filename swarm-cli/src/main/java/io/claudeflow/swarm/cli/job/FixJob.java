@@ -1,0 +1,90 @@
+package io.claudeflow.swarm.cli.job;
+
+import static io.claudeflow.swarm.cli.process.Usage.require;
+
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.task.submit.TaskRequest;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Describes the job that turns a check into a patch, with its defaults. The command, and through it Python, and the MCP server fill its fields. */
+public final class FixJob {
+    private static final int MAX_CANDIDATES = 101;
+    private static final String DEFAULT_PROMPT = "Make the failing check pass\n\nFind the cause, and fix it with a small change. Do not weaken, skip or remove tests.";
+
+    @Parameters(paramLabel = "CHECK", description = "The shell command that has to pass, in quotes.")
+    public String check = "";
+    @Option(names = "--prompt", paramLabel = "TEXT", description = "What to change, even if the check passes; - reads standard input.")
+    public @Nullable String prompt;
+    @Option(names = "--candidates", paramLabel = "N", description = "How many models work independently. Default: 3.")
+    public int candidates = 3;
+    @Option(names = "--setup", paramLabel = "SCRIPT", description = "Installs dependencies. By default a local swarm borrows yours.")
+    public @Nullable String setup;
+    @Option(names = "--protect", paramLabel = "GLOB", description = "Reject a patch that changes such a file; may be repeated.")
+    public List<String> protect = List.of();
+    @Option(names = "--repo", paramLabel = "URL", description = "Work on the default branch of this http(s) repository instead.")
+    public @Nullable String repository;
+    @Option(names = "--pull-request", description = "With --repo: deliver the patch as a draft pull request.")
+    public boolean pullRequest;
+    @Option(names = "--token-env", paramLabel = "NAME", description = "The variable with the token for --repo. Default: GH_TOKEN or GITLAB_TOKEN.")
+    public @Nullable String tokenVariable;
+    @Option(names = "--tokens", paramLabel = "N", description = "The budget. The default is printed at the start.")
+    public @Nullable Long tokens;
+
+    // Warnings recommend these rarer options of swarm task submit, so each of them has to work here too.
+    @Option(names = "--borrow-path", hidden = true)
+    public List<Path> borrowPaths = List.of();
+    @Option(names = "--env", hidden = true)
+    public List<String> variables = List.of();
+    @Option(names = "--borrow", negatable = true, hidden = true)
+    public @Nullable Boolean borrow;
+    @Option(names = "--sandbox", negatable = true, hidden = true)
+    public @Nullable Boolean sandbox;
+    @Option(names = "--stdin", negatable = true, hidden = true)
+    public @Nullable Boolean stdin;
+    @Option(names = "--timeout", hidden = true)
+    public @Nullable String timeout;
+    @Option(names = "--turns", hidden = true)
+    public @Nullable Integer turns;
+    @Option(names = "--author", hidden = true)
+    public @Nullable String author;
+
+    /** The task for the files in the context's folder, or for the repository. Throws Invalid. */
+    public TaskRequest request(CommandContext context) {
+        require(!check.isBlank(), "CHECK is empty; name the command that has to pass, such as 'pytest -q'");
+        require(prompt == null || !prompt.isBlank(), "--prompt is empty; say what to change, or leave it out");
+        require(candidates >= 1 && candidates <= MAX_CANDIDATES, "--candidates may be 1 to " + MAX_CANDIDATES);
+        require(repository != null || !pullRequest && tokenVariable == null,
+                "--pull-request and --token-env need --repo");
+        require(repository != null || !context.home().startsWith(context.directory()),
+                "the models would get all files in " + context.directory()
+                        + "; change to the folder of a project first");
+        boolean readsInput = Boolean.TRUE.equals(stdin);
+        var request = TaskRequest.ofJob("fix-", Objects.requireNonNullElse(prompt, readsInput ? "-" : DEFAULT_PROMPT),
+                tokens);
+        request.model.stdin = stdin;
+        request.model.tools = List.of("shell");
+        request.model.turns = turns;
+        request.vote.check = check;
+        request.vote.candidates = candidates;
+        request.vote.protect = protect;
+        request.vote.stopIfPassing = prompt == null && !readsInput;
+        request.setup = setup;
+        request.sandbox = sandbox;
+        request.timeout = timeout;
+        request.inputs.paths = repository == null ? List.of(Path.of(".")) : List.of();
+        request.inputs.borrow = borrow;
+        request.inputs.named.paths = borrowPaths;
+        request.inputs.named.variables = variables;
+        request.repositories.urls = Stream.ofNullable(repository).toList();
+        request.repositories.pullRequest = pullRequest;
+        request.repositories.tokenVariable = tokenVariable;
+        request.repositories.author = author;
+        return request;
+    }
+}

@@ -1,0 +1,78 @@
+package io.claudeflow.swarm.cli.job;
+
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.adapter.yaml.Documents;
+import io.claudeflow.swarm.cli.local.KubeTarget;
+import io.claudeflow.swarm.cli.local.SwarmSelection;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.TaskEnd;
+import io.claudeflow.swarm.cli.task.client.TaskPaths;
+import io.claudeflow.swarm.cli.task.client.TaskStatus;
+import io.claudeflow.swarm.cli.task.client.TaskWait;
+import io.claudeflow.swarm.cli.task.submit.Submission;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Creates and awaits the tasks of one job. Its first use of the swarm starts that and connects the model, if they need it. Blocks. */
+public final class JobRunner {
+    private final CommandContext context;
+    private final SwarmSelection where;
+    private final ModelOptions model;
+    private @Nullable KubeTarget prepared;
+
+    /** A task that has ended, and whose result has been printed. */
+    public record Ended(KubeTarget target, NamedTask task, TaskStatus status, int exitCode) {}
+
+    public JobRunner(CommandContext context, SwarmSelection where, ModelOptions model) {
+        this.context = context;
+        this.where = where;
+        this.model = model;
+    }
+
+    private KubeTarget target() throws InterruptedException {
+        if (prepared == null) {
+            prepared = model.prepare(context, where);
+        }
+        return prepared;
+    }
+
+    /** Prints the SwarmTask, and starts nothing. */
+    void preview(Submission submission) {
+        submission.request().cluster = where.cluster();
+        context.terminal().text(Documents.yaml(submission.preview()));
+        context.terminal()
+                .say("This is a dry run, so the task lacks its uploads, borrowed dependencies and tokens for git.");
+    }
+
+    /** Returns the name of a task that has this label and has not ended. */
+    Optional<String> findRunning(String label) throws InterruptedException {
+        try (var api = KubeApi.open(target())) {
+            var tasks = TaskPaths.all(where.namespaceOr(api.namespace()));
+            return api.get(tasks + KubeApi.query(Map.of("labelSelector", label)))
+                    .path("items")
+                    .valueStream()
+                    .map(KubeObject::new)
+                    .filter(task -> TaskEnd.of(task).isEmpty())
+                    .map(KubeObject::name)
+                    .findFirst();
+        }
+    }
+
+    /** Creates the task, and waits until it has ended. Throws {@link TaskWait#NOT_ENDED} when the timeout is over. */
+    Ended run(Submission submission, @Nullable Duration timeout) throws InterruptedException {
+        submission.request().cluster = where.cluster();
+        var target = target();
+        try (var api = KubeApi.open(target)) {
+            var submitted = submission.submit(target, api, where.namespaceOr(api.namespace()));
+            var name = submitted.task().name();
+            context.terminal().say("task: " + name);
+            var ended = submitted.output().awaitJob(new NamedTask(name, submitted.task(), submitted.swarm()), timeout);
+            return new Ended(target, new NamedTask(name, ended.resource(), submitted.swarm()), ended.status(),
+                    TaskEnd.of(ended).orElseThrow().exitCode());
+        }
+    }
+}

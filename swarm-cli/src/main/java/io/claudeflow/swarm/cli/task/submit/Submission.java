@@ -1,0 +1,200 @@
+package io.claudeflow.swarm.cli.task.submit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.llm.ModelSetting;
+import io.claudeflow.swarm.cli.local.KubeTarget;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.cli.task.client.Clusters;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.RunningTwins;
+import io.claudeflow.swarm.cli.task.client.Tasks;
+import io.claudeflow.swarm.cli.task.input.InputOptions;
+import io.claudeflow.swarm.cli.task.repository.RepositoryList;
+import io.claudeflow.swarm.cli.task.repository.RepositoryOptions;
+import io.claudeflow.swarm.cli.task.repository.Spending;
+import io.claudeflow.swarm.cli.task.result.TaskOutput;
+import io.claudeflow.swarm.cli.task.table.ItemList;
+import io.claudeflow.swarm.cli.task.table.ItemOptions;
+import io.claudeflow.swarm.cli.task.table.Sample;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.workspace.input.InputFiles;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns a {@link TaskRequest} into a SwarmTask. It reads the request's files and standard input once, before a swarm is needed. The caller may
+ * change the other fields and submit again, as {@code swarm extract} does after a sample. Blocks.
+ */
+public final class Submission {
+    private static final String NOT_UPLOADED = "not-uploaded";
+
+    private final TaskRequest request;
+    private final CommandContext context;
+    private final String text;
+    private final @Nullable InputFiles files;
+    private final ItemList items;
+    private final @Nullable JsonNode schema;
+    private final RepositoryList repositories;
+
+    /** @param created false if an equal task was running already */
+    public record Submitted(KubeObject swarm, KubeObject task, boolean created, TaskOutput output) {}
+
+    /** Throws Invalid for a wrong field or file. */
+    public Submission(TaskRequest request, CommandContext context) throws InterruptedException {
+        this.request = request;
+        this.context = context;
+        var prompt = request.model.text(context);
+        request.check();
+        text = prompt == null ? Objects.requireNonNullElse(request.script, "") : prompt;
+        files = request.inputs.given() ? request.inputs.read(context) : null;
+        request.vote.warnOfIgnoredFolder(files, context);
+        var _ = request.items.outputFile(context);
+        items = request.items.read(context, files);
+        schema = request.model.readSchema(context);
+        repositories = request.repositories.read(context);
+    }
+
+    public TaskRequest request() {
+        return request;
+    }
+
+    public int itemCount() {
+        return items.names().size();
+    }
+
+    /** A hash of the prompt and the schema, which together are what each item is asked. */
+    public String questionDigest() {
+        return Sha256.hex(text + schema).substring(0, 16);
+    }
+
+    private @Nullable Long budget() {
+        if (request.model.tokens != null || !request.alwaysBudgeted) {
+            return request.model.tokens;
+        }
+        return DefaultBudget.of(request.vote.count(request.hasFiles()),
+                Objects.requireNonNullElse(request.items.sample, itemCount()),
+                items.documents() || request.items.each != null);
+    }
+
+    /** The SwarmTask without what only a swarm can give it: the names of its uploads, what it borrows, and the Secret of its token. */
+    public ObjectNode preview() {
+        var fields = request.fields(text, budget());
+        var _ = addWork(fields, items, null, items.data().isEmpty() ? null : NOT_UPLOADED);
+        if (files != null) {
+            fields.withArrayProperty("inputs").addObject().put("upload", NOT_UPLOADED);
+        }
+        request.repositories.fields(repositories, null, null).writeTo(fields);
+        var task = Tasks.manifest(request.draft(text), fields);
+        request.items.explode(null)
+                .annotations()
+                .forEach((key, value) -> task.withObject("/metadata/annotations").put(key, value));
+        return task;
+    }
+
+    /** Uploads the files, and creates the task. */
+    public Submitted submit(KubeTarget target, KubeApi api, String namespace) throws InterruptedException {
+        var terminal = context.terminal();
+        var fields = request.fields(text, budget());
+        if (request.alwaysBudgeted) {
+            terminal.say(String.format(Locale.ROOT, "budget: %,d tokens; --tokens changes it", budget()));
+        }
+        var running = new RunningTwins(api, terminal);
+        var tasks = new Tasks(api, namespace, request.labels, running);
+        var clusters = new Clusters(api, namespace);
+        var original = request.from == null ? null : tasks.get(request.from);
+        var swarm = original != null && request.cluster == null
+                ? clusters.of(original)
+                : clusters.choose(request.cluster);
+        var copied = original == null ? MissingNode.getInstance() : original.json().path("spec");
+        var token = request.repositories.token(context, repositories, copied);
+        var parallelism = request.repositories.given()
+                || copied.has("repositories") && files == null && !request.items.given()
+                        ? request.items.takeParallelism()
+                        : null;
+        RepositoryOptions.checkParallelism(parallelism);
+        if ((request.model.given() || request.items.combine != null) && !ModelSetting.exists(swarm)) {
+            Usage.require(!request.waits(), ModelSetting.missing(swarm));
+            terminal.say("swarm: the task waits, because " + ModelSetting.missing(swarm));
+        }
+        var listed = original != null && !request.items.given()
+                ? request.items.ofCopy(api, new NamedTask(original.name(), original, swarm), files, terminal)
+                : items;
+        var step = addWork(fields, listed, original, ItemOptions.upload(listed, api, swarm, terminal));
+        if (original != null) {
+            dropReplaced(original.json().withObject("/spec"));
+        }
+        if (files != null) {
+            InputOptions.upload(files, fields, api, swarm, terminal);
+            boolean runsCommands = !request.model.given() || request.model.tools.contains("shell")
+                    || request.vote.check != null;
+            request.inputs.borrow(files, fields, runsCommands && listed.names().isEmpty(), target, context);
+        }
+        request.model.hintAtUnreadInput(terminal);
+        var sample = request.items.sample == null ? null : new Sample(step.path("items").size(), listed.names().size());
+        var secret = token.map(found -> RepositoryOptions.store(found, api, swarm, terminal));
+        var sources = request.repositories.fields(repositories, secret.orElse(null), parallelism);
+        sources.writeTo(original == null ? fields : original.json().withObject("/spec"));
+        sources.addSchedule(fields);
+        var annotating = tasks.annotating(request.items.explode(original).annotations());
+        var task = original == null
+                ? annotating.submit(request.draft(text), fields)
+                : annotating.copy(original, request.draft(text), fields.put("clusterRef", swarm.name()));
+        Spending.of(task, swarm).ifPresent(terminal::say);
+        var output = new TaskOutput(api, terminal, sample, request.items.outputFile(context));
+        if (target.localSwarm().isPresent()) {
+            output.warnOfUnsandboxedLocalShell(task);
+        }
+        return new Submitted(swarm, task, !running.found(), output);
+    }
+
+    /** Adds the items, the schema and the combining prompt, and returns the step that has the items. */
+    private ObjectNode addWork(ObjectNode fields, ItemList listed, @Nullable KubeObject original,
+            @Nullable String itemData) {
+        var copied = original == null ? MissingNode.getInstance() : original.json().path("spec");
+        var step = listed.names().isEmpty() ? fields : onlySubtask(original == null ? fields : copied);
+        request.items.addTo(fields, step, listed, itemData);
+        if (schema != null) {
+            (original != null && original.text("spec.executor").equals("llm")
+                    && !original.text("spec.task").isEmpty() ? fields : step).set("answer", schema);
+        }
+        request.items.explode(original).check(step.path("answer"));
+        request.items.addCombine(fields, step,
+                request.model.given()
+                        ? "llm"
+                        : text.isEmpty() ? copied.path("executor").asText("shell") : "shell");
+        return step;
+    }
+
+    private static ObjectNode onlySubtask(JsonNode task) {
+        if (task.path("subtasks").size() != 1) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "--from replaces the items of a task with one subtask; otherwise edit its manifest");
+        }
+        return (ObjectNode) task.at("/subtasks/0");
+    }
+
+    private void dropReplaced(ObjectNode original) {
+        if (request.inputs.given()) {
+            original.remove(List.of("repositories", "pullRequest"));
+        }
+        if (request.repositories.given()) {
+            // With other repositories, the copy is no run of the original's schedule.
+            original.remove("schedule");
+        }
+        if (request.inputs.replacesBorrowed()) {
+            original.remove("borrow");
+        }
+        if (request.items.given() && original.path("each") instanceof ObjectNode each) {
+            each.remove(request.items.each == null ? List.of("data", "pattern", "isolate") : List.of("data"));
+        }
+    }
+}
