@@ -58,11 +58,11 @@ public final class ExtractDocuments implements Closeable {
         return files;
     }
 
-    /** One line for each kind of files that get no row. */
+    /** One warning for each kind of files that get no row. */
     List<String> notices() {
         return leftOutByKind.entrySet()
                 .stream()
-                .map(kind -> "swarm: warning: " + kind.getKey() + " get no row: "
+                .map(kind -> kind.getKey() + " get no row: "
                         + InputFiles.some(InputFiles.NAMED, kind.getValue()))
                 .toList();
     }

@@ -100,7 +100,7 @@ public final class ExtractJob {
 
     private ItemList collect(ExtractDocuments documents, Terminal terminal) {
         inputs.forEach(documents::add);
-        documents.notices().forEach(terminal::say);
+        documents.notices().forEach(terminal::warn);
         int count = documents.files().size();
         require(count > 0, "there is no document in " + String.join(", ", inputs));
         var single = count == 1 && !each ? inputs.getFirst() : "";

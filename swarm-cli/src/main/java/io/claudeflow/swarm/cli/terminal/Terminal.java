@@ -6,6 +6,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -33,6 +34,7 @@ public final class Terminal {
     private final PrintStream err;
     private final boolean interactive;
     private final boolean colour;
+    private final List<String> warnings = new ArrayList<>();
     private int rows;
     private int columns;
     /** Whether there are lines below the cursor that the next output has to erase. */
@@ -146,6 +148,22 @@ public final class Terminal {
         out.flush();
         err.append(text).append('\n');
         err.flush();
+    }
+
+    /** Writes a warning on one line. */
+    public void warn(String text) {
+        warn("swarm: warning: ", text);
+    }
+
+    /** The same for a warning whose line begins with another label. */
+    public synchronized void warn(String label, String text) {
+        warnings.add(text.replaceAll("\\p{Cc}", " "));
+        say(label + warnings.getLast());
+    }
+
+    /** The warnings so far, for a program that does not read standard error. */
+    public synchronized List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     /** Whether the reader of standard output has closed it, for example {@code head}. */

@@ -60,7 +60,7 @@ public final class RunningTwins {
         twin.ifPresentOrElse(
                 same -> terminal.say(
                         "swarmtask/" + same.name() + " is doing the same work already, so no second task is created"),
-                () -> running.forEach(other -> terminal.say("swarm: warning: swarmtask/" + other.name()
+                () -> running.forEach(other -> terminal.warn("swarmtask/" + other.name()
                         + " still runs with the same --reuse, so both may pay for the same items; to stop it: swarm task cancel "
                         + other.name())));
         return twin;

@@ -88,7 +88,7 @@ public final class RepositoryOptions {
         }
         if (!list.duplicates().isEmpty()) {
             context.terminal()
-                    .say("swarm: warning: these repositories are named more than once, and run once: "
+                    .warn("these repositories are named more than once, and run once: "
                             + InputFiles.some(NAMED_DUPLICATES, list.duplicates()));
         }
         return list;

@@ -198,8 +198,7 @@ public final class TaskOutput {
                             + selection(ended));
         }
         if (file != null && rows.isEmpty()) {
-            terminal.say(
-                    "swarm: warning: " + file.path() + " was not written, because the task has no items that have run");
+            terminal.warn(file.path() + " was not written, because the task has no items that have run");
         }
         if (rows.isEmpty() && ended.hasItems()) {
             terminal.say("For a table of its items: swarm task items " + ended.name() + " -o csv" + selection(ended));
@@ -348,7 +347,7 @@ public final class TaskOutput {
         warnings.stream()
                 // More steps may have the same warning by the end of the task.
                 .filter(warning -> warned.add(warning.replaceFirst("^(check|candidate)/[^:]*: ", "")))
-                .forEach(warning -> terminal.say("swarm: warning: " + warning.replaceAll("\\p{Cc}", " ")));
+                .forEach(terminal::warn);
     }
 
     /** The status has only the beginning and the end of a long result, so that is read from the shared memory. */
@@ -367,7 +366,7 @@ public final class TaskOutput {
                 reason = "it " + ResultFlaws.lost(String.valueOf(e.getMessage()));
             }
         }
-        terminal.say("swarm: warning: this is not the whole result: " + reason);
+        terminal.warn("this is not the whole result: " + reason);
         return shown;
     }
 

@@ -88,7 +88,7 @@ public final class CandidateOptions {
         if (files != null && check != null && files.folders().containsValue("")) {
             new UserRepository(context.directory()).topIfIgnored(context.home())
                     .ifPresent(top -> context.terminal()
-                            .say("swarm: warning: git ignores this folder, and the task gets none of the sources in "
+                            .warn("git ignores this folder, and the task gets none of the sources in "
                                     + top
                                     + "; to let it change them, use: swarm fix "
                                     + Phrases.quoted(String.valueOf(check))));

@@ -68,8 +68,8 @@ public final class PromptOptions {
     /** It reads nothing, because the input may be that of a loop around the command. */
     void hintAtUnreadInput(Terminal terminal) {
         if (prompt != null && stdin == null && !readsInput() && StandardInput.mayHaveData()) {
-            terminal.say(
-                    "swarm: warning: standard input is not sent to the model; --stdin appends it to the prompt, and --no-stdin hides this warning");
+            terminal.warn(
+                    "standard input is not sent to the model; --stdin appends it to the prompt, and --no-stdin hides this warning");
         }
     }
 

@@ -141,17 +141,18 @@ public final class ItemOptions {
                     : Stream.concat(texts.stream(), ItemPattern.matching(files, each, context.terminal()::say).stream())
                             .toList());
         }
-        Consumer<String> notices = notice -> context.terminal().say("rows: " + notice.replaceAll("\\p{Cc}", " "));
+        Consumer<String> notices = notice -> context.terminal().warn("rows: ", notice);
         var file = context.resolve(Path.of(rows)).normalize();
         if (reuse != null && files != null && files.origins().contains(file)) {
             context.terminal()
-                    .say("swarm: warning: " + rows
+                    .warn(rows
                             + " is also an input of every row, so each change to it runs all rows again; list it in a .swarmignore");
         }
         try {
             var table = InputTable.read(context.read(rows, MAX_TABLE_BYTES), sheet, ItemList.MAX_ITEMS, notices);
-            notices.accept(Phrases.counted(table.rows().size(), "row") + " with the columns "
-                    + String.join(", ", table.columns().keySet()));
+            context.terminal()
+                    .say("rows: " + Phrases.counted(table.rows().size(), "row") + " with the columns "
+                            + String.join(", ", table.columns().keySet()).replaceAll("\\p{Cc}", " "));
             return ItemList.of(table);
         } catch (IllegalArgumentException e) {
             throw new SwarmException(ErrorCode.INVALID, "--rows " + rows + ": " + e.getMessage(), e);
@@ -174,7 +175,7 @@ public final class ItemOptions {
         }
         if (pattern.isEmpty()) {
             if (names.stream().anyMatch(files.files()::containsKey)) {
-                terminal.say("swarm: warning: " + original.name()
+                terminal.warn(original.name()
                         + " has no pattern, so its items stay the same; --each matches the new inputs");
             }
             return ItemList.of(names);

@@ -60,7 +60,7 @@ public record TableFile(Path path) {
                     }
                     TableFormat.of(path.toString())
                             .orElseThrow()
-                            .write(table, out, warning -> terminal.say("swarm: warning: " + warning));
+                            .write(table, out, terminal::warn);
                 }
                 Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
             } finally {

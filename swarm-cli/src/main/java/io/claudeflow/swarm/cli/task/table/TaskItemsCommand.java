@@ -111,7 +111,7 @@ public final class TaskItemsCommand implements Callable<Integer> {
     private void writeTable(ItemResults results, @Nullable TableFile file) {
         var terminal = context.terminal();
         var table = (explode == null ? results : results.exploded(new Explode(explode)))
-                .table(warning -> terminal.say("swarm: warning: " + warning));
+                .table(terminal::warn);
         if (file == null) {
             CsvWriter.lines(table).forEach(terminal::line);
         } else {
@@ -136,7 +136,7 @@ public final class TaskItemsCommand implements Callable<Integer> {
                 .filter(accepted -> accepted.status().equals("False"))
                 .map(KubeObject.Condition::message)
                 .stream(), template.texts("status.warnings").stream())
-                .forEach(problem -> terminal.say("swarm: warning: " + problem.replaceAll("\\p{Cc}", " ")));
+                .forEach(terminal::warn);
         if (output == Format.json || output == Format.csv) {
             var whole = TaskRuns.whole(api, task, table.rows(), terminal).runs();
             if (output == Format.json) {

@@ -25,7 +25,7 @@ public final class TaskRuns {
             return ItemResults.of(task, runs, () -> {
                 opened.add(ServiceOptions.memory(api, task.swarm()));
                 return opened.getLast();
-            }, warning -> terminal.say("swarm: warning: " + warning));
+            }, terminal::warn);
         } finally {
             opened.forEach(MemoryClient::close);
         }
