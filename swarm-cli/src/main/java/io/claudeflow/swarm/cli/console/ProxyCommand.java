@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.console;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.up.AutoStart;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.Callable;
@@ -26,13 +27,23 @@ public final class ProxyCommand implements Callable<Integer> {
     @Option(names = "--until-eof", description = "End when standard input does, so that it ends with the program that has started it.")
     private boolean untilEof;
 
+    @Option(names = "--start", description = "Start the local swarm if it does not run, as 'swarm fix' does.")
+    private boolean start;
+
     public ProxyCommand(CommandContext context) {
         this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException, IOException {
+        var local = where.selection().localData(context).filter(_ -> start).map(data -> new AutoStart(context, data));
+        if (local.isPresent()) {
+            local.get().ensureRunning();
+        }
         try (var api = where.api(context)) {
+            if (local.isPresent()) {
+                local.get().awaitReady(api, where.cluster(api));
+            }
             var proxy = new ProxyServer(new SwarmConnection(api, where.cluster(api), ServiceOptions::openAtLeader));
             context.terminal()
                     .line("export SWARM_URL=" + proxy.listen(port).await() + " SWARM_TOKEN=" + proxy.secret());

@@ -41,7 +41,7 @@ public final class ExtractCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         try (var documents = new ExtractDocuments(context.directory(), context.resolve(Path.of(job.output)))) {
-            var submission = job.read(context, documents);
+            var submission = job.read(context, documents, _ -> {});
             var runner = options.runner(context);
             if (options.dryRun) {
                 runner.preview(submission);
@@ -65,7 +65,7 @@ public final class ExtractCommand implements Callable<Integer> {
                     return exitCode;
                 }
             }
-            return runner.run(submission, options.waitTimeout).exitCode();
+            return options.finish(JobReport.ofTable(runner.run(submission, options.waitTimeout), terminal), context);
         }
     }
 

@@ -92,13 +92,20 @@ public final class ExtractDocuments implements Closeable {
         return path.startsWith(directory) ? directory.relativize(path).toString() : String.valueOf(path.getFileName());
     }
 
+    /** The part of an input that names a file or folder. Nothing outside that is read for the input, and no link inside it is followed. */
+    public static String origin(Path directory, String input) {
+        var wildcard = WILDCARD.matcher(input);
+        return Files.exists(directory.resolve(input).normalize()) || !wildcard.find()
+                ? input
+                : input.substring(0, input.lastIndexOf('/', wildcard.start()) + 1);
+    }
+
     /** Case is ignored, because scanners write SCAN.PDF. */
     private void addPattern(String input) throws IOException {
-        var wildcard = WILDCARD.matcher(input);
-        if (!wildcard.find()) {
+        int start = origin(directory, input).length();
+        if (start == input.length()) {
             throw invalid("there is no file or folder " + input);
         }
-        int start = input.lastIndexOf('/', wildcard.start()) + 1;
         var folder = directory.resolve(input.substring(0, start)).normalize();
         var glob = input.substring(start).toLowerCase(Locale.ROOT);
         var matcher = ItemSettings.matcher(glob);

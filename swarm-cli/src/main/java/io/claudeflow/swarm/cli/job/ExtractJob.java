@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -51,8 +52,14 @@ public final class ExtractJob {
     /** The same as {@link #schemaFile}, for a caller that has no file. */
     public @Nullable JsonNode schema;
 
-    /** The task. It can be submitted until {@code documents} is closed, which gets the job's documents. Throws Invalid. */
-    public Submission read(CommandContext context, ExtractDocuments documents) throws InterruptedException {
+    /**
+     * Reads the inputs, and returns the task. Throws Invalid.
+     *
+     * @param documents collects the job's documents, and has to stay open until the task is submitted
+     * @param limits may restrict the request before anything is read for it
+     */
+    public Submission read(CommandContext context, ExtractDocuments documents, Consumer<TaskRequest> limits)
+            throws InterruptedException {
         boolean hasSchema = schemaFile != null || schema != null;
         require(fields != null || hasSchema || prompt != null,
                 "say what to extract, as in: --fields 'payer, amount:number, due:date'");
@@ -72,6 +79,7 @@ public final class ExtractJob {
         }
         request.items.rows = isTable ? inputs.getFirst() : null;
         request.items.documents = isTable ? null : collect(documents, context.terminal());
+        limits.accept(request);
         var submission = new Submission(request, context);
         if (isTable) {
             context.terminal().say("items: each row of " + inputs.getFirst() + "; --each reads it as one document");

@@ -7,7 +7,6 @@ import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.patch.IgnoredFolder;
 import io.claudeflow.swarm.cli.task.submit.Submission;
 import io.claudeflow.swarm.cli.terminal.Questions;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -65,21 +64,7 @@ public final class FixCommand implements Callable<Integer> {
             request.vote.stopIfMissing = false;
             ended = runner.run(submission, options.waitTimeout);
         }
-        return finish(ended, root);
-    }
-
-    private int finish(JobRunner.Ended ended, Path root) throws InterruptedException {
-        var terminal = context.terminal();
-        if (ended.status().stoppedAsPassing()) {
-            terminal.say("There is nothing to fix, and no model was called. To ask for a change, add --prompt TEXT.");
-        } else if (ended.status().stoppedAsMissing()) {
-            terminal.say("No model was called. Run the command again with the options that the warning names.");
-        } else if (ended.exitCode() == ExitCode.OK && !job.pullRequest) {
-            if (ended.status().result().hasChanges()) {
-                return new FixPatch(terminal, job.repository == null ? root : null, apply).deliver(ended);
-            }
-            terminal.say("There is no patch, because the winner has changed no file.");
-        }
-        return ended.exitCode();
+        return options.finish(new FixPatch(terminal, job.repository == null ? root : null, apply).finish(ended),
+                context);
     }
 }

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.job;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import io.claudeflow.swarm.cli.task.patch.TaskChanges;
 import io.claudeflow.swarm.cli.task.patch.WorkingTree;
 import io.claudeflow.swarm.cli.terminal.Paint;
@@ -20,23 +21,64 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
 import java.util.Scanner;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the patch of {@code swarm fix}, and applies it.
+ * Ends {@code swarm fix}: shows the patch, applies it, and makes the report.
  *
  * @param root the folder that the task has got; null for a repository on a server
  * @param apply whether to apply it without asking
  */
-record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
+public record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
     private static final int SHOWN_LINES = 2_000;
     private static final String SAVED = "No file was changed. The patch is saved in ";
 
-    /** Returns the exit code. */
-    int deliver(JobRunner.Ended ended) throws InterruptedException {
+    /** What has become of a patch. */
+    private record Delivery(int exitCode, Collection<String> files, boolean applied) {}
+
+    /** Prints the patch if there is one, and otherwise says why there is none. */
+    public JobReport finish(JobRunner.Ended ended) throws InterruptedException {
+        var status = ended.status();
+        var delivery = new Delivery(ended.exitCode(), List.of(), false);
+        boolean completed = ended.exitCode() == ExitCode.OK;
+        if (status.stoppedAsPassing()) {
+            terminal.say("There is nothing to fix, and no model was called. To ask for a change, add --prompt TEXT.");
+        } else if (status.stoppedAsMissing()) {
+            terminal.say("No model was called. Run the command again with the options that the warning names.");
+        } else if (completed
+                && !Objects.requireNonNull(ended.task().resource()).json().path("spec").has("pullRequest")) {
+            if (status.result().hasChanges()) {
+                delivery = deliver(ended);
+            } else {
+                terminal.say("There is no patch, because the winner has changed no file.");
+            }
+        }
+        var report = JobReport.of(ended, delivery.exitCode(), terminal);
+        report.json()
+                .put("outcome", outcome(status))
+                .put("answer", status.result().text())
+                .put("applied", delivery.applied())
+                .put("folder", root == null ? null : root.toString())
+                .removeNulls();
+        delivery.files().forEach(report.json().putArray("files")::add);
+        return report;
+    }
+
+    private static String outcome(TaskStatus status) {
+        if (!status.phase().equals("Completed")) {
+            return "Failed";
+        } else if (status.stoppedAsPassing()) {
+            return "NothingToFix";
+        }
+        return status.result().hasChanges() ? "Patch" : "NoChanges";
+    }
+
+    private Delivery deliver(JobRunner.Ended ended) throws InterruptedException {
         try (var api = KubeApi.open(ended.target());
                 var memory = ServiceOptions.memory(api, ended.task().swarm());
                 var stored = new TaskChanges(memory)) {
@@ -52,30 +94,31 @@ record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
         }
     }
 
-    private int offer(Changes changes, Path saved) throws IOException {
+    private Delivery offer(Changes changes, Path saved) throws IOException {
         if (terminal.interactive()) {
             show(saved);
         } else {
             Files.copy(saved, terminal.out());
             terminal.out().flush();
         }
-        if (root != null && (apply || confirm(saved))) {
+        boolean applies = root != null && (apply || confirm(saved));
+        if (root != null && applies) {
             try {
-                write(changes, root);
+                new WorkingTree(root).apply(changes);
             } catch (IOException e) {
-                terminal.say("swarm: " + Phrases.printable(String.valueOf(e.getMessage())));
+                terminal.warn("swarm: ", Phrases.printable(String.valueOf(e.getMessage())));
                 terminal.say("The patch is saved in " + saved);
-                return ExitCode.FAILED;
+                return new Delivery(ExitCode.FAILED, changes.paths(), false);
             }
             terminal.say("Applied the patch to " + Phrases.counted(changes.paths().size(), "file") + ".");
         } else if (terminal.interactive() || terminal.closed()) {
             terminal.say(SAVED + saved);
-            return terminal.closed() ? ExitCode.FAILED : ExitCode.OK;
+            return new Delivery(terminal.closed() ? ExitCode.FAILED : ExitCode.OK, changes.paths(), false);
         } else if (root != null) {
             terminal.say("No file was changed, because --apply was not given. The patch is for git apply in " + root);
         }
         Files.delete(saved);
-        return ExitCode.OK;
+        return new Delivery(ExitCode.OK, changes.paths(), applies);
     }
 
     /** Ctrl-C at the question must not lose a patch that has been paid for. */
@@ -89,17 +132,6 @@ record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
         boolean confirmed = new Questions(terminal).confirm("Apply this patch?");
         asking.set(false);
         return confirmed;
-    }
-
-    /** Ctrl-C waits for the last file, so that it cannot leave half a patch. */
-    private static void write(Changes changes, Path folder) throws IOException {
-        var written = new Semaphore(0);
-        Runtime.getRuntime().addShutdownHook(new Thread(written::acquireUninterruptibly));
-        try {
-            new WorkingTree(folder).apply(changes);
-        } finally {
-            written.release();
-        }
     }
 
     private void show(Path patch) throws IOException {

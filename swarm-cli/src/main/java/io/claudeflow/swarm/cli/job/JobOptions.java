@@ -3,6 +3,11 @@ package io.claudeflow.swarm.cli.job;
 import io.claudeflow.swarm.cli.local.SwarmSelection;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -23,13 +28,32 @@ final class JobOptions {
     private @Nullable String namespace;
     @Option(names = "--cluster", hidden = true)
     private @Nullable String cluster;
+    @Option(names = "--report", paramLabel = "FILE", description = "Also write the outcome to this file, as JSON for programs.")
+    private @Nullable Path report;
     @Option(names = "--dry-run", description = "Print the SwarmTask, and start nothing.")
     boolean dryRun;
     @Option(names = "--wait-timeout", hidden = true, converter = DurationConverter.class)
     @Nullable
     Duration waitTimeout;
 
+    /** Throws Invalid if the report could not be written, so that this is known before any model is paid. */
     JobRunner runner(CommandContext context) {
+        if (report != null) {
+            Usage.requireWritable("--report", context.resolve(report));
+        }
         return new JobRunner(context, new SwarmSelection(kubeconfig, swarm, dataDirectory, namespace, cluster), model);
+    }
+
+    /** Writes the report if one was asked for, and returns the exit code. */
+    int finish(JobReport ended, CommandContext context) {
+        if (report != null) {
+            try {
+                Files.writeString(context.resolve(report), ended.json() + "\n");
+            } catch (IOException e) {
+                throw new SwarmException(ErrorCode.EXHAUSTED,
+                        "--report: " + report + " was not written: " + e.getMessage(), e);
+            }
+        }
+        return ended.exitCode();
     }
 }

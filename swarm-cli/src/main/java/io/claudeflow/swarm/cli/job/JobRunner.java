@@ -6,12 +6,16 @@ import io.claudeflow.swarm.cli.adapter.yaml.Documents;
 import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.cli.local.SwarmSelection;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.task.client.Clusters;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.TaskEnd;
 import io.claudeflow.swarm.cli.task.client.TaskPaths;
 import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import io.claudeflow.swarm.cli.task.client.TaskWait;
+import io.claudeflow.swarm.cli.task.client.Tasks;
+import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.cli.task.submit.Submission;
+import io.claudeflow.swarm.cli.task.table.TableFile;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +29,8 @@ public final class JobRunner {
     private @Nullable KubeTarget prepared;
 
     /** A task that has ended, and whose result has been printed. */
-    public record Ended(KubeTarget target, NamedTask task, TaskStatus status, int exitCode) {}
+    public record Ended(KubeTarget target, NamedTask task, TaskStatus status, int exitCode,
+            TaskOutput.PrintedTable table) {}
 
     public JobRunner(CommandContext context, SwarmSelection where, ModelOptions model) {
         this.context = context;
@@ -62,17 +67,47 @@ public final class JobRunner {
         }
     }
 
+    /** Creates the task, and returns its name. */
+    public String create(Submission submission) throws InterruptedException {
+        try (var api = KubeApi.open(target())) {
+            return submit(submission, api).task().name();
+        }
+    }
+
     /** Creates the task, and waits until it has ended. Throws {@link TaskWait#NOT_ENDED} when the timeout is over. */
     Ended run(Submission submission, @Nullable Duration timeout) throws InterruptedException {
-        submission.request().cluster = where.cluster();
-        var target = target();
-        try (var api = KubeApi.open(target)) {
-            var submitted = submission.submit(target, api, where.namespaceOr(api.namespace()));
-            var name = submitted.task().name();
-            context.terminal().say("task: " + name);
-            var ended = submitted.output().awaitJob(new NamedTask(name, submitted.task(), submitted.swarm()), timeout);
-            return new Ended(target, new NamedTask(name, ended.resource(), submitted.swarm()), ended.status(),
-                    TaskEnd.of(ended).orElseThrow().exitCode());
+        try (var api = KubeApi.open(target())) {
+            var submitted = submit(submission, api);
+            return await(submitted.task(), submitted.swarm(), submitted.output(), timeout);
         }
+    }
+
+    /**
+     * Waits for a task that {@link #create} has made, also in an earlier process.
+     *
+     * @param file gets the table of its items; null: it has none
+     */
+    public Ended follow(String name, @Nullable TableFile file, Duration timeout) throws InterruptedException {
+        try (var api = KubeApi.open(target())) {
+            var namespace = where.namespaceOr(api.namespace());
+            var task = new Tasks(api, namespace).get(name);
+            return await(task, new Clusters(api, namespace).of(task),
+                    new TaskOutput(api, context.terminal(), null, file), timeout);
+        }
+    }
+
+    private Submission.Submitted submit(Submission submission, KubeApi api) throws InterruptedException {
+        submission.request().cluster = where.cluster();
+        var submitted = submission.submit(target(), api, where.namespaceOr(api.namespace()));
+        context.terminal().say("task: " + submitted.task().name());
+        return submitted;
+    }
+
+    private Ended await(KubeObject task, KubeObject swarm, TaskOutput output, @Nullable Duration timeout)
+            throws InterruptedException {
+        var printed = output.awaitJob(new NamedTask(task.name(), task, swarm), timeout);
+        return new Ended(target(), new NamedTask(task.name(), printed.task().resource(), swarm),
+                printed.task().status(),
+                printed.exitCode(), printed.table());
     }
 }

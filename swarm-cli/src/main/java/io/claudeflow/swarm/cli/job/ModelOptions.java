@@ -32,9 +32,9 @@ public final class ModelOptions {
 
     /**
      * Starts the local swarm if it is selected and does not run, connects the model, and prints both. Call it after the other options have
-     * been checked, and not for a dry run.
+     * been checked, and not for a dry run. Overlapping calls of the MCP server take turns here.
      */
-    KubeTarget prepare(CommandContext context, SwarmSelection where) throws InterruptedException {
+    synchronized KubeTarget prepare(CommandContext context, SwarmSelection where) throws InterruptedException {
         var local = where.localData(context);
         var choice = namedModel(context);
         if (choice == null && local.filter(data -> !Files.exists(data.kubeconfig())).isPresent()) {

@@ -38,7 +38,7 @@ public record OutputTable(List<String> headings, List<String> fields, List<List<
             return Stream.of(values()).filter(lookup -> lookup.status.equals(status)).findFirst().orElse(NOT_CHECKED);
         }
 
-        String status() {
+        public String status() {
             return status;
         }
     }

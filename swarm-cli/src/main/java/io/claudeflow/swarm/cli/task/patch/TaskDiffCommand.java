@@ -4,8 +4,10 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.repository.PullRequests;
+import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.workspace.files.Changes;
@@ -36,6 +38,9 @@ public final class TaskDiffCommand implements Callable<Integer> {
     @Option(names = "--step", paramLabel = "NAME", description = "Only the changes of this subtask, or of a candidate such as candidate/0.")
     private @Nullable String step;
 
+    @Option(names = "--apply", description = "Write the changes to the files of this folder instead: all of them, or none if one has changed since the task began.")
+    private boolean apply;
+
     public TaskDiffCommand(CommandContext context) {
         this.context = context;
     }
@@ -60,10 +65,19 @@ public final class TaskDiffCommand implements Callable<Integer> {
                         + " has changed the whole repository, and git apply would miss its files from this folder; run the command in "
                         + ignored.get().top());
             }
+            boolean fromRepository = resource != null && resource.json().at("/spec/inputs").findValue("git") != null;
+            Usage.require(!apply || !fromRepository,
+                    "--apply is for a task that has got this folder; in a clone of its repository, pipe the patch to git apply");
             try (var memory = ServiceOptions.memory(api, task.swarm());
                     var changes = new TaskChanges(memory)) {
-                print(changes.read(task, step),
-                        resource != null && resource.json().at("/spec/inputs").findValue("git") != null);
+                var patch = changes.read(task, step);
+                if (apply) {
+                    new WorkingTree(context.directory()).apply(patch);
+                    context.terminal()
+                            .say("Applied the patch to " + Phrases.counted(patch.paths().size(), "file") + ".");
+                } else {
+                    print(patch, fromRepository);
+                }
             } catch (IOException e) {
                 throw new SwarmException(ErrorCode.EXHAUSTED, String.valueOf(e.getMessage()), e);
             }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /** Writes all files of a patch into the user's folder, or none. It does not use git, so filters and subfolders do not matter. */
@@ -25,8 +26,18 @@ public final class WorkingTree {
         folder = new Folder(root);
     }
 
-    /** Fails with the names of the files that are no longer as the task has found them. */
+    /** Fails with the names of the files that are no longer as the task has found them. Ctrl-C waits for the last file. */
     public void apply(Changes changes) throws IOException {
+        var written = new Semaphore(0);
+        Runtime.getRuntime().addShutdownHook(new Thread(written::acquireUninterruptibly));
+        try {
+            write(changes);
+        } finally {
+            written.release();
+        }
+    }
+
+    private void write(Changes changes) throws IOException {
         // The new files are complete before an old one is touched, so a full disk loses nothing.
         var staging = new Folder(Files.createTempDirectory(folder.root(), ".swarm-apply-"));
         var done = new ArrayList<Move>();

@@ -26,6 +26,7 @@ import io.claudeflow.swarm.cli.task.table.TaskRuns;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.documents.table.CsvWriter;
+import io.claudeflow.swarm.documents.table.OutputTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
@@ -61,7 +62,12 @@ public final class TaskOutput {
      * @param runs those of the table that was printed or written; empty if there was none
      * @param summary the lines about the rows to check
      */
-    private record PrintedTable(List<JsonNode> runs, List<String> summary) {}
+    public record PrintedTable(List<JsonNode> runs, @Nullable OutputTable table, List<String> summary) {
+        static final PrintedTable NONE = new PrintedTable(List.of(), null, List.of());
+    }
+
+    /** A task that has ended, and whose result has been printed. */
+    public record Printed(TaskView task, int exitCode, PrintedTable table) {}
 
     public TaskOutput(KubeApi api, Terminal terminal) {
         this(api, terminal, null, null);
@@ -122,19 +128,19 @@ public final class TaskOutput {
     private int await(@Nullable KubeObject resource, NamedTask.Lookup task, @Nullable Duration timeout)
             throws InterruptedException {
         var progress = new CandidateProgress(api, task, terminal, this::warn);
-        return print(task, follow(resource, task, progress, timeout, false), progress, false);
+        return print(task, follow(resource, task, progress, timeout, false), progress, false).exitCode();
     }
 
     /** Waits like {@link #await}, with less progress, and with the tokens at the end. The job itself says what becomes of a patch. */
-    public TaskView awaitJob(NamedTask task, @Nullable Duration timeout) throws InterruptedException {
+    public Printed awaitJob(NamedTask task, @Nullable Duration timeout) throws InterruptedException {
         var progress = new CandidateProgress(api, () -> task, terminal, this::warn).brief();
         var ended = follow(task.resource(), () -> task, progress, timeout, true);
-        var _ = print(() -> task, ended, progress, true);
+        var printed = print(() -> task, ended, progress, true);
         var usage = ended.status().usage();
         if (!ended.status().hasCandidates()) {
             terminal.say(usage == null ? "No model was called." : usage.line());
         }
-        return ended;
+        return printed;
     }
 
     private TaskView follow(@Nullable KubeObject resource, NamedTask.Lookup task, CandidateProgress progress,
@@ -162,11 +168,11 @@ public final class TaskOutput {
         return ended;
     }
 
-    private int print(NamedTask.Lookup task, TaskView ended, CandidateProgress progress, boolean job)
+    private Printed print(NamedTask.Lookup task, TaskView ended, CandidateProgress progress, boolean job)
             throws InterruptedException {
         var swarmTask = ended.resource();
         if (swarmTask != null && Templates.hasRepositories(swarmTask)) {
-            return printRepositories(swarmTask, ended.status());
+            return new Printed(ended, printRepositories(swarmTask, ended.status()), PrintedTable.NONE);
         }
         var status = ended.status();
         var verdict = status.hasCandidates() ? verdict(task, ended, progress) : List.<String>of();
@@ -182,7 +188,7 @@ public final class TaskOutput {
         // The verdict says that a patch is not proven.
         warn(status.warnings().stream().filter(warning -> !warning.equals(status.proof())).toList());
         if (job && (status.stoppedAsPassing() || status.stoppedAsMissing())) {
-            return end.exitCode();
+            return new Printed(ended, end.exitCode(), table);
         }
         terminal.say(end.sentence());
         var reuse = status.reuse();
@@ -217,7 +223,7 @@ public final class TaskOutput {
             }
         }
         table.summary().forEach(terminal::say);
-        return end.exitCode();
+        return new Printed(ended, end.exitCode(), table);
     }
 
     /** The task's name with the options that select its swarm, so that a hint can be copied. */
@@ -267,7 +273,7 @@ public final class TaskOutput {
         boolean asked = file != null || sample != null || !combines && Explode.of(ended.resource()).given();
         boolean needed = asked || ended.hasSources() || !combines && ended.hasUploadedItems();
         if (!needed || !ended.status().result().hasSubtasks()) {
-            return new PrintedTable(List.of(), List.of());
+            return PrintedTable.NONE;
         }
         var results = TaskRuns.whole(api, task.get(), TaskRuns.runs(api, task.get(), Map.of()), terminal);
         var table = results.table(warning -> warn(List.of(warning)));
@@ -277,10 +283,10 @@ public final class TaskOutput {
         } else if (asked || !combines && !results.columns().isEmpty()) {
             CsvWriter.lines(table).forEach(terminal::line);
         } else {
-            return new PrintedTable(List.of(), summary);
+            return new PrintedTable(List.of(), null, summary);
         }
         warned.add(ResultFlaws.RESULT_CUT);
-        return new PrintedTable(results.runs(), summary);
+        return new PrintedTable(results.runs(), table, summary);
     }
 
     private void printResult(NamedTask.Lookup task, TaskView ended, boolean hasTable) throws InterruptedException {

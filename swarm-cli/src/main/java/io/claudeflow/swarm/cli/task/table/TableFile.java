@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.task.table;
 
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.documents.table.CsvWriter;
@@ -12,7 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Objects;
+import java.nio.file.StandardOpenOption;
 
 /** A file for the table of a task's items. Its extension chooses the format. */
 public record TableFile(Path path) {
@@ -21,15 +22,13 @@ public record TableFile(Path path) {
 
     /** Throws Invalid if the file could not be written, so that this is known before any model is paid. */
     public TableFile {
-        var folder = Objects.requireNonNullElse(path.toAbsolutePath().getParent(), path);
         if (path.endsWith(STANDARD_OUTPUT)) {
             path = Path.of(STANDARD_OUTPUT);
         } else if (!isName(path.toString())) {
             throw new SwarmException(ErrorCode.INVALID,
                     "--output: the name " + path.getFileName() + " has to end with .csv, .xlsx or .jsonl");
-        } else if (!Files.isDirectory(folder) || !Files.isWritable(folder) || Files.isDirectory(path)) {
-            throw new SwarmException(ErrorCode.INVALID, "--output: " + path
-                    + " cannot be written; check that its folder exists, and that you may write there");
+        } else {
+            Usage.requireWritable("--output", path);
         }
     }
 
@@ -54,7 +53,10 @@ public record TableFile(Path path) {
             var target = Files.exists(path) ? path.toRealPath() : path;
             var partial = target.resolveSibling("." + target.getFileName() + ".partial");
             try {
-                try (var out = new BufferedOutputStream(Files.newOutputStream(partial))) {
+                // A link with this name would lead the table elsewhere.
+                Files.deleteIfExists(partial);
+                try (var out = new BufferedOutputStream(
+                        Files.newOutputStream(partial, StandardOpenOption.CREATE_NEW))) {
                     if (Files.exists(target)) {
                         Files.setPosixFilePermissions(partial, Files.getPosixFilePermissions(target));
                     }
