@@ -47,6 +47,8 @@ async def main():
                    requireProof=True)
         task = await call("submit", r"mcp-\w+(?=(?s:.*)to check: 1 of 2)", prompt='SAY {"sum": 12.5}', items=["12,50", "125"], sources=True)
         await call("result", r'"match" ?: ?"12,50"(?s:.*)toCheck', task=task, sources=True)
+        await call("fix", '"outcome":"NothingToFix"', check="true")
+        await call("extract", r"note.txt,Completed,old", paths=["note.txt"], fields="word", prompt='SAY {"word": "old"}')
         await call("ask_jury", "^Paris", question="SAY Paris")
         await call("recall", "cents", query="amount in invoices")
         os.symlink("/etc/passwd", "out")

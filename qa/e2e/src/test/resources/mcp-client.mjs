@@ -22,6 +22,8 @@ for (const mode of ['legacy', 'auto']) {
   const task = await call('submit', /mcp-\w+/, { script: 'echo new | tee note.txt', inputs: ['note.txt'] });
   await Promise.all([call('result', /^new/, { task }), call('logs', /^new/m, { task }), call('diff', /\+new/, { task }), call('cancel', /ended already/, { task })]);
   await call('submit', /^zip,ok,error,warning\n01067,true,,/, { rows: 'rows.csv', prompt: 'SAY {"ok": true}', answer: { type: 'object' } });
+  await call('fix', /"outcome":"NothingToFix"/, { check: 'true' });
+  await call('extract', /01067,true/, { paths: ['rows.csv'], fields: 'ok:boolean', prompt: 'SAY {"ok": true}' });
   await call('ask_jury', /^Paris/, { question: 'SAY Paris' });
   await call('recall', /cents/, { query: 'amount in invoices' });
   assert.equal(uncalled.size, 0);

@@ -2,11 +2,16 @@ package io.claudeflow.swarm.cli.mcp;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The arguments of one call of a tool. The server has checked them against the tool's schema, so each has its type or is missing. */
-record Arguments(ObjectNode json) {
+record Arguments(ObjectNode json, Instant received) {
+    /** Clients give up after 60 s. */
+    private static final int MAX_WAIT_SECONDS = 45;
+
     boolean has(String name) {
         return json.has(name);
     }
@@ -28,6 +33,17 @@ record Arguments(ObjectNode json) {
     @Nullable
     Boolean trueOrNull(String name) {
         return flag(name) ? Boolean.TRUE : null;
+    }
+
+    @Nullable
+    Long tokens() {
+        return has("tokens") ? Long.valueOf(json.path("tokens").asLong()) : null;
+    }
+
+    /** The time that is left of the wait. It is at least a second, in which a task that has ended is read. */
+    Duration timeLeft() {
+        var until = received.plusSeconds(json.path("wait_seconds").asInt(MAX_WAIT_SECONDS));
+        return Duration.ofSeconds(Math.max(1, Instant.now().until(until).toSeconds()));
     }
 
     long offset() {

@@ -4,20 +4,29 @@ import static io.claudeflow.swarm.cli.process.Usage.require;
 
 import io.claudeflow.swarm.cli.task.input.PrivateOptions;
 import io.claudeflow.swarm.cli.task.submit.TaskRequest;
+import io.claudeflow.swarm.cli.task.table.WrittenTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Objects;
 
 /**
- * What an assistant may reach: the files below one folder, and what the owner has named for borrowing. No tool has an argument that names a Secret.
+ * What an assistant may read and write: the files below one folder, and what the owner has named for borrowing. No tool has an argument that names a Secret.
  *
  * @param folder the one in which the server was started
  */
 record AssistantLimits(Path folder, PrivateOptions borrowed) {
+    static final String NAME_PREFIX = "mcp-";
+
     /** Standard input carries the protocol, so no task reads it. */
     void applyTo(TaskRequest request) {
+        request.namePrefix = NAME_PREFIX + request.namePrefix;
+        request.alwaysBudgeted = true;
         request.sandbox = true;
         request.model.stdin = false;
         request.inputs.confined = true;
@@ -26,13 +35,30 @@ record AssistantLimits(Path folder, PrivateOptions borrowed) {
         }
     }
 
+    /** Resolves the file for a table. Throws Invalid if it is outside the folder or in .git, or would replace anything but an earlier table. */
+    Path output(String name) {
+        var path = folder.resolve(name).normalize();
+        boolean exists = Files.exists(path, LinkOption.NOFOLLOW_LINKS);
+        var existing = inside("output", exists ? name : Objects.requireNonNullElse(path.getParent(), path).toString());
+        require(!(realPath("output", existing) + "/").toLowerCase(Locale.ROOT).contains("/.git/"),
+                "output: " + name + " is inside .git; choose another folder");
+        require(!exists || WrittenTable.matches(path),
+                "output: " + name
+                        + " exists already, and is not the table of an earlier run on documents; choose another name, or delete it first");
+        return path;
+    }
+
     /** Resolves a path that exists. Throws Invalid if it leads out of the folder, also through a link. */
     Path inside(String argument, String name) {
         var path = folder.resolve(name).normalize();
+        require(path.startsWith(folder) && realPath(argument, path).startsWith(realPath(argument, folder)),
+                argument + ": " + name + " is not below " + folder + ", where swarm mcp was started");
+        return path;
+    }
+
+    private static Path realPath(String argument, Path path) {
         try {
-            require(path.startsWith(folder) && path.toRealPath().startsWith(folder.toRealPath()),
-                    argument + ": " + name + " is not below " + folder + ", where swarm mcp was started");
-            return path;
+            return path.toRealPath();
         } catch (IOException e) {
             throw new SwarmException(ErrorCode.INVALID,
                     argument + ": " + (e instanceof NoSuchFileException ? "there is no " : "") + e.getMessage(), e);

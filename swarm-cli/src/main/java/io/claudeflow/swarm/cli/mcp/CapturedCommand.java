@@ -6,9 +6,11 @@ import io.claudeflow.swarm.cli.task.client.TaskWait;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,7 +36,7 @@ public record CapturedCommand(Runner runner, CommandContext context, List<String
     /** Returns the exit code. */
     @FunctionalInterface
     interface Work {
-        int run(CommandContext context) throws InterruptedException;
+        int run(CommandContext context) throws InterruptedException, IOException;
     }
 
     /** @param messages the last lines of standard error */
@@ -85,6 +87,9 @@ public record CapturedCommand(Runner runner, CommandContext context, List<String
         } catch (SwarmException e) {
             context.terminal().say("swarm: " + e.getMessage());
             return e.code().equals(TaskWait.NOT_ENDED) ? GOES_ON : ExitCode.FAILED;
+        } catch (IOException | InvalidPathException e) {
+            context.terminal().say("swarm: " + e.getMessage());
+            return ExitCode.FAILED;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return GOES_ON;

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.mcp;
 
+import io.claudeflow.swarm.cli.job.ModelOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Spec;
 /** {@code swarm mcp}. */
 @Command(name = "mcp", description = {
     "Let a coding assistant hand work to the swarm, as an MCP server on standard input and output.",
-    "Its tasks are sandboxed, name no Secrets, and get inputs only from below the current folder."})
+    "Its tasks are sandboxed, name no Secrets, and have a budget. It reads and writes files only below the current folder. --model is for the tools fix and extract."})
 public final class McpCommand implements Callable<Integer> {
     private final CapturedCommand.Runner commands;
     private final CommandContext context;
@@ -24,6 +25,9 @@ public final class McpCommand implements Callable<Integer> {
 
     @Mixin
     private PrivateOptions named = new PrivateOptions();
+
+    @Mixin
+    private ModelOptions model = new ModelOptions();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -39,11 +43,12 @@ public final class McpCommand implements Callable<Integer> {
                 .getParseResult()
                 .matchedOptions()
                 .stream()
-                .filter(option -> !option.longestName().matches("--borrow-path|--env"))
+                .filter(option -> !option.longestName().matches("--borrow-path|--env|--model|--endpoint|--key-env"))
                 .map(option -> option.longestName() + "=" + option.originalStringValues().getLast())
                 .toList();
         var limits = new AssistantLimits(context.directory(), named);
-        new McpServers(new SwarmTools(new CapturedCommand(commands, context, options), where, limits))
+        var swarm = new CapturedCommand(commands, context, options);
+        new McpServers(new SwarmTools(swarm, where, limits, new JobTools(swarm, where.selection(), model, limits)))
                 .serve(System.in, context.terminal().out());
         return ExitCode.OK;
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Serves the tools in the revision of the protocol that the client's first message shows. The SDK has a server for each. */
 final class McpServers {
     static final String NAME = "swarm";
-    static final String INSTRUCTIONS = "Hands long or parallel work to a swarm of agents. Tasks survive restarts, and never change the project's own files.";
+    static final String INSTRUCTIONS = "Hands long or parallel work to a swarm of agents. Use fix to turn a failing test into a checked patch, and extract to turn documents into a checked table. Tasks survive restarts. Only fix with apply and extract with output change the project's files.";
 
     private static final ObjectMapper JSON = new ObjectMapper();
     static final McpJsonMapper MAPPER = new JacksonMcpJsonMapper(JSON);

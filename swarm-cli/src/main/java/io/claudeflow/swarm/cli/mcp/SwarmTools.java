@@ -11,7 +11,6 @@ import io.claudeflow.swarm.cli.task.submit.ScriptFile;
 import io.claudeflow.swarm.cli.task.submit.Submission;
 import io.claudeflow.swarm.cli.task.submit.TaskRequest;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +18,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The tools of tools.json. A value for a command is always joined to its option, so it cannot become an option itself. */
-record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits limits) {
-    /** Clients give up after 60 s. */
-    private static final int MAX_WAIT_SECONDS = 45;
-
+record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits limits, JobTools jobs) {
     /** As MCP's CallToolResult. */
     record Result(List<Map<String, String>> content, boolean isError) {
         static Result of(boolean failed, String... texts) {
@@ -39,18 +35,21 @@ record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits l
 
     /** Blocks. */
     Result call(String tool, ObjectNode json) {
-        var until = Instant.now().plusSeconds(json.path("wait_seconds").asInt(MAX_WAIT_SECONDS));
-        var arguments = new Arguments(json);
+        var arguments = new Arguments(json, Instant.now());
         var task = json.path("task").asText();
         long offset = arguments.offset();
         return switch (tool) {
             case "status" -> status();
-            case "submit" -> submit(arguments, until);
-            case "ask_jury" -> submit(new Arguments(json.put("prompt", arguments.text("question"))
-                    .put("candidates", json.path("candidates").asInt(3))), until);
+            case "fix" -> jobs.fix(arguments);
+            case "extract" -> jobs.extract(arguments);
+            case "submit" -> submit(arguments);
+            case "ask_jury" -> {
+                json.put("prompt", arguments.text("question")).put("candidates", json.path("candidates").asInt(3));
+                yield submit(arguments);
+            }
             case "result" -> arguments.flag("items") || arguments.flag("sources")
                     ? items(task, arguments.flag("sources") ? "json" : "csv", offset)
-                    : await(task, until, offset, "");
+                    : await(task, arguments, "");
             case "logs", "diff", "cancel" -> Result.of(swarm.run("task " + tool,
                     arguments.has("item")
                             ? List.of("--item=" + arguments.text("item"), "--", task)
@@ -74,8 +73,8 @@ record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits l
         return Result.of(false, status.text(), tasks.text(), tasks.messages());
     }
 
-    private Result submit(Arguments arguments, Instant until) {
-        var name = "mcp-" + UUID.randomUUID().toString().substring(0, 8);
+    private Result submit(Arguments arguments) {
+        var name = AssistantLimits.NAME_PREFIX + UUID.randomUUID().toString().substring(0, 8);
         var submitted = swarm.capture("task submit", 0, context -> {
             var submission = new Submission(request(name, arguments), context);
             var target = where.selection().target(context);
@@ -85,7 +84,7 @@ record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits l
             }
         });
         return submitted.exitCode() == ExitCode.OK
-                ? await(name, until, 0, "The task's name is " + name + ".\n" + submitted.messages())
+                ? await(name, arguments, "The task's name is " + name + ".\n" + submitted.messages())
                 : Result.of(submitted);
     }
 
@@ -103,6 +102,7 @@ record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits l
         request.timeout = arguments.text("timeout");
         request.inputs.paths = arguments.texts("inputs").stream().map(input -> limits.inside("inputs", input)).toList();
         request.model.prompt = arguments.text("prompt");
+        request.model.tokens = arguments.tokens();
         request.model.tools = script == null && arguments.flag("shell") ? List.of("shell") : List.of();
         request.model.schema = arguments.json().get("answer");
         request.vote.candidates = arguments.has("candidates")
@@ -123,18 +123,14 @@ record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits l
         return request;
     }
 
-    private Result await(String task, Instant until, long offset, String note) {
-        var output = swarm.capture("task wait", offset, context -> {
+    private Result await(String task, Arguments arguments, String note) {
+        var output = swarm.capture("task wait", arguments.offset(), context -> {
             try (var api = where.api(context)) {
-                return new TaskOutput(api, context.terminal()).await(where, task, timeLeft(until));
+                return new TaskOutput(api, context.terminal()).await(where, task, arguments.timeLeft());
             }
         });
         return Result.of(output.failed(),
                 output.goesOn() ? "The task goes on. Call result with the task " + task + "." : output.text(), note,
                 output.messages());
-    }
-
-    static Duration timeLeft(Instant until) {
-        return Duration.ofSeconds(Math.max(1, Instant.now().until(until).toSeconds()));
     }
 }

@@ -1,0 +1,147 @@
+package io.claudeflow.swarm.cli.mcp;
+
+import static io.claudeflow.swarm.cli.process.Usage.require;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.cli.job.ExtractDocuments;
+import io.claudeflow.swarm.cli.job.ExtractJob;
+import io.claudeflow.swarm.cli.job.FixJob;
+import io.claudeflow.swarm.cli.job.FixPatch;
+import io.claudeflow.swarm.cli.job.JobReport;
+import io.claudeflow.swarm.cli.job.JobRunner;
+import io.claudeflow.swarm.cli.job.ModelOptions;
+import io.claudeflow.swarm.cli.local.SwarmSelection;
+import io.claudeflow.swarm.cli.task.submit.Submission;
+import io.claudeflow.swarm.cli.task.table.TableFile;
+import io.claudeflow.swarm.documents.table.OutputTable;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tools {@code fix} and {@code extract}. A job often takes longer than a call may. The assistant then calls the same tool with the name of the
+ * task, so the server keeps no state, and writes a file only during a call that asks for it.
+ */
+record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model, AssistantLimits limits) {
+    private static final int LISTED_ROWS = 20;
+
+    /** One call of a tool, and what it has reached so far. */
+    private final class Call {
+        private final String tool;
+        private final Arguments arguments;
+        private @Nullable String task;
+        private @Nullable JobReport report;
+
+        Call(String tool, Arguments arguments) {
+            this.tool = tool;
+            this.arguments = arguments;
+            task = arguments.text("task");
+        }
+
+        /** @param again the arguments that a further call for the same task has too */
+        SwarmTools.Result run(String again, CapturedCommand.Work work) {
+            var output = swarm.capture(tool, arguments.offset(), context -> {
+                var repeated = List.of("task", "wait_seconds", "offset", again);
+                require(task == null || task.startsWith(AssistantLimits.NAME_PREFIX + tool + "-"),
+                        "task: " + task + " was not started by the tool " + tool + "; use the tool result for it");
+                require(task == null
+                        || arguments.json().propertyStream().allMatch(one -> repeated.contains(one.getKey())),
+                        "task follows a job that has begun, so it goes only with " + again
+                                + ", offset and wait_seconds");
+                require(task != null || !arguments.has("offset"), "offset needs task, or the job would run again");
+                return work.run(context);
+            });
+            if (output.goesOn() || report == null && task != null && !arguments.has("task")) {
+                var next = arguments.json().deepCopy().retain(again).put("task", task);
+                return SwarmTools.Result.of(output.failed(),
+                        (output.goesOn() ? "The task goes on." : "The task is not lost.") + " Call " + tool + " with "
+                                + next + ".",
+                        output.messages());
+            }
+            return SwarmTools.Result.of(output.failed(), report == null ? "" : report.json().toString(), output.text(),
+                    output.messages());
+        }
+    }
+
+    SwarmTools.Result fix(Arguments arguments) {
+        var call = new Call("fix", arguments);
+        return call.run("apply", context -> {
+            var runner = new JobRunner(context, where, model);
+            if (call.task == null) {
+                require(arguments.has("check"), "give check, the command that has to pass");
+                var request = fixJob(arguments).request(context);
+                limits.applyTo(request);
+                call.task = runner.create(new Submission(request, context));
+            }
+            call.report = new FixPatch(context.terminal(), limits.folder(), arguments.flag("apply"))
+                    .finish(runner.follow(call.task, null, arguments.timeLeft()));
+            return call.report.exitCode();
+        });
+    }
+
+    private static FixJob fixJob(Arguments arguments) {
+        var job = new FixJob();
+        job.check = arguments.json().path("check").asText();
+        job.prompt = arguments.text("prompt");
+        job.candidates = arguments.json().path("candidates").asInt(job.candidates);
+        job.setup = arguments.text("setup");
+        job.protect = arguments.texts("protect");
+        job.timeout = arguments.text("timeout");
+        job.tokens = arguments.tokens();
+        return job;
+    }
+
+    SwarmTools.Result extract(Arguments arguments) {
+        var call = new Call("extract", arguments);
+        return call.run("output", context -> {
+            var name = arguments.text("output");
+            var file = new TableFile(name == null ? Path.of(TableFile.STANDARD_OUTPUT) : limits.output(name));
+            var runner = new JobRunner(context, where, model);
+            if (call.task == null) {
+                try (var documents = new ExtractDocuments(limits.folder(), context.resolve(file.path()))) {
+                    call.task = runner.create(extractJob(arguments, file).read(context, documents, limits::applyTo));
+                }
+            }
+            call.report = JobReport.ofTable(runner.follow(call.task, file, arguments.timeLeft()), context.terminal());
+            summarizeRows(call.report.json());
+            return call.report.exitCode();
+        });
+    }
+
+    private ExtractJob extractJob(Arguments arguments, TableFile file) {
+        require(arguments.has("paths"), "give paths, the documents or the table to read");
+        var job = new ExtractJob();
+        // A dash alone would be standard input.
+        job.inputs = arguments.texts("paths").stream().map(path -> path.equals("-") ? "./-" : path).toList();
+        job.inputs.forEach(path -> limits.inside("paths", ExtractDocuments.origin(limits.folder(), path)));
+        job.fields = arguments.text("fields");
+        job.schema = arguments.json().get("answer");
+        job.prompt = arguments.text("prompt");
+        job.output = file.path().toString();
+        job.explode = arguments.text("explode");
+        job.each = arguments.flag("each");
+        job.rows = arguments.flag("rows");
+        job.sheet = arguments.text("sheet");
+        job.sources = arguments.has("sources") ? Boolean.valueOf(arguments.flag("sources")) : null;
+        job.tokens = arguments.tokens();
+        return job;
+    }
+
+    /** The table has the cells, so the report keeps only counts, and the first rows that have failed or are to check. */
+    private static void summarizeRows(ObjectNode report) {
+        var rows = report.remove("rows").valueStream().map(ObjectNode.class::cast).toList();
+        Predicate<JsonNode> failed = row -> row.has("error");
+        Predicate<JsonNode> toCheck = row -> OutputTable.Lookup
+                .of(row.path("status").asText()) == OutputTable.Lookup.TO_CHECK;
+        var listed = report.put("rowCount", rows.size())
+                .put("failedCount", rows.stream().filter(failed).count())
+                .put("toCheckCount", rows.stream().filter(toCheck).count())
+                .putArray("firstProblems");
+        rows.stream()
+                .filter(failed.or(toCheck))
+                .limit(LISTED_ROWS)
+                .forEach(row -> listed.add(row.remove(List.of("cells", "sources"))));
+    }
+}
