@@ -13,8 +13,11 @@ from typing import Any
 
 import httpx
 
+from . import _command
 from ._errors import SwarmError
 
+#: The exit code of the command when no swarm answers.
+NOT_RUNNING = 3
 SERVICES = ("hivemind", "memory")
 ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 
@@ -29,7 +32,7 @@ class Access:
     by_command: bool = False
 
 
-def discover(namespace: str | None, cluster: str | None) -> Access:
+def discover(namespace: str | None, cluster: str | None, start: bool) -> Access:
     env = os.environ
     if not namespace and not cluster:
         if "SWARM_URL" in env:
@@ -38,7 +41,7 @@ def discover(namespace: str | None, cluster: str | None) -> Access:
             return in_task()
     if "KUBERNETES_SERVICE_HOST" in env and "KUBECONFIG" not in env and (ACCOUNT / "token").exists():
         return in_pod(namespace or (ACCOUNT / "namespace").read_text(), cluster)
-    return start_proxy([f"--{name}={value}" for name, value in (("namespace", namespace), ("cluster", cluster)) if value])
+    return start_proxy(_command.options({"namespace": namespace or None, "cluster": cluster or None, "start": start or None}))
 
 
 def at_proxy(url: str, token: str) -> Access:
@@ -99,9 +102,10 @@ def start_proxy(options: list[str]) -> Access:
                 access.close = weakref.finalize(access, stop, process)
                 access.by_command = True
                 return access
-        stop(process)
+        process.communicate()
         errors.seek(0)
-        raise SwarmError(errors.read().strip())
+        may_start = process.returncode == NOT_RUNNING and "--start" not in options and not os.environ.get("KUBECONFIG")
+        raise SwarmError(errors.read().strip() + ("; or use Swarm(start=True)" if may_start else ""))
 
 
 def stop(process: "subprocess.Popen[str]") -> None:

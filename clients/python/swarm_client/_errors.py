@@ -20,7 +20,7 @@ class TaskFailed(SwarmError):
 
 
 class ItemsFailed(SwarmError):
-    """Some items of `map` have failed. `results` has None for them, and `errors` their messages by index."""
+    """Some items have failed, and `errors` has their messages by index. In `results`, `map` has None for them, and `extract` a row with the error."""
 
     def __init__(self, results: list[Any], errors: dict[int, str]) -> None:
         index, message = next(iter(errors.items()))

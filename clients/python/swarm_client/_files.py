@@ -26,14 +26,18 @@ def listed(paths: StrPath | Iterable[StrPath]) -> list[StrPath]:
     return list(paths)
 
 
+def names(env: str | Iterable[str]) -> list[StrPath]:
+    if isinstance(env, Mapping):
+        raise TypeError("env takes the names of variables in os.environ, whose values are then not stored in the task")
+    return listed(env)
+
+
 def borrow(paths: list[StrPath], more: StrPath | Iterable[StrPath] = (), env: str | Iterable[str] = ()) -> str | None:
     """The value of the field `borrow`; None on a cluster, and without a folder among the inputs.
 
     Raises SwarmError if the further paths and the variables cannot be borrowed.
     """
-    if isinstance(env, Mapping):
-        raise TypeError("env takes the names of variables in os.environ, whose values are then not stored in the task")
-    named = [f"--borrow-path={os.fspath(path)}" for path in listed(more)] + [f"--env={name}" for name in listed(env)]
+    named = [f"--borrow-path={os.fspath(path)}" for path in listed(more)] + [f"--env={name}" for name in names(env)]
     inputs = [f"--input={os.fspath(path)}" for path in paths if named or os.path.isdir(path)]
     if not inputs and not named:
         return None

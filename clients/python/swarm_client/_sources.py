@@ -33,8 +33,10 @@ class Sources:
         return [pointer for pointer, source in self.values.items() if not source.found]
 
 
-def read(sources: dict[str, Any]) -> Sources:
+def source(facts: dict[str, Any]) -> Source:
     """Ignores the fields of later releases."""
-    known = {field.name for field in fields(Source)}
-    values = {pointer: Source(**{name: value[name] for name in known & value.keys()}) for pointer, value in sources["values"].items()}
-    return Sources(sources["status"], values)
+    return Source(**{field.name: facts[field.name] for field in fields(Source) if field.name in facts})
+
+
+def read(sources: dict[str, Any]) -> Sources:
+    return Sources(sources["status"], {pointer: source(facts) for pointer, facts in sources["values"].items()})

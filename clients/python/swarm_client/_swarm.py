@@ -1,9 +1,11 @@
 import json
 import uuid
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from pathlib import Path
 from typing import Any, Protocol, TypeVar, overload
 
-from . import _combine, _files, _inputs, _items
+from . import _combine, _extract, _files, _fix, _inputs, _items
+from ._command import Command, Progress, show_line
 from ._connection import Connection
 from ._discovery import at_proxy, discover
 from ._errors import SwarmError
@@ -34,14 +36,15 @@ class Swarm:
     """A client of one swarm. Threads may share it.
 
     Without `url` and `token` of a running `swarm proxy`, it finds the swarm by itself. While the swarm does not answer, it repeats a
-    request for `patience` seconds.
+    request for `patience` seconds. With `start`, it starts the local swarm if that does not run.
     """
 
     def __init__(self, *, namespace: str | None = None, cluster: str | None = None, url: str | None = None, token: str = "",
-                 patience: float = 180) -> None:
-        access = at_proxy(url, token) if url else discover(namespace, cluster)
+                 patience: float = 180, start: bool = False) -> None:
+        access = at_proxy(url, token) if url else discover(namespace, cluster, start)
         self._connection = Connection(access, patience)
         self._borrows = access.by_command
+        self._command = Command(namespace, cluster) if access.by_command else None
         self.memory = Memory(self._connection)
         self.findings = Findings(self._connection)
 
@@ -54,6 +57,41 @@ class Swarm:
     def close(self) -> None:
         """The tasks go on."""
         self._connection.close()
+
+    def fix(self, check: str, *, prompt: str | None = None, apply: bool = False, folder: _files.StrPath = ".", candidates: int | None = None,
+            setup: str | None = None, protect: str | Iterable[str] = (), tokens: int | None = None, timeout: str | None = None,
+            turns: int | None = None, borrow: bool | None = None, borrow_paths: Inputs = (), env: str | Iterable[str] = (),
+            sandbox: bool | None = None, repo: str | None = None, pull_request: bool = False, token_env: str | None = None,
+            model: str | None = None, endpoint: str | None = None, key_env: str | None = None, progress: Progress = show_line) -> _fix.Fix:
+        """Makes the shell command `check` pass in a copy of the folder, and returns the verdict and the patch.
+
+        The keywords are the options of `swarm fix`, and have its defaults. Raises TaskFailed if no patch has passed, and NotApplied.
+        """
+        values = {"apply": apply or None, "candidates": candidates, "setup": setup, "protect": _files.listed(protect), "tokens": tokens,
+                  "timeout": timeout, "turns": turns, "borrow": borrow, "borrow-path": _files.listed(borrow_paths), "env": _files.names(env),
+                  "sandbox": sandbox, "repo": repo, "pull-request": pull_request or None, "token-env": token_env,
+                  "model": model, "endpoint": endpoint, "key-env": key_env}
+        return _fix.run(self._jobs(), check, values, prompt, Path(folder), progress)
+
+    def extract(self, paths: Inputs, fields: str | Sequence[str] | Answer = None, *, prompt: str | None = None,
+                output: _files.StrPath | None = None, explode: str | None = None, each: bool = False, rows: bool = False,
+                sheet: str | None = None, sources: bool | None = None, tokens: int | None = None, model: str | None = None,
+                endpoint: str | None = None, key_env: str | None = None, progress: Progress = show_line) -> _extract.Table:
+        """Turns documents, or the rows of one table, into rows of answers with their marks. `output` is a file that gets the table too.
+
+        `fields` is written as "payer, amount:number", or is a list of such fields, a Pydantic model or a JSON Schema.
+        The keywords are the options of `swarm extract`, and have its defaults. Raises ItemsFailed when all items have ended.
+        """
+        written = fields if isinstance(fields, str) else ", ".join(fields) if isinstance(fields, Sequence) else None
+        values = {"fields": written, "output": output, "explode": explode, "each": each or None, "rows": rows or None, "sheet": sheet,
+                  "sources": sources, "tokens": tokens, "model": model, "endpoint": endpoint, "key-env": key_env}
+        return _extract.run(self._jobs(), _files.listed(paths), schema(fields) if written is None else None, values, prompt, progress)
+
+    def _jobs(self) -> Command:
+        if self._command is None:
+            raise SwarmError("fix and extract run the command swarm, which cannot use a proxy's address or the token of a task or pod; "
+                             "put it on the PATH, choose the swarm with KUBECONFIG, and use Swarm(namespace=...) without url")
+        return self._command
 
     def submit(self, task: str | None = None, *, inputs: Inputs = (), key: str | None = None, borrow: bool | None = None,
                borrow_paths: Inputs = (), env: str | Iterable[str] = (), **fields: Any) -> Task:

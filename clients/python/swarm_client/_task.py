@@ -30,6 +30,10 @@ class Proof:
     message: str
     tests: tuple[str, ...]
 
+    @staticmethod
+    def of(proof: dict[str, Any] | None) -> "Proof | None":
+        return Proof(proof["proven"], proof["reason"], proof["message"], tuple(proof.get("tests", ()))) if proof else None
+
 
 Approver = Callable[[Approval], bool]
 
@@ -98,8 +102,7 @@ class Task:
 
     def proof(self) -> Proof | None:
         """None until a patch has won a vote."""
-        proof = self.status().get("proof")
-        return Proof(proof["proven"], proof["reason"], proof["message"], tuple(proof["tests"])) if proof else None
+        return Proof.of(self.status().get("proof"))
 
     def items(self) -> Iterator[dict[str, Any]]:
         return self._connection.pages(f"{self._path}/items", "items")

@@ -1,0 +1,71 @@
+"""The job that turns a check into a patch."""
+
+import warnings
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any, Literal
+
+from ._command import Command, Progress
+from ._errors import SwarmError, SwarmWarning, TaskFailed
+from ._task import Proof
+
+
+@dataclass
+class Fix:
+    """The verdict and the patch of `Swarm.fix`. `task` is the name of its SwarmTask, and `answer` is what the winning model has said.
+
+    `patch` is for git apply. It is empty unless the outcome is "Patch", and also if the patch was delivered to `pull_request`, which is an address.
+    Bytes that are not UTF-8 are in it as surrogates, so `patch.encode(errors="surrogateescape")` is exact.
+    """
+
+    task: str
+    outcome: Literal["Patch", "NothingToFix", "NoChanges"]
+    proof: Proof | None
+    patch: str
+    files: list[str]
+    applied: bool
+    answer: str
+    pull_request: str | None
+    usage: dict[str, Any]
+    warnings: list[str]
+    _command: Command = field(repr=False, compare=False)
+    _folder: Path | None = field(repr=False, compare=False)
+
+    @property
+    def proven(self) -> bool:
+        """Whether the check fails without the patch's fix, and passes with it."""
+        return self.proof is not None and self.proof.proven
+
+    def apply(self) -> None:
+        """Writes the patch to the folder that the task has got. Raises SwarmError and writes nothing if one of its files has changed since."""
+        if self._folder is None:
+            raise SwarmError("the patch is for a repository on a server; use git apply in a clone, or pull_request=True")
+        if self.files and not self.applied:
+            ending = self._command.run("task diff", ["--apply", "--", self.task], folder=self._folder)
+            if ending.exit_code:
+                raise NotApplied(ending.messages, self)
+            self.applied = True
+
+
+class NotApplied(SwarmError):
+    """A patch could not be written to your files. `fix` has the patch and its verdict."""
+
+    def __init__(self, message: str, fix: Fix) -> None:
+        super().__init__(message)
+        self.fix = fix
+
+
+def run(command: Command, check: str, values: Mapping[str, object], prompt: str | None, folder: Path, progress: Progress) -> Fix:
+    report, ending = command.job("fix", values, [check], prompt=prompt, folder=folder, progress=progress)
+    if report["outcome"] == "Failed":
+        raise TaskFailed(report)
+    proof = Proof.of(report.get("proof"))
+    if proof and not proof.proven:
+        warnings.warn(proof.message, SwarmWarning, stacklevel=3)
+    fix = Fix(report["task"], report["outcome"], proof, ending.output.decode(errors="surrogateescape"), report["files"], report["applied"],
+              report["answer"], report.get("pullRequest", {}).get("url"), report.get("usage", {}), report["warnings"], command,
+              Path(report["folder"]) if "folder" in report else None)
+    if ending.exit_code:
+        raise NotApplied("\n".join(ending.messages.splitlines()[-2:]), fix)
+    return fix
