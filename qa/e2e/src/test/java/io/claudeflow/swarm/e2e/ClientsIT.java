@@ -64,6 +64,13 @@ class ClientsIT {
     }
 
     @Nested
+    class Jobs extends JobScenarios {
+        Jobs() {
+            super(clients);
+        }
+    }
+
+    @Nested
     class Tables extends TableScenarios {
         Tables() {
             super(clients);

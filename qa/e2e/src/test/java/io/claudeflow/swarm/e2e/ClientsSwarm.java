@@ -39,8 +39,9 @@ final class ClientsSwarm implements AutoCloseable {
                         pip install -q --no-compile "$repository/clients/python" pydantic pandas
                         pip install -q --no-compile --target libraries "$repository/clients/python"
                         cat >bin/swarm <<'END'
-                        #!/bin/sh
-                        [ "$2" = borrow ] || set -- "$@" -n clients
+                        #!/bin/bash
+                        for ((options = 0; options < $#; options++)); do [ "${@:options+1:1}" != -- ] || break; done
+                        [ "$2" = borrow ] || set -- "${@:1:options}" -n clients "${@:options+1}"
                         exec '%s' "$@"
                         END
                         chmod +x bin/swarm

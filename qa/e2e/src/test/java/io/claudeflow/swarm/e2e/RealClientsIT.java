@@ -61,6 +61,13 @@ class RealClientsIT {
     }
 
     @Nested
+    class Jobs extends JobScenarios {
+        Jobs() {
+            super(clients);
+        }
+    }
+
+    @Nested
     class Tables extends TableScenarios {
         Tables() {
             super(clients);

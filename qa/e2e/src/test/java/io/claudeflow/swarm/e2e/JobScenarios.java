@@ -1,0 +1,84 @@
+package io.claudeflow.swarm.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+
+/** The two jobs from Python and from the official client of MCP. {@code need_mcp_clients} of .ci/programs installs that client. */
+abstract class JobScenarios {
+    private static final String PYTHON = "python \"$repository/qa/e2e/src/test/python/python_jobs.py\" ";
+    private static final String MCP = "\"$SWARM_TEST_MCP_CLIENTS/current/bin/python\" \"$repository/qa/e2e/src/test/python/mcp_jobs.py\" ";
+
+    private final ClientsSwarm clients;
+    private Terminal project;
+
+    JobScenarios(ClientsSwarm clients) {
+        this.clients = clients;
+        project = clients.terminal;
+    }
+
+    @BeforeEach
+    void copyExamples(TestInfo test) {
+        clients.provider.model = turn -> turn.prompt().contains("SAY ")
+                ? ScriptedProvider.followPrompt(turn)
+                : ExampleModel.reply(turn);
+        project = clients.terminal.in(test.getTestMethod().orElseThrow().getName() + "/project");
+        project.ok("cp -r \"$repository\"/examples/{shop/*.py,invoices} .");
+    }
+
+    @Test
+    void pythonGetsAnAppliedPatchAndACheckedTable() {
+        project.stdout(PYTHON + "jobs \"$repository/docs/guides/python.md\"").says("the jobs work");
+    }
+
+    @Test
+    @EnabledIfEnvironmentVariable(named = "SWARM_TEST_MCP_CLIENTS", matches = ".+")
+    void anAssistantGetsBothJobsWithinItsLimits() {
+        project.stdout(MCP + "jobs").says("the jobs work");
+    }
+
+    @Test
+    @EnabledIfEnvironmentVariable(named = "SWARM_TEST_MCP_CLIENTS", matches = ".+")
+    void theCommandPythonAndMcpSubmitTheSameTasks() throws IOException {
+        var command = project
+                .value("""
+                        swarm fix 'python3 -m unittest' --report ../fix.json >/dev/null
+                        swarm fix 'python3 -m unittest' --prompt 'Refuse a negative price.' --candidates 1 --protect invoices/ --setup true \\
+                          --timeout 5m --tokens 9000 --report ../prompt.json >/dev/null
+                        swarm extract invoices --fields 'payer, lines[](part, amount:number)' --report ../extract.json >/dev/null
+                        python -c 'import json; print(*(json.load(open(f"../{job}.json"))["task"] for job in ("fix", "prompt", "extract")))'
+                        """)
+                .split(" ");
+        var python = project.value(PYTHON + "same").split(" ");
+        var mcp = project.value(MCP + "same").split(" ");
+
+        for (int job = 0; job < 3; job++) {
+            var expected = task(command[job]);
+            assertTrue(expected.at("/spec/budget/tokens").asLong() > 0, expected::toString);
+            assertEquals(expected, task(python[job]), "the task from Python");
+            // An assistant's task always has the sandbox, and its list of borrowed files ends at the project's folder.
+            var confined = task(mcp[job]);
+            assertFalse(expected.path("spec").has("sandbox"));
+            assertTrue(confined.withObjectProperty("spec").remove("sandbox").asBoolean());
+            assertEquals(expected.withObjectProperty("spec").remove("borrow") == null,
+                    confined.withObjectProperty("spec").remove("borrow") == null);
+            assertEquals(expected, confined, "the task from MCP");
+        }
+    }
+
+    /** The spec, the labels and the annotations of a SwarmTask. The digest of the spec is left out, because the specs are compared themselves. */
+    private ObjectNode task(String name) throws IOException {
+        var task = (ObjectNode) new ObjectMapper().readTree(project.value("k get swarmtask -o json " + name));
+        task.withObjectProperty("metadata").retain("labels", "annotations");
+        task.withObject("/metadata/annotations").remove("swarm.claudeflow.io/spec-digest");
+        return task.retain("metadata", "spec");
+    }
+}

@@ -1,0 +1,88 @@
+"""Runs both jobs from Python, in a folder with examples/shop and examples/invoices. The arguments are `same`, or `jobs` and the guide."""
+import re
+import shutil
+import subprocess
+import sys
+import warnings
+import zipfile
+from pathlib import Path
+
+from pydantic import BaseModel
+from swarm_client import ItemsFailed, NotApplied, Swarm, SwarmError, SwarmWarning, TaskFailed
+
+CHECK = "python3 -m unittest"
+swarm = Swarm()
+
+
+def raised(kind, call, *arguments, **options):
+    try:
+        sys.exit(f"no error: {call(*arguments, **options)}")
+    except kind as error:
+        return error
+
+
+def same():
+    print(swarm.fix(CHECK).task,
+          swarm.fix(CHECK, prompt="Refuse a negative price.", candidates=1, protect="invoices/", setup="true", timeout="5m", tokens=9000).task,
+          swarm.extract("invoices", ["payer", "lines[](part, amount:number)"]).task)
+
+
+def the_guide_works(guide):
+    page = {}
+    for block in re.findall(r"```python job\n(.*?)```", Path(guide).read_text(), re.S):
+        exec(block, page)
+    fix, table = page["fix"], page["table"]
+    assert (fix.outcome, fix.proof.reason, fix.files, fix.applied) == ("Patch", "CheckFailedBefore", ["cart.py"], True), fix
+    assert "+    return price * quantity\n" in fix.patch and "multiplies" in fix.answer and fix.usage["calls"] > 0, fix
+    subprocess.run(CHECK.split(), cwd="shop", check=True)
+    assert len(table) == 6 and zipfile.is_zipfile("invoices.xlsx")
+    assert [(row.item, row.to_check, row["amount"]) for row in table.to_check] == [("invoices/birkenfeld-hosting.pdf", ["amount"], 1483)]
+    assert table.to_check[0].sources["payer"][0].page == 1
+
+
+def patches():
+    nothing = swarm.fix(CHECK, folder="shop", apply=True)
+    assert (nothing.outcome, nothing.patch, nothing.usage, nothing.applied, nothing.proven) == ("NothingToFix", "", {}, False, False), nothing
+
+    Path("old.txt").write_bytes(b"caf\xe9\r\n")
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always", SwarmWarning)
+        fix = swarm.fix("true", prompt='CALL shell {"command": "echo new >>old.txt"}\nSAY --Done.', candidates=1)
+    assert not fix.proven and fix.proof.message in [str(one.message) for one in caught], caught
+    assert b" caf\xe9\r\n+new\n" in fix.patch.encode(errors="surrogateescape") and not fix.applied
+    Path("old.txt").write_text("mine\n")
+    assert "old.txt" in str(raised(NotApplied, fix.apply)) and Path("old.txt").read_text() == "mine\n"
+
+    def edit(line):
+        if line.startswith("task: "):
+            Path("cart.py").write_text("mine\n")
+    assert raised(NotApplied, swarm.fix, CHECK, candidates=1, apply=True, progress=edit).fix.proven
+    assert Path("cart.py").read_text() == "mine\n"
+
+    assert raised(TaskFailed, swarm.fix, "false", prompt="SAY I give up.", candidates=1).reason == "Undecided"
+    assert "--candidates" in str(raised(SwarmError, swarm.fix, CHECK, candidates=0))
+    assert "KUBECONFIG" in str(raised(SwarmError, Swarm(url="http://127.0.0.1:1", token="unused").fix, CHECK))
+
+
+def tables():
+    class Answer(BaseModel):
+        happy: bool
+
+    Path("-rows.csv").write_text("zip,error\n01067,none\n")
+    assert swarm.extract(Path("-rows.csv"), Answer, prompt='SAY {"happy": true}')[0].items() >= {"zip": "01067", "error": "none", "happy": True}.items()
+
+    Path("invoices/broken.pdf").write_text("%PDF-1.7 and nothing else")
+    Path("invoices/empty.txt").touch()
+    failure = raised(ItemsFailed, swarm.extract, ["invoices"], "payer, amount:number, due:date")
+    assert [failure.results[index].item for index in failure.errors] == ["invoices/broken.pdf"]
+    assert failure.results.reused == 6 and any("empty.txt" in text for text in failure.results.warnings)
+
+
+if sys.argv[1] == "same":
+    same()
+else:
+    shutil.copytree(".", "shop", ignore=shutil.ignore_patterns("invoices"))
+    the_guide_works(sys.argv[2])
+    patches()
+    tables()
+    print("the jobs work")
