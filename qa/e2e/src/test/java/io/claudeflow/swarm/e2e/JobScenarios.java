@@ -27,7 +27,7 @@ abstract class JobScenarios {
 
     @BeforeEach
     void copyExamples(TestInfo test) {
-        clients.provider.model = turn -> turn.prompt().contains("SAY ")
+        clients.provider.model = turn -> turn.prompt().matches("(?s).*(SAY|CALL) .*")
                 ? ScriptedProvider.followPrompt(turn)
                 : ExampleModel.reply(turn);
         project = clients.terminal.in(test.getTestMethod().orElseThrow().getName() + "/project");
