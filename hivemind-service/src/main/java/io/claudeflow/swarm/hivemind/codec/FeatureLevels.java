@@ -5,7 +5,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import io.claudeflow.swarm.hivemind.ledger.Registers;
 import io.claudeflow.swarm.hivemind.ledger.llm.LlmImage;
-import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
+import io.claudeflow.swarm.hivemind.ledger.patch.OlderVotes;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskLimits;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 
@@ -57,7 +57,7 @@ final class FeatureLevels {
 
     /** The feature level that a reader needs for that image. */
     static int level(LedgerImage image) {
-        if (image.tasks().stream().anyMatch(Proofs::apply)
+        if (!image.tasks().stream().allMatch(OlderVotes::lacksProof)
                 || image.decisions().decisions().stream().anyMatch(decision -> decision.rules().usesProof())) {
             return LedgerEntry.PROOF_LEVEL;
         }

@@ -96,6 +96,11 @@ public record Decision(About about, VotingRules rules, State state, Round round,
                 return valueOf(result.name());
             }
         }
+
+        /** Whether the option was selected by the rule for ties. */
+        public boolean isTieBroken() {
+            return reason.equals(RoundCount.BY_ORDER) || reason.equals(RoundCount.BY_QUEEN);
+        }
     }
 
     public String id() {
@@ -184,6 +189,10 @@ public record Decision(About about, VotingRules rules, State state, Round round,
                 state,
                 new Round(round.number(), all(question), round.deadline(), round.extended()), electorate, ballots,
                 tallies, outcome, seq);
+    }
+
+    public Decision withOptions(List<Question.Option> options) {
+        return with(new Question(question().text(), question().kind(), options));
     }
 
     /** A copy with the sequence number of its last change. */

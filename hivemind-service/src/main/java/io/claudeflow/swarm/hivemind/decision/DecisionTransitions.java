@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 public record DecisionTransitions(long time, Instant wall, @Nullable Voter queen) {
     /** The reason of an outcome that needed no vote, because all answers were the same. */
     public static final String ONLY_ANSWER = "OnlyAnswer";
-    /** The reason of a vote on patches in which no ballot has chosen one. */
-    public static final String NO_VERDICT = "NoVerdict";
     private static final int MAX_ROUNDS = 3;
 
     /** Opens a new decision. */
@@ -154,7 +152,8 @@ public record DecisionTransitions(long time, Instant wall, @Nullable Voter queen
                 && decision.round().number() < decision.rules().rounds();
     }
 
-    private Decision decided(Decision decision, Outcome.Kind kind, @Nullable Integer option, String reason) {
+    /** Gives the decision its outcome, which is provisional while it can be vetoed. */
+    public Decision decided(Decision decision, Outcome.Kind kind, @Nullable Integer option, String reason) {
         var outcome = new Outcome(kind, option, reason, wall, time);
         var rules = decision.rules();
         if (option == null || rules.vetoBy() == VetoBy.NONE || rules.vetoWindow().isZero()) {
@@ -182,10 +181,6 @@ public record DecisionTransitions(long time, Instant wall, @Nullable Voter queen
         }
         if (then.equals(VotingRules.RETRY) && number < MAX_ROUNDS) {
             return next(decision, rules, decision.electorate(), decision.round().standing());
-        }
-        if (rules.usesProof()) {
-            // Patches that have passed are not lost to judges that fail.
-            return decided(decision, Outcome.Kind.SELECTED, 0, NO_VERDICT);
         }
         if (option >= 0) {
             boolean yesOrNo = decision.question().kind() == Kind.YES_NO;

@@ -53,6 +53,8 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
     static final String QUEEN = "queen";
     static final String RETRY = "retry";
     private static final String EXCLUDED = "excluded";
+    /** A judge may wait for a rate limit, and then think for minutes. */
+    private static final String JUDGING_TIME = "30m";
     private static final int MAX_DIGITS = 18;
     private static final DecisionSettings DEFAULTS = new DecisionSettings(Map.ofEntries(Map.entry("mode", "majority"),
             Map.entry("quorum", "0.5"), Map.entry("quorumBase", "electorate"), Map.entry("minBallots", "2"),
@@ -174,6 +176,18 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
             fields.put(EDITION, "2");
         }
         return new DecisionSettings(fields);
+    }
+
+    /** Completes the settings for models as judges. With one choice on each ballot, a ranked vote selects the answer with the most votes, and breaks a tie by order. */
+    public static DecisionSettings forJudges(DecisionSettings own) {
+        if (own.fields().containsKey("ballot.task") || "allowed".equals(own.fields().get("ballots.own"))) {
+            throw new IllegalArgumentException(
+                    "judge: does not go with ballot, nor with ballots.own: allowed; remove one of them");
+        }
+        return own.or("ballots.own", EXCLUDED)
+                .or("mode", own.fields().containsKey("threshold") ? "majority" : "ranked")
+                .or("minBallots", "1")
+                .or("deadline", JUDGING_TIME);
     }
 
     /** A copy for a vote on patches that follows the rules of feature level 8. A vote of release 0.2.0 has to be replayed without them. */

@@ -3,7 +3,7 @@ package io.claudeflow.swarm.hivemind.port;
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.ActOnDecision.Act;
-import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -64,7 +64,7 @@ public interface DecisionRequests {
      *
      * @param left until its deadline; null: it has none
      */
-    record Seen(Decision decision, @Nullable Duration left, List<PatchVote.Candidate> candidates,
+    record Seen(Decision decision, @Nullable Duration left, List<VoteSummary.Candidate> candidates,
             @Nullable String baseline) {
         /** Of a decision that is not about patches. */
         public Seen(Decision decision, @Nullable Duration left) {

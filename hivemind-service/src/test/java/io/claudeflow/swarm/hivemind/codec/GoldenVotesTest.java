@@ -4,11 +4,11 @@ import static io.claudeflow.swarm.hivemind.codec.GoldenTest.bytes;
 import static io.claudeflow.swarm.hivemind.codec.GoldenTest.golden;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.claudeflow.swarm.hivemind.decision.AnswerVote;
+import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
-import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
 import io.claudeflow.swarm.hivemind.ledger.rules.Ledger;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
@@ -44,7 +44,7 @@ class GoldenVotesTest {
         var commands = new ArrayList<LedgerCommand>(
                 List.of(new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 1)), null),
                         Samples.submit("t", TaskOrigin.KUBERNETES, spec),
-                        new LedgerCommand.Elect("t", rules, PatchVote.electorate(rules))));
+                        new LedgerCommand.Elect("t", rules, PatchSettings.electorate(rules))));
         for (var key : List.of(new StepKey("t", StepKey.BASELINE, 1), new StepKey("t", "candidate/0", 1))) {
             commands.add(new LedgerCommand.Assign(key, Samples.assignment("a")));
             commands.add(new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 1, "x", false, 7, "",
@@ -77,7 +77,7 @@ class GoldenVotesTest {
         var entry = new LedgerEntry(9, 1, 1, 1, 1, List.of(
                 new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 1)), null),
                 Samples.submit("t", TaskOrigin.KUBERNETES, spec),
-                new LedgerCommand.Elect("t", rules, PatchVote.electorate(rules)),
+                new LedgerCommand.Elect("t", rules, PatchSettings.electorate(rules)),
                 new LedgerCommand.Assign(candidate, Samples.assignment("a")),
                 new LedgerCommand.StepCheckpoint(candidate, "a", 1, Blob.of(new byte[1])),
                 new LedgerCommand.StepFinished(candidate, "a", LedgerCommand.Ending.SUCCEEDED, 0, "x", false, 7, ""),
@@ -108,7 +108,7 @@ class GoldenVotesTest {
         var commands = new ArrayList<LedgerCommand>(
                 List.of(new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 1)), null),
                         Samples.submit("t", TaskOrigin.KUBERNETES, spec),
-                        new LedgerCommand.Elect("t", rules, PatchVote.electorate(rules))));
+                        new LedgerCommand.Elect("t", rules, PatchSettings.electorate(rules))));
         for (var path : List.of(StepKey.BASELINE, "candidate/0", "check/0", "check/proof-0")) {
             var key = new StepKey("t", path, 1);
             var tests = new StepOutput.Tests(

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.hivemind.adapter.http;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.Question;
-import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests.Seen;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.text.EnumNames;
@@ -27,7 +27,7 @@ record DecisionResponse(String id, String state, String question, String kind, L
         @Nullable String task, int round, List<Voter> electorate, @Nullable String closes, Instant openedAt,
         @Nullable String outcome, @Nullable String option, @Nullable String reason, @Nullable Instant decidedAt,
         @Nullable Tally tally, Map<String, String> consensus, long index,
-        @Nullable List<PatchVote.Candidate> candidates, @Nullable String baseline) {
+        @Nullable List<VoteSummary.Candidate> candidates, @Nullable String baseline) {
     private static final BigDecimal ONE = BigDecimal.valueOf(io.claudeflow.swarm.hivemind.decision.Voter.ONE);
 
     record Option(String name, @Nullable String content) {}

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader.connections;
 
-import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.VoteSteps;
 import io.claudeflow.swarm.hivemind.ledger.step.ResultReaders;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.Results;
@@ -83,7 +83,7 @@ public final class SubtaskVariables {
                         .build());
             }
         } else if (path.startsWith(StepKey.CANDIDATE)) {
-            Optional.ofNullable(PatchVote.baseline(task))
+            Optional.ofNullable(VoteSteps.baselineOutput(task))
                     .ifPresent(text -> inputs.add(Input.newBuilder()
                             .setVariable(AgentVariables.BASELINE)
                             .setFile("baseline")

@@ -1,15 +1,14 @@
 package io.claudeflow.swarm.hivemind.leader.decisions;
 
-import io.claudeflow.swarm.hivemind.decision.AnswerVote;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.leader.term.ReleaseCompatibility;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
+import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
-import io.claudeflow.swarm.hivemind.ledger.patch.BaselineStop;
-import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
-import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
-import io.claudeflow.swarm.hivemind.ledger.patch.Repairs;
+import io.claudeflow.swarm.hivemind.ledger.patch.OlderVotes;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
+import io.claudeflow.swarm.hivemind.ledger.patch.Patches;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -22,6 +21,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -110,25 +110,25 @@ public final class CandidateAnswers {
         }
         var demand = AgentRequirements.of(task.spec(), false);
         boolean patches = task.spec().votesOnPatches();
-        var electorate = patches ? PatchVote.electorate(rules) : decisions.electorate(rules, task.uid(), demand::means);
+        var electorate = patches
+                ? PatchSettings.electorate(rules)
+                : decisions.electorate(rules, task.uid(), demand::means);
         int needed = Math.max(DecisionService.least(rules), rules.judged() && !patches ? JUDGES : 1);
         if (electorate.size() < needed) {
             waiting.put(task.uid(), needed);
             return false;
         }
         var logged = VotingRules.of(decisions.edition(rules.settings()));
-        boolean repairs = task.spec().canRepair() && releases.readRepairLevel();
-        if (logged.judgedByModels() && !releases.readDataLevel() || !repairs && Repairs.requested(task)
-                || (Proofs.required(task) || BaselineStop.requested(task)) && !releases.readProofLevel()) {
+        var supported = patches
+                ? OlderVotes.supportedRules(task, logged, releases.readBaselineLevel(), releases.readRepairLevel(),
+                        releases.readProofLevel())
+                : Optional.of(logged);
+        if (supported.isEmpty() || logged.judgedByModels() && !releases.readDataLevel()) {
             // It is tried again after each entry, until the last replica has been updated.
             due = true;
             return false;
         }
-        if (patches && releases.readBaselineLevel()) {
-            logged = logged.withCheckRules().withRepairs(repairs ? Repairs.limit(task) : 0);
-        }
-        log.insist(new LedgerCommand.Elect(task.uid(),
-                patches && releases.readProofLevel() ? logged.withProof() : logged, electorate));
+        log.insist(new LedgerCommand.Elect(task.uid(), supported.get(), electorate));
         return true;
     }
 
@@ -144,9 +144,9 @@ public final class CandidateAnswers {
                 ? task.step(StepKey.checkedBy(key.path()))
                 : null;
         var digest = answers.digest(checked == null ? value : checked.resultOrEmpty(), field);
-        return task.spec().votesOnPatches()
-                ? PatchVote.content(checked == null ? output : checked.finalOutput(), digest,
-                        decision != null && decision.rules().hasCheckRules())
+        return task.spec().votesOnPatches() && decision != null
+                ? Patches.content(checked == null ? output : checked.finalOutput(), digest, decision.rules())
+
                 : digest;
     }
 }

@@ -18,7 +18,8 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.ActOnDecision.Act;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
-import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.VoteSteps;
+import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Agent;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
@@ -167,7 +168,8 @@ public final class DecisionService implements DecisionRequests {
         var task = Optional.ofNullable(view.task(decision.about().task()));
         return new Seen(decision,
                 deadline == Long.MAX_VALUE ? null : Duration.ofMillis(Math.max(0, deadline - log.now())),
-                task.map(PatchVote::candidates).orElse(List.of()), task.map(PatchVote::baseline).orElse(null));
+                task.map(VoteSummary::allCandidates).orElse(List.of()),
+                task.map(VoteSteps::baselineOutput).orElse(null));
     }
 
     private static boolean visible(Decision decision, Caller caller) {

@@ -2,13 +2,13 @@ package io.claudeflow.swarm.hivemind.leader.decisions;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.Voter;
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
-import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.Judges;
+import io.claudeflow.swarm.hivemind.ledger.patch.Patches;
+import io.claudeflow.swarm.hivemind.ledger.patch.VoteSteps;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
 import io.claudeflow.swarm.mesh.agent.OutputLimits;
-import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -52,10 +52,9 @@ final class Jury {
 
     /** False if an answer has a majority already, or if the task only counts equal patches. */
     boolean needsJudges() {
-        var spec = task.spec();
+
         return distinct.stream().noneMatch(option -> 2 * authors(option) > given.size())
-                && (!spec.votesOnPatches() || Boolean.parseBoolean(
-                        spec.consensus().fields().getOrDefault(VotingRules.JUDGE, String.valueOf(spec.usesLlm()))));
+                && (!task.spec().votesOnPatches() || Judges.areWanted(task));
     }
 
     /** By voter, the content of the option that it has given. */
@@ -63,12 +62,11 @@ final class Jury {
         if (!task.spec().votesOnPatches()) {
             return task.answers();
         }
-        return task.steps()
+        return VoteSteps.passed(task)
                 .stream()
-                .filter(step -> step.path().startsWith(StepKey.CANDIDATE) && PatchVote.passed(task, step.path()))
-                .collect(Collectors.toMap(Step::path, step -> PatchVote.content(step.finalOutput(),
+                .collect(Collectors.toMap(Step::path, step -> Patches.content(step.finalOutput(),
                         answers.digest(step.resultOrEmpty(), decision.rules().compareField()),
-                        decision.rules().hasCheckRules())));
+                        decision.rules())));
     }
 
     /** What a judge reads of an option. */

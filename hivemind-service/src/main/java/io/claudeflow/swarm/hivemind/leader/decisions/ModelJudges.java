@@ -7,12 +7,12 @@ import io.claudeflow.swarm.hivemind.leader.term.Admission;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
-import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.Judges;
+import io.claudeflow.swarm.hivemind.ledger.patch.OlderVotes;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.vertx.core.Future;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -103,7 +103,7 @@ public final class ModelJudges {
             return castVerdict(decision, task, voter, judge, shown);
         }
         if (voter.lost() || view.forgotten(uid)) {
-            return cast(decision, voter, List.of(), PatchVote.NO_VERDICT + "it was lost");
+            return cast(decision, voter, List.of(), Judges.NO_VERDICT + "it was lost");
         }
         if (shown.size() == 1) {
             // A patch that has passed is good enough, whereas one of two answers needs a verdict.
@@ -124,13 +124,13 @@ public final class ModelJudges {
                 .filter(at -> String.valueOf(at + 1).equals(best))
                 .mapToObj(shown::get)
                 .toList();
-        // In a vote of release 0.4.0, patches that have passed would be lost if all judges abstained.
+
         return cast(decision, voter,
-                choice.isEmpty() && task.spec().votesOnPatches() && !decision.rules().usesProof()
-                        ? List.of(Collections.min(shown))
+                choice.isEmpty() && task.spec().votesOnPatches()
+                        ? OlderVotes.choiceOfFailedJudge(decision.rules(), shown)
                         : choice,
                 choice.isEmpty()
-                        ? PatchVote.NO_VERDICT + (outcome.phase() == TaskPhase.COMPLETED
+                        ? Judges.NO_VERDICT + (outcome.phase() == TaskPhase.COMPLETED
                                 ? "its answer names none of the options"
                                 : outcome.message())
                         : JudgePrompt.warning(judge).map(warning -> "(" + warning + ") ").orElse("")

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.llm.Account;
 import io.claudeflow.swarm.hivemind.ledger.llm.Pause;
-import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
 import io.claudeflow.swarm.hivemind.ledger.patch.Repairs;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
@@ -43,7 +42,7 @@ final class LlmAssignments {
                 .setRetried(step.checkpoint() != null && step.startedAt() == null && !goesOn)
                 .setChecked(task.spec().canRepair())
                 .setCheckReport(report)
-                .setProves(Proofs.apply(task) && PatchVote.wantsBaseline(task))
+                .setProves(Proofs.areSought(task))
                 .setTestRequest(Repairs.testRequest(step).orElse(""))
                 .setWithdrawsTest(Repairs.withdrawsTest(step))
                 .setAnswer(Objects.toString(settings.answer(), ""))

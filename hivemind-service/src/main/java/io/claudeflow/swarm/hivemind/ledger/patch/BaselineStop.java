@@ -1,42 +1,41 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
-import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Ends a task after its baseline if it asks for that, so that no model is paid in vain. It needs feature level 10. Pure. */
-public final class BaselineStop {
+/** Decides whether a task ends after its baseline, so that no model is paid in vain. A check that merely fails does not end it, because that may be the bug. */
+final class BaselineStop {
     private BaselineStop() {}
 
-    public static boolean requested(Task task) {
-        return isSet(task, VotingRules.STOP_IF_PASSING) || isSet(task, VotingRules.STOP_IF_MISSING);
-    }
-
-    /** Call it when the baseline has ended. Empty: the candidates run. */
-    public static Optional<Task.TerminationRequest> of(Task task) {
-        if (!Proofs.apply(task)) {
-            return Optional.empty();
-        }
+    /** Call it when the baseline has ended, with the code and the message of its failure. Empty: the candidates run. */
+    static Optional<Task.TerminationRequest> of(Task task, @Nullable String reason, String message) {
         var baseline = Objects.requireNonNull(task.step(StepKey.BASELINE));
         // A follow-up inherits the field, and begins with a patch that passes.
-        if (isSet(task, VotingRules.STOP_IF_PASSING) && Objects.equals(baseline.exitCode(), 0)
-                && !StepTrait.INCOMPLETE.holds(baseline) && task.spec().workspace().continues() == null) {
+        if (isSet(task, VotingRules.STOP_IF_PASSING) && VoteSteps.hasBaselinePassed(task) && baseline.hasCompleted()
+                && task.spec().workspace().continues() == null) {
             return Optional.of(new Task.TerminationRequest(Task.TerminationRequest.Kind.DECIDED,
                     "no candidate has run; the check passes before any change, and consensus.stopIfPassing is set"));
         }
         if (isSet(task, VotingRules.STOP_IF_MISSING)
-                && Proofs.tests(baseline).finding() == TestFinding.CHECK_LACKS_DEPENDENCY) {
+                && VoteSteps.tests(baseline).finding() == TestFinding.CHECK_LACKS_DEPENDENCY) {
             return Optional.of(new Task.TerminationRequest(Task.TerminationRequest.Kind.UNDECIDED,
                     "no candidate has run; the check names something hidden or missing, and consensus.stopIfMissing is set"));
         }
-        return Optional.empty();
+        var obstacle = "NotStarted".equals(reason) || "QueueTimeout".equals(reason)
+                ? Optional.of(StepKey.BASELINE + ": " + message)
+                : Proofs.obstacle(task, baseline)
+                        .filter(_ -> isSet(task, VotingRules.REQUIRE_PROOF))
+                        .map(why -> "consensus.requireProof cannot be met, because " + why);
+        return obstacle.map(why -> new Task.TerminationRequest(Task.TerminationRequest.Kind.UNDECIDED,
+                "no candidate has run; " + why));
     }
 
     private static boolean isSet(Task task, String field) {
-        return "true".equals(task.spec().consensus().fields().get(field));
+        return PatchSettings.isOn(task, field, false) && !OlderVotes.lacksProof(task);
     }
 }

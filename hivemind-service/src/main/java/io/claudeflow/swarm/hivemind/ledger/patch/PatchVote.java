@@ -5,225 +5,230 @@ import io.claudeflow.swarm.hivemind.decision.DecisionTransitions;
 import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
+import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
-import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
-import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
-import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
-import io.claudeflow.swarm.hivemind.ledger.task.TaskOutputs;
-import io.claudeflow.swarm.mesh.hivemind.DataPiece;
-import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The vote of a task whose candidates change copies of its inputs. The voters are the candidates themselves, named like their steps, so a
- * candidate keeps its vote when it moves to another agent. Each option is a distinct patch that has passed, named after its first candidate.
- */
+/** Takes a vote on patches through the states that the package's documentation shows. The ledger calls it for each event of such a vote. */
 public final class PatchVote {
+    /** The reason of a decision whose first finalist has won, because no ballot has chosen a patch. */
+    static final String NO_VERDICT = "NoVerdict";
 
-    /** Begins the reason of the ballot of a judge that has failed. */
-    public static final String NO_VERDICT = "the judge gave no verdict: ";
-    /** Orders options by their rank, and then by the size of their patch. */
-    static final Comparator<Question.Option> BEST_FIRST = Comparator
-            .comparing((Question.Option option) -> PatchRank.of(option.content()))
-            .thenComparing(Question.Option::content);
+    /** The tasks and decisions of the ledger. A vote's decision has the UID of its task. */
+    public interface Store {
+        @Nullable
+        Task task(String uid);
 
-    private PatchVote() {}
+        @Nullable
+        Decision decision(String id);
 
-    /**
-     * How a candidate has fared.
-     *
-     * @param check passed or failed; null: none has ended
-     * @param message why the candidate or its check has failed
-     * @param phase that of its check, or its own until it has one
-     * @param failedRounds why its check has failed in each earlier round; null: it has had one round
-     * @param proof null: it has not passed, its proof has not ended, or the vote does not use the proof
-     */
-    public record Candidate(String name, @Nullable String agent, long patchBytes, @Nullable String check,
-            @Nullable String message, @Nullable String changedTest, String phase,
-            @Nullable List<String> failedRounds, @Nullable Proof proof) {}
+        void put(Task task);
 
-    public static List<Voter> electorate(VotingRules rules) {
-        return IntStream.range(0, Integer.parseInt(rules.settings().fields().getOrDefault("candidates", "1")))
-                .mapToObj(number -> StepKey.CANDIDATE + number)
-                .map(path -> new Voter(path, path, Voter.ONE, false, false))
-                .toList();
+        void put(Decision decision);
+
+        /** Returns the task with one more entry in its history. */
+        Task note(Task task, String kind, @Nullable Assignment who, int attempt, String message);
+
+        DecisionTransitions transitions();
     }
 
-    /** The content of a candidate's option, which is the same for equal patches. */
-    public static String content(@Nullable StepOutput output, String answerDigest, boolean ranksChangedTests) {
-        return Optional.ofNullable(output)
-                .filter(known -> known.patchBytes() > 0)
-                .flatMap(known -> known.pieces(DataPiece.Kind.CHANGES)
-                        .findFirst()
-                        .map(changes -> (ranksChangedTests && !known.changedTest().isEmpty()
-                                ? PatchRank.CHANGES_TESTS.prefix
-                                : "")
-                                + String.format(Locale.ROOT, "%012d bytes %s", known.patchBytes(),
-                                        changes.digest())))
-                .orElse(PatchRank.UNCHANGED.prefix + answerDigest);
+    /** Begins steps and ends tasks, by the rules that hold for every task. */
+    public interface Lifecycle {
+        /** Returns the step, waiting for an agent. */
+        Step ready(Task task, Step step);
+
+        /** Returns the step with that path, waiting for an agent. An earlier run of it is reset. */
+        Step ready(Task task, String path);
+
+        void end(Task task, Task.TerminationRequest request);
+
+        /** Completes the task if its vote has selected an option, and fails it otherwise. */
+        void endVote(Task task, Decision.Outcome.Kind kind, String message);
     }
 
-    /**
-     * Adds a patch to the options. With the proof, its rank is not known yet, so {@link Proofs#finalists} selects among them later. Without it, they stay
-     * sorted, because a tie goes to the first, and with a check only those of the best rank stay.
-     */
-    public static Question with(Task task, Question question, Question.Option patch) {
-        if (Proofs.apply(task)) {
-            var others = question.options().stream().filter(option -> !option.name().equals(patch.name()));
-            return new Question(question.text(), question.kind(), Stream.concat(others, Stream.of(patch)).toList());
-        }
-        var options = new TreeSet<>(BEST_FIRST);
-        options.addAll(question.options());
-        options.add(patch);
-        if (task.spec().checked()) {
-            var best = PatchRank.of(options.first().content());
-            options.removeIf(option -> PatchRank.of(option.content()) != best);
-        }
-        return new Question(question.text(), question.kind(), List.copyOf(options));
+    private final Store store;
+    private final Lifecycle lifecycle;
+
+    public PatchVote(Store store, Lifecycle lifecycle) {
+        this.store = store;
+        this.lifecycle = lifecycle;
     }
 
-    /** Whether a patch keeps its majority even if that many further candidates pass with other patches. */
-    public static boolean isCertain(Task task, int unfinished) {
-        if (Proofs.apply(task)) {
-            return new Proofs(task).isCertain();
-        }
-        var passed = task.steps()
+    public List<Step> firstSteps(Task task, VotingRules rules) {
+        return PatchSettings.wantsBaseline(task) && !OlderVotes.lacksBaseline(rules)
+                ? List.of(lifecycle.ready(task, StepKey.BASELINE))
+                : candidates(task, rules);
+    }
+
+    /** Returns the first step of each candidate. A candidate whose patch was kept across a retry goes straight to its check. */
+    private List<Step> candidates(Task task, VotingRules rules) {
+        return PatchSettings.electorate(rules)
                 .stream()
-                .filter(step -> step.path().startsWith(StepKey.CANDIDATE) && passed(task, step.path()))
-                .map(step -> content(step.finalOutput(), "", true))
-                .filter(content -> !task.spec().checked() || PatchRank.of(content) == PatchRank.UNPROVEN)
+                .map(Voter::name)
+                .map(path -> lifecycle.ready(task,
+                        VoteSteps.current(task, path) == null ? path : VoteSteps.pathOf(StepKey.CHECK, path)))
                 .toList();
-        return passed.stream()
-                .anyMatch(content -> PatchRank.of(content) == PatchRank.UNPROVEN
-                        && 2 * Collections.frequency(passed, content) > passed.size() + unfinished);
     }
 
-    /** Whether the task asks for a run of its check on the unchanged inputs. */
-    public static boolean wantsBaseline(Task task) {
-        return task.spec().checked() && !"false".equals(task.spec().consensus().fields().get(VotingRules.BASELINE));
+    /** Whether a step that has timed out fails without another attempt. A patch that makes its check hang has failed like any other. */
+    public static boolean isTimeoutFinal(Task task, Step step) {
+        return step.path().startsWith(StepKey.CHECK) && !OlderVotes.lacksProof(task);
     }
 
-    /** How the check has ended on the unchanged inputs, with its last lines; null: it has not. */
-    public static @Nullable String baseline(Task task) {
-        var step = current(task, StepKey.BASELINE);
-        return step == null || step.resultOrEmpty().isEmpty() ? null : step.resultOrEmpty();
+    /**
+     * Continues the vote after a step has ended and has no attempt left.
+     *
+     * @param reason the code of the step's failure; null if it has completed
+     * @param content identifies the patch that the step has made or checked, see {@link Patches#content}
+     */
+    public void stepEnded(Task task, String path, @Nullable String reason, String message, String content) {
+        if (path.startsWith(StepKey.INVALID)) {
+            end(task, Decision.Outcome.Kind.SELECTED);
+            return;
+        }
+        var decision = Objects.requireNonNull(store.decision(task.uid()));
+        boolean completed = Objects.requireNonNull(task.step(path)).hasCompleted();
+        if (path.equals(StepKey.BASELINE)) {
+            BaselineStop.of(task, reason, message)
+                    .ifPresentOrElse(request -> lifecycle.end(task, request),
+                            () -> store.put(task.and(candidates(task, decision.rules()))));
+        } else if (completed && path.startsWith(StepKey.CANDIDATE) && task.spec().checked()) {
+            advance(task.and(List.of(lifecycle.ready(task, VoteSteps.pathOf(StepKey.CHECK, path)))), decision);
+        } else {
+            advance(task, decision);
+            if (decision.state() == Decision.State.SCHEDULED) {
+                boolean passed = completed && !path.startsWith(StepKey.PROOF);
+                decisionChanged(settled(passed ? withPatch(task, decision, path, content) : decision));
+            }
+        }
     }
 
-    public static boolean passed(Task task, String candidate) {
-        var last = task.spec().checked() ? check(task, candidate) : task.step(candidate);
-        return last != null && last.end() != null && last.end().kind() == Step.End.Kind.COMPLETED;
+    /** Begins the proofs that are missing, stops the steps that can no longer change the winner, and stores the task. */
+    private void advance(Task task, Decision decision) {
+        var next = task.and(new Proofs(task).missingRuns().stream().map(path -> lifecycle.ready(task, path)).toList());
+        store.put(OlderVotes.lacksBaseline(decision.rules()) ? next : EarlyStop.afterStep(next, time()));
     }
 
-    /** The check of a candidate's present patch. Until a repair has completed, the step of the check is still about the patch before it. */
-    static @Nullable Step check(Task task, String candidate) {
-        var step = task.step(candidate);
-        return step != null && !step.work().failedPatches().isEmpty() && !new TaskOutputs(task).completed(step)
-                ? null
-                : current(task, candidate.replace(StepKey.CANDIDATE, StepKey.CHECK));
+    /** Records a patch that has passed as an option, in place of the same candidate's earlier patch. */
+    private static Decision withPatch(Task task, Decision decision, String path, String content) {
+        var patch = new Question.Option(path.startsWith(StepKey.CHECK) ? StepKey.checkedBy(path) : path, content);
+        var options = decision.question().options();
+        var others = options.stream().filter(option -> !option.name().equals(patch.name()));
+        return decision.withOptions(OlderVotes.lacksProof(task)
+                ? OlderVotes.rankWithoutProof(task, options, patch)
+                : Stream.concat(others, Stream.of(patch)).toList());
     }
 
-    /** Null if the task has no such step, or has it only from before a retry. */
-    public static @Nullable Step current(Task task, String path) {
-        var step = task.step(path);
-        return step == null || StepTrait.SKIPPED.holds(step) ? null : step;
+    /** Stops the checks that have run for too long. Call it at the deadline that {@link EarlyStop} has set. */
+    public void timeLimitPassed(Task task) {
+        var next = EarlyStop.stopOverdue(task, time());
+        store.put(next);
+        if (next.steps().stream().anyMatch(step -> step.path().startsWith(StepKey.INVALID) && step.end() != null)) {
+            end(next, Decision.Outcome.Kind.SELECTED);
+        } else {
+            Optional.ofNullable(store.decision(task.uid())).map(this::settled).ifPresent(this::decisionChanged);
+        }
     }
 
-    /** A copy in which the option that the decision has selected has won. */
-    public static Task withWinner(Task task, Decision decision) {
-        var outcome = Objects.requireNonNull(decision.outcome());
-        var step = Objects.requireNonNull(
-                task.step(decision.question().options().get(Objects.requireNonNull(outcome.option())).name()));
+    /** How a task ends at its deadline if it has a winner. Only the run with invalid files is left then, which cannot change the result. */
+    public static Optional<Task.TerminationRequest> endAtDeadline(Task task) {
+        return task.winner()
+                .map(_ -> new Task.TerminationRequest(Task.TerminationRequest.Kind.DECIDED, VoteSummary.message(task)));
+    }
+
+    /** Once no step is open, begins a further round or returns the decision with its finalists. A single finalist is selected at once. */
+    public Decision settled(Decision decision) {
+        var task = store.task(decision.id());
+        if (task == null || decision.state() != Decision.State.SCHEDULED || !VoteSteps.open(task).isEmpty()) {
+            return decision;
+        }
+        var round = task.termination() == null
+                ? Repairs.nextRound(task, decision.rules().repairs(), time())
+                : List.<Step>of();
+        if (!round.isEmpty()) {
+            var next = task.and(Repairs.outdatedProofs(task, round))
+                    .and(round.stream().map(step -> lifecycle.ready(task, step)).toList());
+            store.put(store.note(next, "Retrying", null, 0, Repairs.announcement(round)));
+            return decision;
+        }
+        int passed = VoteSteps.passed(task).size();
+        if (OlderVotes.lacksProof(task)) {
+            return store.transitions().judge(decision, passed);
+        }
+        var proofs = new Proofs(task);
+        return passed > 0 && PatchSettings.requiresProof(task) && !proofs.anyProven()
+                ? store.transitions().end(decision, Decision.Outcome.Kind.NO_QUORUM, "NotProven")
+                : store.transitions().judge(decision.withOptions(finalists(task, decision, proofs)), passed);
+    }
+
+    /** Returns the distinct patches of the best rank, each named after the first candidate that has passed with it. Without a check, all patches rank alike. */
+    private static List<Question.Option> finalists(Task task, Decision decision, Proofs proofs) {
+        var byRank = new TreeMap<PatchRank, Set<Question.Option>>();
+        for (var option : decision.question().options()) {
+            var verdict = proofs.verdicts().get(option.name());
+            if (verdict != null) {
+                byRank.computeIfAbsent(task.spec().checked() ? verdict.rank() : PatchRank.UNPROVEN,
+                        _ -> new TreeSet<>(Patches.TIE_ORDER)).add(option);
+            }
+        }
+        return byRank.isEmpty() ? List.of() : List.copyOf(byRank.firstEntry().getValue());
+    }
+
+    /** Stores the decision. If it has closed, marks the winner, and ends the task or begins the run with invalid files. */
+    public void decisionChanged(Decision changed) {
+        var decision = Judges.haveAllAbstained(changed) && !OlderVotes.lacksProof(changed.rules())
+                ? store.transitions().decided(changed, Decision.Outcome.Kind.SELECTED, 0, NO_VERDICT)
+                : changed;
+        store.put(decision);
+        var task = store.task(decision.id());
+        var outcome = decision.outcome();
+        if (task == null || task.terminal() || task.termination() != null || outcome == null) {
+            return;
+        }
+        if (outcome.kind() != Decision.Outcome.Kind.SELECTED) {
+            end(task, outcome.kind());
+            return;
+        }
+        var winner = decision.question().options().get(Objects.requireNonNull(outcome.option())).name();
+        var decided = withWinner(task, winner, decision);
+        var invalid = VoteSteps.pathOf(StepKey.INVALID, winner);
+        if (!needsRunWithInvalidFiles(decided, winner)) {
+            end(decided, outcome.kind());
+        } else if (task.step(invalid) == null) {
+            store.put(EarlyStop.afterStep(decided.and(List.of(lifecycle.ready(decided, invalid))), time()));
+        }
+    }
+
+    private static Task withWinner(Task task, String winner, Decision decision) {
+        var step = Objects.requireNonNull(task.step(winner));
         var end = Objects.requireNonNull(step.end());
         var decided = task.with(step.ended(new Step.End(end.kind(), end.result(), end.truncated(), "", true, null)));
-        if (!Proofs.apply(task)) {
-            return decided;
-        }
-        // A judge that has not answered by the deadline has no ballot.
-        long abstained = decision.ballots().stream().filter(ballot -> ballot.reason().startsWith(NO_VERDICT)).count()
-                + (outcome.reason().equals(DecisionTransitions.NO_VERDICT)
-                        ? decision.electorate().size() - decision.ballots().size()
-                        : 0);
-        return decided.with(
-                task.root().with(task.root().work().with(new Step.ProofVote((int) abstained, isArbitrary(outcome)))));
+        return OlderVotes.lacksProof(task)
+                ? decided
+                : decided.with(task.root().with(task.root().work().with(Judges.summary(decision))));
     }
 
-    /** Whether no ballot has told the winner from its equals. */
-    static boolean isArbitrary(Decision.Outcome outcome) {
-        return outcome.reason().startsWith("TieBroken") || outcome.reason().equals(DecisionTransitions.NO_VERDICT);
+    /** If the check passes without the patch too and the patch is not proven, the check may not even read the changed files. */
+    private static boolean needsRunWithInvalidFiles(Task task, String winner) {
+        var output = Objects.requireNonNull(task.step(winner)).output();
+        return VoteSteps.hasBaselinePassed(task) && output != null && output.patchBytes() > 0
+                && !new Proofs(task).isProven(winner);
     }
 
-    public static List<Candidate> candidates(Task task) {
-        var proofs = new Proofs(task);
-        return task.steps()
-                .stream()
-                .filter(step -> task.spec().votesOnPatches() && step.path().startsWith(StepKey.CANDIDATE))
-                .map(step -> candidate(task, step, proofs))
-                .toList();
+    private void end(Task task, Decision.Outcome.Kind kind) {
+        lifecycle.endVote(task, kind, VoteSummary.message(task));
     }
 
-    static Candidate candidate(Task task, Step step, Proofs proofs) {
-        var check = check(task, step.path());
-        var end = check == null ? step.end() : check.end();
-        var output = step.finalOutput();
-        boolean passed = passed(task, step.path());
-        return new Candidate(step.path(), step.assignment() == null ? null : step.assignment().agentName(),
-                output == null ? 0 : output.patchBytes(),
-                check == null || end == null || end.kind() == Step.End.Kind.CANCELLED
-                        ? null
-                        : passed ? "passed" : "failed",
-                end == null || passed ? null : end.message(),
-                output == null || output.changedTest().isEmpty() ? null : output.changedTest(),
-                StepSummary.phase(check == null ? step : check).word(),
-                step.work().failedPatches().isEmpty()
-                        ? null
-                        : step.work().failedPatches().stream().map(Step.FailedPatch::failure).toList(),
-                proofs.of(step.path()));
-    }
-
-    /** The message of a task whose vote has ended. */
-    public static String message(Task task) {
-        var winner = task.winner();
-        if (winner.isPresent()) {
-            return winner.get().path() + " was chosen; " + counts(task);
-        }
-        var unproven = new Proofs(task).verdicts()
-                .entrySet()
-                .stream()
-                .min(Comparator.comparing(one -> one.getValue().reason().rank))
-                .filter(_ -> Proofs.required(task))
-                .map(one -> ", but no patch is proven, and consensus.requireProof demands that; " + one.getKey() + ": "
-                        + one.getValue().clause());
-        return passes(task) + unproven.or(() -> candidates(task).stream()
-                .filter(one -> one.message() != null)
-                .findFirst()
-                .map(one -> "; " + one.name() + ": " + one.message())).orElse("");
-    }
-
-    /** How many candidates have passed, and how many were stopped. */
-    static String counts(Task task) {
-        long stopped = task.steps()
-                .stream()
-                .filter(step -> !step.path().startsWith(StepKey.INVALID) && !step.path().startsWith(StepKey.PROOF))
-                .filter(StepTrait.CANCELLED::holds)
-                .count();
-        return passes(task) + (stopped == 0 ? "" : ", and " + stopped + (stopped == 1 ? " was" : " were") + " stopped");
-    }
-
-    private static String passes(Task task) {
-        var all = task.steps().stream().map(Step::path).filter(path -> path.startsWith(StepKey.CANDIDATE)).toList();
-        return all.stream().filter(path -> passed(task, path)).count() + " of " + all.size() + " candidates "
-                + (task.spec().checked() ? "passed the check" : "finished")
-                + (Repairs.rounds(task) == 1 ? "" : " in " + Repairs.rounds(task) + " rounds");
+    private long time() {
+        return store.transitions().time();
     }
 }

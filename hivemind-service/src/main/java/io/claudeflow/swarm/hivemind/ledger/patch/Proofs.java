@@ -1,10 +1,6 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
-import io.claudeflow.swarm.hivemind.decision.Question;
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
-import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
-import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
@@ -18,86 +14,69 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Which patches of a vote are proven. A patch is proven if the check fails without its fix, and passes with it. If the baseline has passed, this
- * takes one more run of the check for each distinct patch, on the inputs with only the patch's tests. Pure.
+ * takes one more run of the check for each distinct patch, on the inputs with only the patch's tests.
  */
 public final class Proofs {
-
     private static final int NAMED_FILES = 3;
     /** The parameter with the text of an issue. */
     private static final String ISSUE = "issue";
     private static final String EMPTY_ANSWER = "the baseline may have failed only because the check reads $ANSWER, which is empty there";
 
     private final Task task;
-    /** The runs with only the tests, by the content of their patch. Candidates with equal patches share one. */
+    /** The runs with only the tests, by the identity of their patch. Candidates with equal patches share one. */
     private final Map<String, Step> runs = new HashMap<>();
-    /** By the path of each candidate that has passed, in their order. */
+    /** The verdict of each candidate that has passed, by its path and in the order of the candidates. */
     private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
 
-    /** @param content the same for equal patches */
-    record Verdict(String content, ProofReason reason, String detail, List<String> tests) {
+    /** @param patch the identity of the patch */
+    record Verdict(String patch, ProofReason reason, String detail, List<String> tests) {
+        Verdict(String patch, ProofReason reason) {
+            this(patch, reason, "", List.of());
+        }
 
-        boolean proven() {
-            return reason.rank == PatchRank.PROVEN;
+        PatchRank rank() {
+            return reason.rank;
+        }
+
+        boolean isProven() {
+            return rank() == PatchRank.PROVEN;
         }
 
         String clause() {
             return reason.clause(detail);
         }
-
-        Proof proof() {
-            return new Proof(proven(), EnumNames.pascal(reason),
-                    (proven() ? "Proven: " : "Not proven: ") + clause() + ".", tests);
-        }
     }
 
-    /** It has no verdicts if the task's vote does not use the proof. */
-    public Proofs(Task task) {
+    Proofs(Task task) {
         this.task = task;
-        var passed = apply(task)
-                ? task.steps()
-                        .stream()
-                        .filter(step -> step.path().startsWith(StepKey.CANDIDATE)
-                                && PatchVote.passed(task, step.path()))
-                        .toList()
-                : List.<Step>of();
+        var passed = OlderVotes.lacksProof(task) ? List.<Step>of() : VoteSteps.passed(task);
         for (var candidate : passed) {
-            Optional.ofNullable(PatchVote.current(task, runOf(candidate.path())))
-                    .ifPresent(run -> runs.putIfAbsent(content(candidate), run));
+            Optional.ofNullable(VoteSteps.current(task, VoteSteps.pathOf(StepKey.PROOF, candidate.path())))
+                    .ifPresent(run -> runs.putIfAbsent(Patches.identity(candidate), run));
         }
         passed.forEach(candidate -> verdicts.put(candidate.path(), verdict(candidate)));
     }
 
-    /** Whether the task's present vote uses the proof. */
-    public static boolean apply(Task task) {
-        var root = task.step("");
-        return root != null && root.work().proofVote() != null;
+    /** Whether a patch of this task can be proven by a test, so that a model has to be told to add one. */
+    public static boolean areSought(Task task) {
+        return PatchSettings.wantsBaseline(task) && !OlderVotes.lacksProof(task);
     }
 
-    /** Whether the task fails unless a patch is proven. */
-    public static boolean required(Task task) {
-        return "true".equals(task.spec().consensus().fields().get(VotingRules.REQUIRE_PROOF));
-    }
-
-    /** Why no patch can be proven, however good it is. Call it when the baseline has ended. */
-    public static Optional<String> obstacle(Task task) {
-        var baseline = Objects.requireNonNull(task.step(StepKey.BASELINE));
-        if (tests(baseline).finding().isFailure()) {
+    /** Why no patch can be proven after this baseline, however good the patch is. */
+    static Optional<String> obstacle(Task task, Step baseline) {
+        if (VoteSteps.tests(baseline).finding().isFailure()) {
             return readsAnswer(task)
                     ? Optional.of(EMPTY_ANSWER)
                     : Optional.of("the check fails before any change, which may be unrelated to the issue")
-                            .filter(_ -> isIssue(task));
+                            .filter(_ -> task.spec().parameters().containsKey(ISSUE));
         }
-        return Objects.equals(baseline.exitCode(), 0)
+        return VoteSteps.hasBaselinePassed(task)
                 ? Optional.empty()
                 : Optional.of(inconclusive("", "the baseline", baseline).clause());
     }
@@ -106,171 +85,113 @@ public final class Proofs {
         return task.spec().at(StepKey.BASELINE).script().contains(AgentVariables.ANSWER);
     }
 
-    private static boolean isIssue(Task task) {
-        return task.spec().parameters().containsKey(ISSUE);
-    }
-
-    /** The path of the run with only the tests of that candidate. */
-    static String runOf(String candidate) {
-        return candidate.replace(StepKey.CANDIDATE, StepKey.PROOF);
-    }
-
-    /** Null: no patch has won, or the vote does not use the proof. */
+    /** Returns null if no patch has won, or if the vote does not use the proof. */
     public static @Nullable Proof ofWinner(Task task) {
-        return apply(task)
-                ? task.winner().map(winner -> new Proofs(task).of(winner.path())).orElse(null)
-                : null;
+        return OlderVotes.lacksProof(task)
+                ? null
+                : task.winner().map(winner -> new Proofs(task).of(winner.path())).orElse(null);
     }
 
-    /** Null: the candidate has not passed, or its proof has not ended. */
-    public @Nullable Proof of(String candidate) {
+    /** Returns null if the candidate has not passed, or if its proof has not ended. */
+    @Nullable
+    Proof of(String candidate) {
         var verdict = verdicts.get(candidate);
-        return verdict == null || verdict.reason() == ProofReason.PENDING ? null : verdict.proof();
+        return verdict == null || verdict.reason() == ProofReason.PENDING
+                ? null
+                : new Proof(verdict.isProven(), EnumNames.pascal(verdict.reason()),
+                        (verdict.isProven() ? "Proven: " : "Not proven: ") + verdict.clause() + ".", verdict.tests());
     }
 
     Map<String, Verdict> verdicts() {
         return Collections.unmodifiableMap(verdicts);
     }
 
-    public boolean isProven(String candidate) {
-        return Optional.ofNullable(verdicts.get(candidate)).filter(Verdict::proven).isPresent();
+    boolean isProven(String candidate) {
+        return Optional.ofNullable(verdicts.get(candidate)).filter(Verdict::isProven).isPresent();
     }
 
-    public boolean anyProven() {
-        return verdicts.values().stream().anyMatch(Verdict::proven);
+    boolean anyProven() {
+        return verdicts.values().stream().anyMatch(Verdict::isProven);
     }
 
-    /** How the check has ended with only that candidate's tests, with its output; empty: it has not run so. */
-    String output(String candidate) {
-        return Optional.ofNullable(verdicts.get(candidate))
-                .map(verdict -> runs.get(verdict.content()))
-                .map(Step::resultOrEmpty)
-                .orElse("");
+    /** How the check has ended with only that candidate's tests, with its output; empty if there was no such run. */
+    String output(Step candidate) {
+        var run = runs.get(Patches.identity(candidate));
+        return run == null ? "" : run.resultOrEmpty();
     }
 
     /** The paths of the runs that have to begin: one for each distinct patch that needs a run and has none. */
-    public List<String> missingRuns() {
+    List<String> missingRuns() {
         var covered = new HashSet<>(runs.keySet());
         var missing = new ArrayList<String>();
         verdicts.forEach((candidate, verdict) -> {
-            if (verdict.reason() == ProofReason.PENDING && covered.add(verdict.content())) {
-                missing.add(runOf(candidate));
+            if (verdict.reason() == ProofReason.PENDING && covered.add(verdict.patch())) {
+                missing.add(VoteSteps.pathOf(StepKey.PROOF, candidate));
             }
         });
         return missing;
     }
 
-    /** Whether a proven patch keeps its majority among the proven ones, even if all candidates that are undecided prove other patches. */
-    public boolean isCertain() {
-        long undecided = verdicts.values().stream().filter(verdict -> verdict.reason() == ProofReason.PENDING).count()
-                + task.steps()
-                        .stream()
-                        .filter(step -> StepKey.isOfVote(step.path()) && !step.path().startsWith(StepKey.PROOF)
-                                && step.end() == null)
-                        .count();
-        // Without a check or a baseline nothing can be proven, so a majority of unproven patches is final.
-        var rank = PatchVote.wantsBaseline(task) ? PatchRank.PROVEN : PatchRank.UNPROVEN;
-        var rivals = verdicts.values()
-                .stream()
-                .filter(verdict -> !task.spec().checked() || verdict.reason().rank == rank)
-                .toList();
-        var contents = rivals.stream().map(Verdict::content).toList();
-        return rivals.stream()
-                .anyMatch(verdict -> verdict.reason().rank == rank
-                        && 2L * Collections.frequency(contents, verdict.content()) > contents.size() + undecided);
-    }
-
-    /**
-     * The options of the vote: the distinct patches of the best rank. They are sorted, because a tie goes to the first.
-     *
-     * @param collected has an option for each candidate that has ever passed, in the order of their checks
-     */
-    public Question finalists(Question collected) {
-        var ranked = new TreeMap<PatchRank, Set<Question.Option>>();
-        for (var option : collected.options()) {
-            var verdict = verdicts.get(option.name());
-            if (verdict != null) {
-                ranked.computeIfAbsent(task.spec().checked() ? verdict.reason().rank : PatchRank.UNPROVEN,
-                        _ -> new TreeSet<>(PatchVote.BEST_FIRST)).add(option);
-            }
-        }
-        return new Question(collected.text(), collected.kind(),
-                ranked.isEmpty() ? List.of() : List.copyOf(ranked.firstEntry().getValue()));
-    }
-
-    private static String content(Step candidate) {
-        return PatchVote.content(candidate.finalOutput(), candidate.resultOrEmpty(), false);
-    }
-
     private Verdict verdict(Step candidate) {
-        var content = content(candidate);
+        var patch = Patches.identity(candidate);
         var output = candidate.finalOutput();
         if (output == null || output.patchBytes() == 0) {
-            return new Verdict(content, ProofReason.NO_CHANGES, "", List.of());
+            return new Verdict(patch, ProofReason.NO_CHANGES);
         }
         if (!output.changedTest().isEmpty()) {
-            return new Verdict(content, ProofReason.CHANGES_TESTS, output.changedTest(), List.of());
+            return new Verdict(patch, ProofReason.CHANGES_TESTS, output.changedTest(), List.of());
         }
-        var baseline = PatchVote.current(task, StepKey.BASELINE);
+        var baseline = VoteSteps.current(task, StepKey.BASELINE);
         if (baseline == null) {
-            return new Verdict(content, task.spec().checked() ? ProofReason.NO_BASELINE : ProofReason.NO_CHECK, "",
-                    List.of());
+            return new Verdict(patch, task.spec().checked() ? ProofReason.NO_BASELINE : ProofReason.NO_CHECK);
         }
-        if (tests(baseline).finding().isFailure()) {
+        if (VoteSteps.tests(baseline).finding().isFailure()) {
             if (readsAnswer(task)) {
-                return new Verdict(content, ProofReason.INCONCLUSIVE, EMPTY_ANSWER, List.of());
+                return new Verdict(patch, ProofReason.INCONCLUSIVE, EMPTY_ANSWER, List.of());
             }
-            return new Verdict(content,
-                    output.tests().finding() == TestFinding.ONLY_TESTS
-                            ? ProofReason.ONLY_TESTS
-                            : isIssue(task) ? ProofReason.FAILURE_MAY_BE_UNRELATED : ProofReason.CHECK_FAILED_BEFORE,
-                    "", List.of());
+            if (output.tests().finding() == TestFinding.ONLY_TESTS) {
+                return new Verdict(patch, ProofReason.ONLY_TESTS);
+            }
+            return new Verdict(patch, task.spec().parameters().containsKey(ISSUE)
+                    ? ProofReason.FAILURE_MAY_BE_UNRELATED
+                    : ProofReason.CHECK_FAILED_BEFORE);
         }
-        if (!Objects.equals(baseline.exitCode(), 0)) {
-            return inconclusive(content, "the baseline", baseline);
+        if (!VoteSteps.hasBaselinePassed(task)) {
+            return inconclusive(patch, "the baseline", baseline);
         }
         return switch (output.tests().finding()) {
-            case NO_TESTS -> new Verdict(content, ProofReason.NO_TEST, "", List.of());
-            case TESTS_PROTECTED -> new Verdict(content, ProofReason.TESTS_PROTECTED, "", List.of());
-            case ONLY_TESTS -> new Verdict(content, ProofReason.ONLY_TESTS, "", List.of());
-            case INSEPARABLE_TESTS -> new Verdict(content, ProofReason.INSEPARABLE_TESTS, "", List.of());
-            case TESTS_AND_FIX -> ofRun(content);
+            case NO_TESTS -> new Verdict(patch, ProofReason.NO_TEST);
+            case TESTS_PROTECTED -> new Verdict(patch, ProofReason.TESTS_PROTECTED);
+            case ONLY_TESTS -> new Verdict(patch, ProofReason.ONLY_TESTS);
+            case INSEPARABLE_TESTS -> new Verdict(patch, ProofReason.INSEPARABLE_TESTS);
+            case TESTS_AND_FIX -> verdictOfRun(patch);
             case UNKNOWN, CHECK_PASSED, CHECK_FAILED, CHECK_DISTURBED, CHECK_LACKS_DEPENDENCY ->
-                inconclusive(content, "the candidate", candidate);
+                inconclusive(patch, "the candidate", candidate);
         };
     }
 
-    private Verdict ofRun(String content) {
-        var run = runs.get(content);
+    private Verdict verdictOfRun(String patch) {
+        var run = runs.get(patch);
         if (run == null || run.end() == null) {
-            return new Verdict(content, ProofReason.PENDING, "", List.of());
+            return new Verdict(patch, ProofReason.PENDING);
         }
-        var tests = tests(run);
-        if (tests.finding() != TestFinding.CHECK_FAILED && tests.finding() != TestFinding.CHECK_PASSED) {
-            return inconclusive(content, "the check without the patch's fix", run);
-        }
+        var tests = VoteSteps.tests(run);
         var names = tests.files().stream().limit(NAMED_FILES).collect(Collectors.joining(", "))
                 + (tests.files().size() > NAMED_FILES ? " and other files" : "");
-        return new Verdict(content,
-                tests.finding() == TestFinding.CHECK_FAILED
-                        ? ProofReason.TESTS_FAIL_WITHOUT_FIX
-                        : ProofReason.TESTS_PASS_WITHOUT_FIX,
-                names, tests.files());
+        return switch (tests.finding()) {
+            case CHECK_FAILED -> new Verdict(patch, ProofReason.TESTS_FAIL_WITHOUT_FIX, names, tests.files());
+            case CHECK_PASSED -> new Verdict(patch, ProofReason.TESTS_PASS_WITHOUT_FIX, names, tests.files());
+            default -> inconclusive(patch, "the check without the patch's fix", run);
+        };
     }
 
-    private static Verdict inconclusive(String content, String subject, Step step) {
+    private static Verdict inconclusive(String patch, String subject, Step step) {
         var end = step.end();
-        var why = end != null && end.kind() != Step.End.Kind.COMPLETED
+        var why = end != null && !step.hasCompleted()
                 ? " did not run to its end: " + end.message().lines().findFirst().orElse("")
-                : tests(step).finding() == TestFinding.UNKNOWN
+                : VoteSteps.tests(step).finding() == TestFinding.UNKNOWN
                         ? " ran on an agent of an older release"
                         : " has timed out, was killed, or has met a port that was in use";
-        return new Verdict(content, ProofReason.INCONCLUSIVE, subject + why, List.of());
-    }
-
-    /** What a step has found, if it has completed. */
-    static StepOutput.Tests tests(Step step) {
-        var output = step.finalOutput();
-        return output == null || StepTrait.INCOMPLETE.holds(step) ? StepOutput.Tests.UNKNOWN : output.tests();
+        return new Verdict(patch, ProofReason.INCONCLUSIVE, subject + why, List.of());
     }
 }

@@ -1,12 +1,10 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
-import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,40 +13,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The further rounds of a vote on patches. When no patch has passed its check, the candidates continue their conversations with the output of their
- * own checks. When patches have passed but none is proven, their candidates are asked once for a test. Pure.
+ * own checks. When patches have passed but none is proven, their candidates are asked once for a test.
  */
 public final class Repairs {
-    private static final int DEFAULT_LIMIT = 2;
+
     private static final Step.End OUTDATED = new Step.End(Step.End.Kind.SKIPPED, null, false,
             "it was about the patch of an earlier round");
 
     private Repairs() {}
 
-    /** The limit for the vote that begins now. A retry that checks stored patches again repeats no conversation unless it asks for that. */
-    public static int limit(Task task) {
-        var fields = task.spec().consensus().fields();
-        var limit = fields.get(TaskScripts.RETRY_REPAIRS);
-        if (!task.spec().canRepair() || limit == null && candidates(task).findAny().isPresent()) {
-            return 0;
-        }
-        limit = limit == null ? fields.get(VotingRules.REPAIRS) : limit;
-        // A check without a baseline may have side effects, so it runs only once by default.
-        return limit != null ? Integer.parseInt(limit) : PatchVote.wantsBaseline(task) ? DEFAULT_LIMIT : 0;
-    }
-
-    /** Whether the task has asked for repairs. Its vote then waits until all replicas support them. */
-    public static boolean requested(Task task) {
-        return task.spec().consensus().fields().containsKey(VotingRules.REPAIRS) && limit(task) > 0;
-    }
-
     /**
-     * The candidates of the next round, each with its last patch recorded. Call it when no step is open. Empty: the vote can take place.
+     * The candidates of the next round, each with its last patch recorded. Call it when no step is open. Empty: the winner can be chosen.
      *
+     * @param limit how many further rounds each candidate may have
      * @param time logged milliseconds
      */
-    public static List<Step> next(Task task, int limit, long time) {
-        var all = candidates(task).toList();
-        var failed = all.stream().filter(step -> !PatchVote.passed(task, step.path())).toList();
+    static List<Step> nextRound(Task task, int limit, long time) {
+        var all = VoteSteps.candidates(task);
+        var failed = all.stream().filter(step -> !VoteSteps.hasPassed(task, step)).toList();
         var proofs = new Proofs(task);
         if (proofs.anyProven()) {
             return List.of();
@@ -68,17 +50,34 @@ public final class Repairs {
                 .toList();
         var repairs = repairs(task, broken, limit);
         // A patch that has passed is not lost because its candidate was asked for a test.
-        return repairs.isEmpty() && !Proofs.required(task)
+        return repairs.isEmpty() && !PatchSettings.requiresProof(task)
                 ? broken.stream()
-                        .map(step -> again(step, failure(task, step, proofs), Step.FailedPatch.Next.WITHDRAW_TEST))
+                        .map(step -> withNextRound(step, failure(task, step, proofs),
+                                Step.FailedPatch.Next.WITHDRAW_TEST))
                         .toList()
                 : repairs;
     }
 
+    /** Says why these candidates begin a further round. */
+    static String announcement(List<Step> round) {
+        var earlier = round.stream()
+                .map(step -> step.work().failedPatches())
+                .max(Comparator.comparing(patches -> patches.getLast().next()))
+                .orElseThrow();
+        var why = switch (earlier.getLast().next()) {
+            case REPAIR -> testRequest(round.getFirst()).isEmpty()
+                    ? "no patch has passed the check"
+                    : "patches with new tests have failed the check";
+            case ADD_TEST -> "no patch is proven";
+            case WITHDRAW_TEST -> "candidates return to the patches that had passed";
+        };
+        return why + ", so round " + (earlier.size() + 1) + " begins";
+    }
+
     /** The runs with only the tests of these candidates, ended so that they do not count for the next patches. */
-    public static List<Step> outdatedProofs(Task task, List<Step> candidates) {
+    static List<Step> outdatedProofs(Task task, List<Step> candidates) {
         return candidates.stream()
-                .flatMap(step -> Stream.ofNullable(task.step(Proofs.runOf(step.path()))))
+                .flatMap(step -> Stream.ofNullable(task.step(VoteSteps.pathOf(StepKey.PROOF, step.path()))))
                 .map(run -> run.reset(false).ended(OUTDATED))
                 .toList();
     }
@@ -87,47 +86,47 @@ public final class Repairs {
     private static List<Step> repairs(Task task, List<Step> failed, int limit) {
         var next = new ArrayList<Step>();
         for (var step : failed) {
-            var check = PatchVote.check(task, step.path());
+            var check = VoteSteps.check(task, step);
             var last = check == null || check.failure() == null ? null : check.last();
-            if (last != null && !last.failure().isEmpty() && mayGoOn(step, limit)
+            if (last != null && !last.failure().isEmpty() && hasRoundLeft(step, limit)
                     && step.work()
                             .failedPatches()
                             .stream()
                             .noneMatch(earlier -> earlier.content().equals(patch(step)))) {
-                next.add(again(step, last.failure(), Step.FailedPatch.Next.REPAIR));
+                next.add(withNextRound(step, last.failure(), Step.FailedPatch.Next.REPAIR));
             }
         }
         return next;
     }
 
-    /** The number of the attempt makes each request unique. */
+    /** The request names the attempt of the check, so that it differs from every earlier request. */
     private static Optional<Step> askForTest(Task task, Step step, Proofs proofs, int limit) {
         var verdict = proofs.verdicts().get(step.path());
-        var check = PatchVote.check(task, step.path());
-        return verdict == null || check == null || !verdict.reason().asksForTest() || !mayGoOn(step, limit)
+        var check = VoteSteps.check(task, step);
+        return verdict == null || check == null || !verdict.reason().asksForTest() || !hasRoundLeft(step, limit)
                 ? Optional.empty()
-                : Optional.of(again(step, "attempt " + check.begun() + " has passed, but " + verdict.clause(),
+                : Optional.of(withNextRound(step, "attempt " + check.begun() + " has passed, but " + verdict.clause(),
                         Step.FailedPatch.Next.ADD_TEST));
     }
 
-    private static boolean mayGoOn(Step step, int limit) {
+    private static boolean hasRoundLeft(Step step, int limit) {
         return step.checkpoint() != null && step.work().failedPatches().size() < limit;
     }
 
     private static String patch(Step step) {
-        return PatchVote.content(step.finalOutput(), "", false);
+        return Patches.identity(step.finalOutput(), "");
     }
 
     /** Whether a patch that was unproven has become one that fails, weakens tests or changes nothing. */
     private static boolean isWorse(Proofs.@Nullable Verdict verdict) {
-        return verdict == null || verdict.reason().rank.compareTo(PatchRank.UNPROVEN) > 0;
+        return verdict == null || verdict.rank().compareTo(PatchRank.UNPROVEN) > 0;
     }
 
     /** No test can prove anything after a failing baseline. A round that may outlast the task's deadline would put a patch at risk that has passed. */
     private static boolean mayAskForTests(Task task, long time) {
-        var baseline = PatchVote.current(task, StepKey.BASELINE);
-        return baseline != null && Objects.equals(baseline.exitCode(), 0)
-                && (Proofs.required(task) || task.birth().deadline() - time > 2 * (time - task.birth().time()));
+        return VoteSteps.hasBaselinePassed(task)
+                && (PatchSettings.requiresProof(task)
+                        || task.birth().deadline() - time > 2 * (time - task.birth().time()));
     }
 
     private static String failure(Task task, Step step, Proofs proofs) {
@@ -135,11 +134,11 @@ public final class Repairs {
         if (verdict != null) {
             return "it has passed, but " + verdict.clause();
         }
-        var end = Objects.requireNonNullElse(PatchVote.check(task, step.path()), step).end();
+        var end = Objects.requireNonNullElse(VoteSteps.check(task, step), step).end();
         return end == null ? "" : end.message();
     }
 
-    private static Step again(Step step, String failure, Step.FailedPatch.Next next) {
+    private static Step withNextRound(Step step, String failure, Step.FailedPatch.Next next) {
         var rounds = Stream.concat(step.work().failedPatches().stream(),
                 Stream.of(new Step.FailedPatch(patch(step), failure, next)));
         return step.reset(true).with(step.work().with(rounds.toList()));
@@ -165,11 +164,11 @@ public final class Repairs {
         return !earlier.isEmpty() && earlier.getLast().next() == round;
     }
 
-    /** What a candidate is told of its check in a repair; empty: this round is none. The number of the attempt makes each text unique. */
+    /** What a candidate is told of its check; empty if this round is not a repair. The number of the attempt makes each text unique. */
     public static String checkReport(Task task, Step candidate) {
         var check = !isIn(candidate, Step.FailedPatch.Next.REPAIR)
                 ? null
-                : task.step(candidate.path().replace(StepKey.CANDIDATE, StepKey.CHECK));
+                : task.step(VoteSteps.pathOf(StepKey.CHECK, candidate.path()));
         return check == null
                 ? ""
                 : (check.resultOrEmpty().isEmpty() ? check.failure() : check.resultOrEmpty()) + "\n(This was attempt "
@@ -179,12 +178,11 @@ public final class Repairs {
 
     /** The number of rounds that have begun. */
     static int rounds(Task task) {
-        return 1 + candidates(task).mapToInt(step -> step.work().failedPatches().size()).max().orElse(0);
+        return 1 + VoteSteps.candidates(task)
+                .stream()
+                .mapToInt(step -> step.work().failedPatches().size())
+                .max()
+                .orElse(0);
     }
 
-    private static Stream<Step> candidates(Task task) {
-        return task.steps()
-                .stream()
-                .filter(step -> step.path().startsWith(StepKey.CANDIDATE) && !StepTrait.SKIPPED.holds(step));
-    }
 }

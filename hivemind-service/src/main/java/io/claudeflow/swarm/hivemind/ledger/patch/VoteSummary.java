@@ -4,51 +4,67 @@ import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.DecisionTransitions;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The candidates of a task, and who has won, as shown to people. Null: not yet, or none.
+ * The candidates of a task, and who has won, as shown to people. A component is null while it is unknown. Votes on answers use it too.
  *
  * @param reason continues the words "it has won, because"
  * @param baseline how the check has ended on the unchanged inputs
  * @param proofOutput how the check has ended with only the winner's tests
  */
-public record VoteSummary(List<PatchVote.Candidate> candidates, @Nullable String winner, @Nullable String reason,
+public record VoteSummary(List<Candidate> candidates, @Nullable String winner, @Nullable String reason,
         @Nullable String baseline, @Nullable String proofOutput) {
-    /** @param decision null: the ledger no longer has it */
+    /**
+     * How a candidate has fared.
+     *
+     * @param check passed or failed; null if no check of its patch has ended
+     * @param message why the candidate or its check has failed
+     * @param phase the phase of its check, or its own phase until it has a check
+     * @param failedRounds why each earlier round did not count; null if it has had only one round
+     * @param proof null if it has not passed, its proof has not ended, or the vote does not use the proof
+     */
+    public record Candidate(String name, @Nullable String agent, long patchBytes, @Nullable String check,
+            @Nullable String message, @Nullable String changedTest, String phase,
+            @Nullable List<String> failedRounds, @Nullable Proof proof) {}
+
+    /** @param decision null if the ledger no longer has it */
     public static VoteSummary of(Task task, @Nullable Decision decision) {
-        var all = task.steps()
-                .stream()
-                .filter(step -> step.path().startsWith(StepKey.CANDIDATE) && !StepTrait.SKIPPED.holds(step))
-                .toList();
-        var passed = all.stream().filter(step -> PatchVote.passed(task, step.path())).toList();
-        var winner = passed.stream().filter(step -> won(task, step)).findFirst();
+        var all = VoteSteps.candidates(task);
+        var passed = all.stream().filter(step -> VoteSteps.hasPassed(task, step)).toList();
+        var winner = passed.stream().filter(step -> hasWon(task, step)).findFirst();
         var proofs = new Proofs(task);
-        return new VoteSummary(all.stream().map(step -> PatchVote.candidate(task, step, proofs)).toList(),
+        return new VoteSummary(all.stream().map(step -> candidate(task, step, proofs)).toList(),
                 winner.map(Step::path).orElse(null),
-                winner.map(step -> reason(task, step, passed, proofs, decision)).orElse(null), PatchVote.baseline(task),
-                winner.map(step -> proofs.output(step.path())).filter(text -> !text.isEmpty()).orElse(null));
+                winner.map(step -> reason(task, step, passed, proofs, decision)).orElse(null),
+                VoteSteps.baselineOutput(task),
+                winner.map(proofs::output).filter(text -> !text.isEmpty()).orElse(null));
     }
 
-    /** The same for the description of a pull request. */
+    /** The evidence for the description of a pull request. */
     public static HivemindReply.Evidence evidence(Task task, @Nullable Decision decision) {
         var vote = of(task, decision);
-        var check = vote.winner() == null ? null : PatchVote.check(task, vote.winner());
+        var check = vote.winner() == null
+                ? null
+                : VoteSteps.current(task, VoteSteps.pathOf(StepKey.CHECK, vote.winner()));
         return new HivemindReply.Evidence(Objects.toString(vote.baseline(), ""),
                 check == null ? "" : check.resultOrEmpty(),
                 vote.reason() == null
                         ? ""
-                        : vote.reason() + " (" + PatchVote.counts(task) + ")",
+                        : vote.reason() + " (" + counts(task) + ")",
                 Objects.toString(vote.proofOutput(), ""));
     }
 
-    private static boolean won(Task task, Step step) {
+    private static boolean hasWon(Task task, Step step) {
         var outcome = task.outcome();
         return task.spec().votesOnPatches()
                 ? step.isChosen()
@@ -65,7 +81,7 @@ public record VoteSummary(List<PatchVote.Candidate> candidates, @Nullable String
         if (passed.size() == 1) {
             return task.step(StepKey.CANDIDATE + 1) == null ? "it " + verb : "it is the only candidate that " + verb;
         }
-        long same = passed.stream().filter(step -> content(step).equals(content(winner))).count();
+        long same = passed.stream().filter(step -> Patches.identity(step).equals(Patches.identity(winner))).count();
         if (2 * same > passed.size()) {
             return (same == passed.size() ? "all " : same + " of the ") + passed.size() + " candidates that " + verb
                     + " gave this " + (task.spec().votesOnPatches() ? "patch" : "answer");
@@ -77,10 +93,10 @@ public record VoteSummary(List<PatchVote.Candidate> candidates, @Nullable String
         if (outcome.reason().equals(DecisionTransitions.ONLY_ANSWER)) {
             return "the other candidates that " + verb + " change tests, or no file at all";
         }
-        if (outcome.reason().equals(DecisionTransitions.NO_VERDICT)) {
+        if (outcome.reason().equals(PatchVote.NO_VERDICT)) {
             return "no judge gave a verdict, and an arbitrary choice among the patches of the best rank fell on it";
         }
-        if (PatchVote.isArbitrary(outcome)) {
+        if (outcome.isTieBroken()) {
             return task.spec().votesOnPatches()
                     ? "the vote was a tie, and an arbitrary choice among the tied patches fell on it"
                     : "the vote was a tie, which consensus.tieBreak has decided";
@@ -94,7 +110,65 @@ public record VoteSummary(List<PatchVote.Candidate> candidates, @Nullable String
                 + " of " + ballots.size() + " votes";
     }
 
-    private static String content(Step step) {
-        return PatchVote.content(step.finalOutput(), step.resultOrEmpty(), false);
+    /** Describes every candidate of a vote on patches, including those that have not run since a retry. */
+    public static List<Candidate> allCandidates(Task task) {
+        var proofs = new Proofs(task);
+        return task.spec().votesOnPatches()
+                ? task.candidates().stream().map(step -> candidate(task, step, proofs)).toList()
+                : List.of();
+    }
+
+    private static Candidate candidate(Task task, Step step, Proofs proofs) {
+        var check = VoteSteps.check(task, step);
+        var end = check == null ? step.end() : check.end();
+        var output = step.finalOutput();
+        boolean passed = VoteSteps.hasPassed(task, step);
+        return new Candidate(step.path(), step.assignment() == null ? null : step.assignment().agentName(),
+                output == null ? 0 : output.patchBytes(),
+                check == null || end == null || end.kind() == Step.End.Kind.CANCELLED
+                        ? null
+                        : passed ? "passed" : "failed",
+                end == null || passed ? null : end.message(),
+                output == null || output.changedTest().isEmpty() ? null : output.changedTest(),
+                StepSummary.phase(check == null ? step : check).word(),
+                step.work().failedPatches().isEmpty()
+                        ? null
+                        : step.work().failedPatches().stream().map(Step.FailedPatch::failure).toList(),
+                proofs.of(step.path()));
+    }
+
+    /** The message of a task whose vote has ended. */
+    static String message(Task task) {
+        var winner = task.winner();
+        if (winner.isPresent()) {
+            return winner.get().path() + " was chosen; " + counts(task);
+        }
+        var unproven = new Proofs(task).verdicts()
+                .entrySet()
+                .stream()
+                .min(Comparator.comparing(one -> one.getValue().rank()))
+                .filter(_ -> PatchSettings.requiresProof(task))
+                .map(one -> ", but no patch is proven, and consensus.requireProof demands that; " + one.getKey() + ": "
+                        + one.getValue().clause());
+        return passes(task) + unproven.or(() -> allCandidates(task).stream()
+                .filter(one -> one.message() != null)
+                .findFirst()
+                .map(one -> "; " + one.name() + ": " + one.message())).orElse("");
+    }
+
+    /** How many candidates have passed, and how many were stopped. */
+    private static String counts(Task task) {
+        long stopped = task.steps()
+                .stream()
+                .filter(step -> !step.path().startsWith(StepKey.INVALID) && !step.path().startsWith(StepKey.PROOF))
+                .filter(StepTrait.CANCELLED::holds)
+                .count();
+        return passes(task) + (stopped == 0 ? "" : ", and " + stopped + (stopped == 1 ? " was" : " were") + " stopped");
+    }
+
+    private static String passes(Task task) {
+        return VoteSteps.passed(task).size() + " of " + task.candidates().size() + " candidates "
+                + (task.spec().checked() ? "passed the check" : "finished")
+                + (Repairs.rounds(task) == 1 ? "" : " in " + Repairs.rounds(task) + " rounds");
     }
 }

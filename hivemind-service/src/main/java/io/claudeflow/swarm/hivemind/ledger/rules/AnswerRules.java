@@ -7,12 +7,10 @@ import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
-import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
-import io.claudeflow.swarm.hivemind.ledger.swarm.Decisions;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -22,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -37,23 +34,23 @@ final class AnswerRules {
 
     private final LedgerState state;
     private final StepLifecycle attempts;
-    private final CheckRules checks;
+    private final PatchVote patches;
 
     AnswerRules(LedgerState state, StepLifecycle attempts) {
         this.state = state;
         this.attempts = attempts;
-        checks = new CheckRules(state, attempts);
+        patches = new PatchVote(state, attempts);
     }
 
     /** Whether a check refused the answer, or the baseline's set-up failed. It is not retried: another attempt would give the same verdict. */
-    static boolean refuses(Step step, StepLifecycle.Why why) {
+    static boolean isFinalFailure(Step step, StepLifecycle.Why why) {
         return step.path().startsWith(StepKey.CHECK) && "ExitCode".equals(why.reason())
                 || step.path().equals(StepKey.BASELINE) && "NotStarted".equals(why.reason())
                         && Objects.requireNonNullElse(step.exitCode(), 0) > 0;
     }
 
     /** Whether a candidate's answer will never come, because its agent is lost. */
-    static boolean leaves(Task task, Step step, StepLifecycle.Why why) {
+    static boolean losesAnswer(Task task, Step step, StepLifecycle.Why why) {
         return task.bindsAgent(step) && "AgentLost".equals(why.reason());
     }
 
@@ -63,9 +60,9 @@ final class AnswerRules {
             return new LedgerResult.Done(state.seq());
         }
         var candidates = new ArrayList<Step>();
-        boolean patches = task.spec().votesOnPatches();
-        if (patches) {
-            candidates.addAll(checks.firstSteps(task, command.rules()));
+        boolean onPatches = task.spec().votesOnPatches();
+        if (onPatches) {
+            candidates.addAll(patches.firstSteps(task, command.rules()));
         } else {
             for (var voter : command.electorate()) {
                 candidates.add(attempts.ready(task, StepKey.CANDIDATE + candidates.size())
@@ -75,7 +72,7 @@ final class AnswerRules {
         var question = new Question(task.about().name(), Question.Kind.ANSWERS, List.of());
         var about = new Decision.About(task.uid(), task.about().submitter(), task.uid(), question, state.wall());
         state.put(state.transitions()
-                .open(about, command.rules(), patches ? command.electorate() : present(command.electorate()), true));
+                .open(about, command.rules(), onPatches ? command.electorate() : present(command.electorate()), true));
         var names = command.electorate().stream().map(Voter::name).collect(Collectors.joining(", "));
         var work = task.root().work().with(command.rules().usesProof() ? Step.ProofVote.OPEN : null);
         state.put(state.note(task.with(task.root().to(StepPhase.BLOCKED, Step.NEVER).with(work)).and(candidates),
@@ -116,62 +113,35 @@ final class AnswerRules {
 
     /** A candidate's step, or a check, has ended for good. */
     void ended(Task task, String path, StepLifecycle.Why why) {
-        var decision = state.decision(task.uid());
-        if (task.termination() == null && path.startsWith(StepKey.INVALID)) {
-            end(task, Decision.Outcome.Kind.SELECTED, PatchVote.message(task));
-        } else if (task.termination() != null || decision == null) {
+        if (task.termination() != null) {
             attempts.quiet(task);
-        } else if (path.equals(StepKey.BASELINE)) {
-            checks.baselineEnded(task, decision.rules(), why);
-        } else if (path.startsWith(StepKey.PROOF)) {
-            state.put(limited(task, decision));
-            store(settled(decision));
+        } else if (task.spec().votesOnPatches()) {
+            patches.stepEnded(task, path, why.reason(), why.message(), why.digest());
         } else {
-            count(task, decision, path, why.digest());
+            count(task, Objects.requireNonNull(state.decision(task.uid())), path, why.digest());
         }
     }
 
-    /** The time limit of a task's checks has passed. */
-    void checksDue(Task task) {
-        var next = checks.stopOverdue(task);
-        state.put(next);
-        if (next.steps().stream().anyMatch(step -> step.path().startsWith(StepKey.INVALID) && step.end() != null)) {
-            end(next, Decision.Outcome.Kind.SELECTED, PatchVote.message(task));
-        } else {
-            Optional.ofNullable(state.decision(task.uid())).map(this::settled).ifPresent(this::store);
-        }
-    }
-
-    private Task limited(Task task, Decision decision) {
-        return decision.rules().hasCheckRules() ? checks.limit(checks.withProofs(task)) : task;
+    PatchVote patches() {
+        return patches;
     }
 
     private void count(Task task, Decision decision, String path, String digest) {
         var number = path.substring(path.indexOf('/') + 1);
         var step = Objects.requireNonNull(task.step(path));
         var candidate = Objects.requireNonNull(task.step(StepKey.CANDIDATE + number));
-        boolean well = Objects.requireNonNull(step.end()).kind() == Step.End.Kind.COMPLETED;
-        if (well && step == candidate && task.spec().checked()) {
-            state.put(limited(task.and(List.of(attempts.ready(task, StepKey.CHECK + number))), decision));
+        if (step.hasCompleted() && step == candidate && task.spec().checked()) {
+            state.put(task.and(List.of(attempts.ready(task, StepKey.CHECK + number))));
             return;
         }
-        state.put(limited(task, decision));
-        if (decision.state() == Decision.State.PROVISIONAL) {
-            return;
+        state.put(task);
+        var answer = candidate.resultOrEmpty();
+        if (decision.rules().judged() && decision.state() == Decision.State.SCHEDULED) {
+            store(settled(step.hasCompleted() ? collected(decision, answer) : decision));
+        } else if (!decision.rules().judged() && decision.state() != Decision.State.PROVISIONAL) {
+            var agent = Objects.requireNonNull(candidate.assignment()).agentUid();
+            store(cast(decision, agent, task.key(candidate), step.hasCompleted() ? digest : null, answer));
         }
-        if (decision.rules().judged()) {
-            if (decision.state() == Decision.State.SCHEDULED) {
-                store(settled(!well
-                        ? decision
-                        : task.spec().votesOnPatches()
-                                ? decision.with(PatchVote.with(task, decision.question(),
-                                        new Question.Option(candidate.path(), digest)))
-                                : collected(decision, candidate.resultOrEmpty())));
-            }
-            return;
-        }
-        var agent = Objects.requireNonNull(candidate.assignment()).agentUid();
-        store(cast(decision, agent, task.key(candidate), well ? digest : null, candidate.resultOrEmpty()));
     }
 
     /** Adds an answer as an option to be judged; equal answers are one option. */
@@ -188,36 +158,21 @@ final class AnswerRules {
         if (task == null || !decision.rules().judged() || decision.state() != Decision.State.SCHEDULED) {
             return decision;
         }
+        if (task.spec().votesOnPatches()) {
+            return patches.settled(decision);
+        }
         boolean working = task.tree().havingBackwards(StepTrait.OPEN).anyMatch(step -> {
             var by = step.assignment();
             var voter = by == null ? null : decision.voter(by.agentUid());
             boolean lost = step.path().startsWith(StepKey.CANDIDATE) && voter != null && voter.lost();
             return !step.path().isEmpty() && !lost;
         });
-        if (working) {
-            return decision;
-        }
-        int answered = answered(task, decision);
-        if (task.termination() == null && task.spec().votesOnPatches() && checks.repair(task, decision.rules())) {
-            return decision;
-        }
-        if (!decision.rules().usesProof()) {
-            return state.transitions().judge(decision, answered);
-        }
-        var proofs = new Proofs(task);
-        return answered > 0 && Proofs.required(task) && !proofs.anyProven()
-                ? state.transitions().end(decision, Decision.Outcome.Kind.NO_QUORUM, "NotProven")
-                : state.transitions().judge(decision.with(proofs.finalists(decision.question())), answered);
+        return working ? decision : state.transitions().judge(decision, answered(task, decision));
     }
 
     /** How many agents have given an answer that counts. */
     private static int answered(Task task, Decision decision) {
-        if (task.spec().votesOnPatches()) {
-            return (int) decision.electorate()
-                    .stream()
-                    .filter(voter -> PatchVote.passed(task, voter.agentUid()))
-                    .count();
-        }
+
         if (!decision.rules().judged()) {
             var tally = decision.tally();
             return tally.cast() - tally.abstained();
@@ -253,14 +208,11 @@ final class AnswerRules {
     }
 
     /** Whether an agent that is back may still vote: not when its answer was lost with it. */
-    boolean awaited(Decision decision, String agentUid) {
+    boolean mayStillVote(Decision decision, String agentUid) {
         var task = state.task(decision.about().task());
-        return task == null || decision.rules().judged() || task.steps().stream().noneMatch(step -> {
+        return task == null || decision.rules().judged() || task.candidates().stream().noneMatch(step -> {
             var by = step.assignment();
-            var end = step.end();
-            return step.path().startsWith(StepKey.CANDIDATE) && by != null && by.agentUid().equals(agentUid)
-                    && end != null
-                    && end.kind() == Step.End.Kind.FAILED;
+            return by != null && by.agentUid().equals(agentUid) && StepTrait.FAILED.holds(step);
         });
     }
 
@@ -275,26 +227,18 @@ final class AnswerRules {
 
     /** Stores a decision's new state, and ends the task that waits for it once it is closed. */
     void store(Decision decision) {
-        state.put(decision);
         var task = state.task(decision.about().task());
+        if (task != null && task.spec().votesOnPatches()) {
+            patches.decisionChanged(decision);
+            return;
+        }
+        state.put(decision);
         var outcome = decision.outcome();
         if (task == null || task.terminal() || task.termination() != null || outcome == null
                 || decision.state() != Decision.State.CLOSED) {
             return;
         }
         boolean agreed = outcome.kind() == Decision.Outcome.Kind.SELECTED;
-        if (task.spec().votesOnPatches()) {
-            var decided = agreed
-                    ? PatchVote.withWinner(task, decision)
-                    : task;
-            var last = checks.lastStep(decided);
-            if (last.isEmpty()) {
-                end(decided, outcome.kind(), PatchVote.message(decided));
-            } else if (task.step(last.get().path()) == null) {
-                state.put(checks.limit(decided.and(List.of(last.get()))));
-            }
-            return;
-        }
         if (task.birth().choice() != null) {
             boolean alike = agreed && decision.question().options().size() == 1
                     && answered(task, decision) == decision.electorate().size();
@@ -306,19 +250,11 @@ final class AnswerRules {
                 : agreed
                         ? "agreed on by " + supporters(decision, outcome.option()) + " of " + tally.voters()
                                 + " agents, margin " + tally.margin()
-                                + (outcome.reason().startsWith("TieBroken") ? " (" + outcome.reason() + ")" : "")
+                                + (outcome.isTieBroken() ? " (" + outcome.reason() + ")" : "")
                         : EnumNames.pascal(outcome.kind()) + ": " + tally.cast() + " of " + tally.voters()
                                 + " agents came to "
                                 + decision.question().options().size() + " answers" + advice(decision);
-        end(task, outcome.kind(), message);
-    }
-
-    private void end(Task task, Decision.Outcome.Kind kind, String message) {
-        attempts.end(state.note(task, Decisions.news(kind), null, 0, message),
-                new Task.TerminationRequest(kind == Decision.Outcome.Kind.SELECTED
-                        ? Task.TerminationRequest.Kind.DECIDED
-                        : Task.TerminationRequest.Kind.UNDECIDED,
-                        message));
+        attempts.endVote(task, outcome.kind(), message);
     }
 
     private static String advice(Decision decision) {

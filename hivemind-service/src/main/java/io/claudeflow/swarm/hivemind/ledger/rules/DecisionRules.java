@@ -175,7 +175,7 @@ public final class DecisionRules {
     /** An agent is lost or removed, or is back. */
     void presence(String agentUid, boolean lost) {
         for (var decision : open()) {
-            if (lost || answers.awaited(decision, agentUid)) {
+            if (lost || answers.mayStillVote(decision, agentUid)) {
                 change(decision, answers.settled(transitions().presence(decision, agentUid, lost)));
             }
         }

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.Registers;
 import io.claudeflow.swarm.hivemind.ledger.client.Clients;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Agent;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * The ledger's mutable state: tasks and agents with all indexes over them. Each change of a task goes through {@link #put} or
  * {@link #forget}, which update the indexes, give the change a sequence number and record it for the leader.
  */
-final class LedgerState {
+final class LedgerState implements PatchVote.Store {
     private final AgentRoster roster = new AgentRoster();
     private final Map<String, Task> tasks = new HashMap<>();
     final AssignedSteps held = new AssignedSteps();
@@ -114,8 +115,8 @@ final class LedgerState {
 
     // Tasks.
 
-    @Nullable
-    Task task(String uid) {
+    @Override
+    public @Nullable Task task(String uid) {
         return tasks.get(uid);
     }
 
@@ -128,7 +129,8 @@ final class LedgerState {
     }
 
     /** Stores a task's new state under a new sequence number. */
-    void put(Task changed) {
+    @Override
+    public void put(Task changed) {
         var before = tasks.get(changed.uid());
         var after = before != null && changed.seq() == before.seq() ? changed.at(++seq) : changed;
         tasks.put(after.uid(), after);
@@ -174,7 +176,8 @@ final class LedgerState {
     }
 
     /** Adds a transition with a new sequence number to a task; the caller stores it with {@link #put}. */
-    Task note(Task task, String kind, @Nullable Assignment who, int attempt, String message) {
+    @Override
+    public Task note(Task task, String kind, @Nullable Assignment who, int attempt, String message) {
         return task.with(
                 new TaskTransition(++seq, wall(), kind, who == null ? null : who.agentName(), attempt, message));
     }
@@ -254,8 +257,8 @@ final class LedgerState {
 
     // Decisions.
 
-    @Nullable
-    Decision decision(String id) {
+    @Override
+    public @Nullable Decision decision(String id) {
         return decisions.get(id);
     }
 
@@ -268,7 +271,8 @@ final class LedgerState {
     }
 
     /** Stores a decision's new state under a new sequence number. */
-    void put(Decision changed) {
+    @Override
+    public void put(Decision changed) {
         var after = changed.at(++seq);
         var before = decisions.put(after);
         if (before != null) {
@@ -284,7 +288,8 @@ final class LedgerState {
     }
 
     /** Transitions of decisions at the present time and with the present queen. */
-    DecisionTransitions transitions() {
+    @Override
+    public DecisionTransitions transitions() {
         var first = roster.get(queen.agentUid());
         return new DecisionTransitions(time, wall(),
                 first == null ? null : new Voter(first.uid(), first.name(), Voter.ONE, true, first.lost()));

@@ -4,7 +4,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Verdict;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Verdict.Kind;
-import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
@@ -120,9 +120,8 @@ final class ReportRules {
         return STORED;
     }
 
-    /** A patch that makes its check hang has failed like any other. Votes from before feature level 10 repeat such a check. */
     private void timedOut(Task task, Step step, StepLifecycle.Why why) {
-        if (step.path().startsWith(StepKey.CHECK) && Proofs.apply(task)) {
+        if (PatchVote.isTimeoutFinal(task, step)) {
             attempts.end(task, step, TaskPhase.FAILED, why);
         } else {
             attempts.failed(task, step, why);

@@ -1,10 +1,13 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
+import io.claudeflow.swarm.hivemind.decision.Decision;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.Step.End;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.hivemind.ledger.swarm.Decisions;
 import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
 import io.claudeflow.swarm.hivemind.ledger.task.Results;
 import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
@@ -21,7 +24,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Begins and ends the attempts of steps, and decides what follows: a retry, or the end of the task. Every rule about retries is here. */
-final class StepLifecycle {
+final class StepLifecycle implements PatchVote.Lifecycle {
     private final LedgerState state;
     private final WorkflowRules flow;
     private final AnswerRules answers;
@@ -53,7 +56,8 @@ final class StepLifecycle {
     }
 
     /** Makes a step ready to run: it then waits for an agent, or for its Job. */
-    Step ready(Task task, Step step) {
+    @Override
+    public Step ready(Task task, Step step) {
         if (task.suspended()) {
             return step.to(StepPhase.SUSPENDED, Step.NEVER);
         }
@@ -71,7 +75,8 @@ final class StepLifecycle {
     }
 
     /** The same for a step of a vote, which the task has already if it was retried. */
-    Step ready(Task task, String path) {
+    @Override
+    public Step ready(Task task, String path) {
         var earlier = task.step(path);
         return ready(task, earlier == null ? Step.blocked(path) : earlier.reset(true));
     }
@@ -125,7 +130,7 @@ final class StepLifecycle {
         var lost = lost(step);
         if (task.termination() != null) {
             fulfilled(task, step, why.result, why.truncated);
-        } else if (step.charged() >= task.spec().retries().limit() || AnswerRules.refuses(step, why)
+        } else if (step.charged() >= task.spec().retries().limit() || AnswerRules.isFinalFailure(step, why)
                 || step.path().equals(StepKey.EXIT)) {
             end(task, lost, TaskPhase.FAILED, why);
         } else {
@@ -140,7 +145,7 @@ final class StepLifecycle {
         var noted = state.note(task, "AgentLost", step.assignment(), step.begun(), why.message);
         if (task.termination() != null) {
             fulfilled(noted, step, null, false);
-        } else if (task.spec().retries().onLost() == OnLost.NEVER || AnswerRules.leaves(task, step, why)) {
+        } else if (task.spec().retries().onLost() == OnLost.NEVER || AnswerRules.losesAnswer(task, step, why)) {
             end(noted, lost(step), TaskPhase.FAILED, why);
         } else if (charge && !step.path().equals(StepKey.EXIT)) {
             failed(noted, step, why);
@@ -230,13 +235,22 @@ final class StepLifecycle {
     }
 
     /** Requests a task's end: at once if no agent holds a step of it, else agents are told to stop, within a guard deadline. */
-    void end(Task task, TerminationRequest termination) {
+    @Override
+    public void end(Task task, TerminationRequest termination) {
         answers.over(task);
         var ending = task.with(termination);
         for (var step : task.steps()) {
             ending = ending.with(stopped(task, step, termination));
         }
         quiet(ending);
+    }
+
+    @Override
+    public void endVote(Task task, Decision.Outcome.Kind kind, String message) {
+        end(state.note(task, Decisions.news(kind), null, 0, message),
+                new TerminationRequest(kind == Decision.Outcome.Kind.SELECTED
+                        ? TerminationRequest.Kind.DECIDED
+                        : TerminationRequest.Kind.UNDECIDED, message));
     }
 
     /** As {@link #suspend}, but for good. */

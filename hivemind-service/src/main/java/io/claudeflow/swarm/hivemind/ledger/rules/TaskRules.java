@@ -273,16 +273,12 @@ final class TaskRules {
     /** Handles a deadline that has passed; a step's phase says what it means. */
     void due(Deadline deadline) {
         var task = state.task(deadline.taskUid());
-        if (task != null && deadline.path().equals(Deadline.WHOLE) && PendingOutcome.of(task) == null
-                && task.winner().isPresent()) {
-            // Only the run with invalid files is left, which cannot change the result.
-            attempts.end(task, new TerminationRequest(TerminationRequest.Kind.DECIDED, PatchVote.message(task)));
-            return;
-        }
         if (task != null && deadline.path().equals(Deadline.WHOLE)) {
-            attempts.end(task, new TerminationRequest(TerminationRequest.Kind.DEADLINE,
-                    "it was not done within its deadline of " + length(
-                            PendingOutcome.of(task) == null ? task.spec().timeouts().deadline() : ExitRules.DEADLINE)));
+            boolean inExit = PendingOutcome.of(task) != null;
+            var late = new TerminationRequest(TerminationRequest.Kind.DEADLINE,
+                    "it was not done within its deadline of "
+                            + length(inExit ? ExitRules.DEADLINE : task.spec().timeouts().deadline()));
+            attempts.end(task, inExit ? late : PatchVote.endAtDeadline(task).orElse(late));
             return;
         }
         var step = task == null ? null : task.step(deadline.path());
@@ -311,7 +307,7 @@ final class TaskRules {
             case CANCELLING -> attempts.lost(task, step,
                     StepLifecycle.Why.of("AgentLost", "its agent did not say that it had stopped it"), false);
             // Only the own step of a vote on patches has a deadline in this phase.
-            case BLOCKED -> attempts.answers().checksDue(task);
+            case BLOCKED -> attempts.answers().patches().timeLimitPassed(task);
             case DECIDING, QUEUED, SUSPENDED, FINISHED ->
                 throw new IllegalStateException("a step that stands still has no deadline: " + task.uid());
         }

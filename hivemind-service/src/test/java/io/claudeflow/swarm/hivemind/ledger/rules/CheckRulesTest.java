@@ -3,12 +3,13 @@ package io.claudeflow.swarm.hivemind.ledger.rules;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.hivemind.decision.AnswerVote;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
+import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
-import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
+import io.claudeflow.swarm.hivemind.ledger.patch.Patches;
 import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
@@ -50,7 +51,8 @@ class CheckRulesTest {
         ledger.apply(new LedgerCommand.Lead(1, 0, 5_000),
                 new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 9)), Long.MAX_VALUE),
                 Samples.submit("t", TaskOrigin.KUBERNETES, spec),
-                new LedgerCommand.Elect("t", checkRules ? rules.withCheckRules() : rules, PatchVote.electorate(rules)));
+                new LedgerCommand.Elect("t", checkRules ? rules.withCheckRules() : rules,
+                        PatchSettings.electorate(rules)));
     }
 
     private StepKey start(String path) {
@@ -77,8 +79,9 @@ class CheckRulesTest {
     }
 
     private void checkPasses(int candidate, long millis) {
-        var content = PatchVote.content(
-                Objects.requireNonNull(ledger.task("t").step(StepKey.CANDIDATE + candidate)).output(), "", true);
+        var content = Patches.content(
+                Objects.requireNonNull(ledger.task("t").step(StepKey.CANDIDATE + candidate)).output(), "",
+                ledger.decision("t").rules());
         ledger.apply(new LedgerCommand.StepFinished(start(StepKey.CHECK + candidate), "a",
                 LedgerCommand.Ending.SUCCEEDED, 0, "", false, millis, "", content));
     }
@@ -186,7 +189,7 @@ class CheckRulesTest {
         ledger.apply(
                 new LedgerCommand.Rerun("t", ledger.task("t").about().generation() + 1, false, Map.of(), List.of(),
                         null, corrections, reopensVote),
-                new LedgerCommand.Elect("t", rules.withCheckRules(), PatchVote.electorate(rules)));
+                new LedgerCommand.Elect("t", rules.withCheckRules(), PatchSettings.electorate(rules)));
     }
 
     private void failWithOnePatch() {

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.hivemind.decision.AnswerVote;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
+import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.TaskStates;
-import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.Judges;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
+import io.claudeflow.swarm.hivemind.ledger.patch.Patches;
 import io.claudeflow.swarm.hivemind.ledger.patch.Repairs;
 import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
@@ -64,7 +66,7 @@ class ProofRulesTest {
         ledger.apply(new LedgerCommand.Lead(1, 0, 5_000),
                 new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 9)), Long.MAX_VALUE),
                 Samples.submit("t", TaskOrigin.KUBERNETES, spec),
-                new LedgerCommand.Elect("t", proof ? rules.withProof() : rules, PatchVote.electorate(rules)));
+                new LedgerCommand.Elect("t", proof ? rules.withProof() : rules, PatchSettings.electorate(rules)));
         report(StepKey.BASELINE, baseline);
     }
 
@@ -106,7 +108,7 @@ class ProofRulesTest {
                         output));
         ledger.apply(new LedgerCommand.StepFinished(start(StepKey.CHECK + candidate), "a",
                 passes ? LedgerCommand.Ending.SUCCEEDED : LedgerCommand.Ending.FAILED, passes ? 0 : 1, "output", false,
-                1, "", PatchVote.content(output, "", true)));
+                1, "", Patches.content(output, "", ledger.decision("t").rules())));
     }
 
     @Test
@@ -359,7 +361,7 @@ class ProofRulesTest {
         }
         for (int judge = 0; judge < 3; judge++) {
             ledger.apply(new LedgerCommand.CastBallot("t", StepKey.CANDIDATE + judge, List.of(), "judge-1",
-                    PatchVote.NO_VERDICT + "it is not JSON", 0));
+                    Judges.NO_VERDICT + "it is not JSON", 0));
         }
         assertEquals("candidate/2 was chosen; 3 of 3 candidates passed the check (CheckFailedBefore)", outcome());
         assertEquals(List.of(

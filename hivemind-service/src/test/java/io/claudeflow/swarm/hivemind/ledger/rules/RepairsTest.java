@@ -3,12 +3,14 @@ package io.claudeflow.swarm.hivemind.ledger.rules;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.claudeflow.swarm.hivemind.decision.AnswerVote;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
+import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.TaskStates;
-import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
+import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
+import io.claudeflow.swarm.hivemind.ledger.patch.Patches;
 import io.claudeflow.swarm.hivemind.ledger.patch.Repairs;
+import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
@@ -49,7 +51,8 @@ class RepairsTest {
         var rules = VotingRules.of(
                 VotingRules.edition(AnswerVote.rules(ledger.task("t").spec(), DecisionSettings.NONE).settings(), true));
         ledger.apply(
-                new LedgerCommand.Elect("t", rules.withCheckRules().withRepairs(repairs), PatchVote.electorate(rules)));
+                new LedgerCommand.Elect("t", rules.withCheckRules().withRepairs(repairs),
+                        PatchSettings.electorate(rules)));
     }
 
     private void begin(int repairs) {
@@ -81,7 +84,7 @@ class RepairsTest {
         ledger.apply(new LedgerCommand.StepFinished(start(StepKey.CHECK + candidate), "a",
                 passes ? LedgerCommand.Ending.SUCCEEDED : LedgerCommand.Ending.FAILED, passes ? 0 : 1,
                 "output " + candidate, false, 1, "",
-                PatchVote.content(step(StepKey.CANDIDATE + candidate).output(), "", true)));
+                Patches.content(step(StepKey.CANDIDATE + candidate).output(), "", ledger.decision("t").rules())));
     }
 
     private void round(int candidate, int bytes, boolean passes) {
@@ -106,7 +109,7 @@ class RepairsTest {
         assertEquals(List.of("candidate/0", "candidate/1"), open());
         assertEquals("output 1\n(This was attempt 1 of the check.)",
                 Repairs.checkReport(ledger.task("t"), step("candidate/1")));
-        assertNull(PatchVote.candidates(ledger.task("t")).getFirst().check());
+        assertNull(VoteSummary.allCandidates(ledger.task("t")).getFirst().check());
         round(0, 7, false);
         round(1, 8, true);
         assertEquals("candidate/1 was chosen; 1 of 2 candidates passed the check in 2 rounds", message());
@@ -136,7 +139,7 @@ class RepairsTest {
     @CsvSource({"true, , 2", "false, , 0", "false, 1, 1", "true, 0, 0"})
     void theDefaultDependsOnTheBaseline(String baseline, @Nullable String repairs, int limit) {
         submit(repairs == null ? Map.of("baseline", baseline) : Map.of("baseline", baseline, "repairs", repairs));
-        assertEquals(limit, Repairs.limit(ledger.task("t")));
+        assertEquals(limit, PatchSettings.repairLimit(ledger.task("t")));
     }
 
     @Test
@@ -149,7 +152,7 @@ class RepairsTest {
             ledger.apply(new LedgerCommand.Rerun("t", ledger.task("t").about().generation() + 1, false, Map.of(),
                     List.of(), null, limit.equals("0") ? Map.of("check", "other") : Map.of(TaskScripts.REPAIRS, limit),
                     true));
-            assertEquals(Integer.parseInt(limit), Repairs.limit(ledger.task("t")));
+            assertEquals(Integer.parseInt(limit), PatchSettings.repairLimit(ledger.task("t")));
             elect(Integer.parseInt(limit));
             check(0, false);
             check(1, false);

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
+import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.ApplyResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
@@ -56,6 +57,10 @@ final class TestLedger {
 
     Task task(String uid) {
         return Objects.requireNonNull(find(uid));
+    }
+
+    Decision decision(String id) {
+        return image().decisions().decisions().stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
     }
 
     Step step(String uid) {

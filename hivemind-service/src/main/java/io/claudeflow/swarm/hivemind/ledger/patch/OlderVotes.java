@@ -1,0 +1,91 @@
+package io.claudeflow.swarm.hivemind.ledger.patch;
+
+import io.claudeflow.swarm.hivemind.decision.Question;
+import io.claudeflow.swarm.hivemind.decision.VotingRules;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.mesh.agent.TestFinding;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The rules of votes that an older release has begun, or that began while a replica was away or of an older release. The log must replay such votes
+ * unchanged. A vote gets the baseline, the rank of changed tests and the early stop with feature level 8, repairs with level 9, and the proof with level 10.
+ */
+public final class OlderVotes {
+    private OlderVotes() {}
+
+    /** Returns the rules with all features that the replicas read. Empty if the task has asked for one that they do not, so that its vote has to wait. */
+    public static Optional<VotingRules> supportedRules(Task task, VotingRules rules, boolean readBaseline,
+            boolean readRepairs, boolean readProof) {
+        int repairs = PatchSettings.repairLimit(task);
+        boolean needsRepairs = repairs > 0 && task.spec().consensus().fields().containsKey(VotingRules.REPAIRS);
+        boolean needsProof = Stream
+                .of(VotingRules.REQUIRE_PROOF, VotingRules.STOP_IF_PASSING, VotingRules.STOP_IF_MISSING)
+                .anyMatch(field -> PatchSettings.isOn(task, field, false));
+        if (needsRepairs && !readRepairs || needsProof && !readProof) {
+            return Optional.empty();
+        }
+        var supported = readBaseline ? rules.withCheckRules().withRepairs(readRepairs ? repairs : 0) : rules;
+        return Optional.of(readProof ? supported.withProof() : supported);
+    }
+
+    static boolean lacksBaseline(VotingRules rules) {
+        return !rules.hasCheckRules();
+    }
+
+    static boolean lacksProof(VotingRules rules) {
+        return !rules.usesProof();
+    }
+
+    /** This is also true for a task without a vote on patches. */
+    public static boolean lacksProof(Task task) {
+        var root = task.step("");
+        return root == null || root.work().proofVote() == null;
+    }
+
+    /** Without the proof, a patch's rank is known as soon as it has passed, so the options are always the finalists. */
+    static List<Question.Option> rankWithoutProof(Task task, List<Question.Option> earlier, Question.Option patch) {
+        var options = new TreeSet<>(Patches.TIE_ORDER);
+        options.addAll(earlier);
+        options.add(patch);
+        var best = Patches.rankBeforeProof(options.first().content());
+        options.removeIf(option -> task.spec().checked() && Patches.rankBeforeProof(option.content()) != best);
+        return List.copyOf(options);
+    }
+
+    /** Without the proof, any patch that changes files and leaves the existing tests alone can stop the others. */
+    static boolean hasSafeMajority(Task task) {
+        var passed = VoteSteps.passed(task);
+        var patches = passed.stream()
+                .flatMap(step -> Stream.ofNullable(step.finalOutput()))
+                .filter(output -> output.changedTest().isEmpty())
+                .map(output -> Patches.identity(output, ""))
+                .filter(patch -> Patches.rankBeforeProof(patch) == PatchRank.UNPROVEN)
+                .toList();
+        int voters = VoteSteps.open(task).size() + (task.spec().checked() ? patches.size() : passed.size());
+        return patches.stream().anyMatch(patch -> 2 * Collections.frequency(patches, patch) > voters);
+    }
+
+    /** Without the proof, a judge that has failed votes for the first patch that it was shown, because the task would fail if all judges abstained. */
+    public static List<Integer> choiceOfFailedJudge(VotingRules rules, List<Integer> shown) {
+        return lacksProof(rules) ? List.of(Collections.min(shown)) : List.of();
+    }
+
+    /** Says what a checked vote has lacked. An agent of release 0.4.0 reports no finding, and itself warns of a baseline that passes. */
+    static Optional<String> warning(Task task) {
+        var baseline = VoteSteps.current(task, StepKey.BASELINE);
+        var cause = ", because a replica of the hive-mind was away or of an older release";
+        if (baseline == null && PatchSettings.wantsBaseline(task)) {
+            return Optional.of(
+                    "the check did not run on the unchanged inputs, and changed tests did not count against a patch"
+                            + cause);
+        }
+        return baseline != null && lacksProof(task) && VoteSteps.tests(baseline).finding() == TestFinding.CHECK_PASSED
+                ? Optional.of("the check has passed before any change, and no patch could be proven" + cause)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,70 @@
+package io.claudeflow.swarm.hivemind.ledger.patch;
+
+import io.claudeflow.swarm.hivemind.decision.Voter;
+import io.claudeflow.swarm.hivemind.decision.VotingRules;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** What a task asks of its vote on patches in the fields of {@code consensus}, with their defaults. */
+public final class PatchSettings {
+    private static final String CANDIDATES = "candidates";
+    private static final String DEFAULT_CANDIDATES = "3";
+    private static final int DEFAULT_REPAIRS = 2;
+    private static final List<String> ALLOWED = List.of(CANDIDATES, "check.task", VotingRules.JUDGE,
+            VotingRules.BASELINE, VotingRules.REPAIRS, VotingRules.REQUIRE_PROOF, VotingRules.STOP_IF_PASSING,
+            VotingRules.STOP_IF_MISSING, "compareField", "deadline");
+
+    private PatchSettings() {}
+
+    /** The leader casts all ballots as it does for judged answers, and needs no quorum. The rules of the SwarmCluster are about agents, and do not apply. */
+    public static VotingRules rules(DecisionSettings own) {
+        for (var field : own.fields().keySet()) {
+            if (!ALLOWED.contains(field) && !field.equals(TaskScripts.RETRY_REPAIRS)) {
+                throw new IllegalArgumentException(
+                        field + ": does not apply to a task with inputs, which may have " + ALLOWED);
+            }
+        }
+        var candidates = own.fields().getOrDefault(CANDIDATES, DEFAULT_CANDIDATES);
+        var fixed = Map.of(VotingRules.JUDGE, "true", "quorum", "0", CANDIDATES, candidates, "voters.max", candidates);
+        return VotingRules.of(new DecisionSettings(fixed).over(VotingRules.forJudges(own)));
+    }
+
+    /** The voters are the candidates and not their agents, so a candidate keeps its vote when it moves to another agent. */
+    public static List<Voter> electorate(VotingRules rules) {
+        return IntStream.range(0, Integer.parseInt(rules.settings().fields().getOrDefault(CANDIDATES, "1")))
+                .mapToObj(number -> StepKey.CANDIDATE + number)
+                .map(path -> new Voter(path, path, Voter.ONE, false, false))
+                .toList();
+    }
+
+    static boolean wantsBaseline(Task task) {
+        return task.spec().checked() && isOn(task, VotingRules.BASELINE, true);
+    }
+
+    /** Whether the task fails unless a patch is proven. */
+    static boolean requiresProof(Task task) {
+        return isOn(task, VotingRules.REQUIRE_PROOF, false);
+    }
+
+    /** How many further rounds each candidate may have in the vote that begins now. A retry that checks stored patches again has none unless it asks for them. */
+    public static int repairLimit(Task task) {
+        var fields = task.spec().consensus().fields();
+        var limit = fields.get(TaskScripts.RETRY_REPAIRS);
+        if (!task.spec().canRepair() || limit == null && !VoteSteps.candidates(task).isEmpty()) {
+            return 0;
+        }
+        limit = limit == null ? fields.get(VotingRules.REPAIRS) : limit;
+        // A check without a baseline may have side effects, so it runs only once by default.
+        return limit != null ? Integer.parseInt(limit) : wantsBaseline(task) ? DEFAULT_REPAIRS : 0;
+    }
+
+    static boolean isOn(Task task, String field, boolean byDefault) {
+        var value = task.spec().consensus().fields().get(field);
+        return value == null ? byDefault : Boolean.parseBoolean(value);
+    }
+}
