@@ -223,11 +223,11 @@ public final class LedgerView {
     /** A task's state in the form that is sent over the event bus, with its decision if several agents do it. */
     public TaskState state(Task task) {
         var models = llm.isEmpty() ? null : llm.state(task.uid());
-        var state = models == null ? TaskStates.of(task) : TaskStates.of(task).with(models);
+        var decision = decisions.get(task.uid());
+        var state = models == null ? TaskStates.of(task, decision) : TaskStates.of(task, decision).with(models);
         if (task.spec().strategy() != Strategy.CONSENSUS) {
             return state;
         }
-        var decision = decisions.get(task.uid());
         return state.with(decision == null
                 ? new DecisionState(task.uid(), "Electing", null, null, null,
                         "Too few agents that match are there.")

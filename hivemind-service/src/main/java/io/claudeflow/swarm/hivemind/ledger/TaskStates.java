@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.ledger;
 
+import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class TaskStates {
     private TaskStates() {}
 
-    public static TaskState of(Task task) {
+    /** @param decision the decision with the task's UID; null if the ledger has none */
+    public static TaskState of(Task task, @Nullable Decision decision) {
         var about = task.about();
         var birth = task.birth();
         var outcome = task.outcome();
@@ -42,7 +44,7 @@ public final class TaskStates {
                 birth.choice() == null ? null : new ChosenStrategy(task.spec().strategy(), birth.choice()),
                 placedBy(task), null,
                 outcome != null && about.origin() == TaskOrigin.KUBERNETES ? LedgerBytes.of(task) : 0,
-                new TaskOutputs(task).summary(TaskWarnings.of(task), Proofs.ofWinner(task)));
+                new TaskOutputs(task).summary(TaskWarnings.of(task, decision), Proofs.ofWinner(task)));
     }
 
     private static @Nullable String placedBy(Task task) {

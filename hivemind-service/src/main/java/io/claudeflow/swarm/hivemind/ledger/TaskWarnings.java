@@ -1,8 +1,10 @@
 package io.claudeflow.swarm.hivemind.ledger;
 
+import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchWarnings;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
 import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskOutputs;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Collects what was cut, dropped, masked or ignored in a task, in a few sentences. Pure. */
 public final class TaskWarnings {
@@ -35,8 +38,9 @@ public final class TaskWarnings {
         outputs = new TaskOutputs(task);
     }
 
-    public static List<String> of(Task task) {
-        var all = new TaskWarnings(task).collect();
+    /** @param decision the decision with the task's UID; null if the ledger has none */
+    public static List<String> of(Task task, @Nullable Decision decision) {
+        var all = new TaskWarnings(task).collect(decision);
         return all.size() <= MAX_WARNINGS
                 ? all
                 : Stream.concat(all.stream().limit(MAX_WARNINGS - 1L),
@@ -52,7 +56,18 @@ public final class TaskWarnings {
                 && task.spec().script().isEmpty();
     }
 
-    private List<String> collect() {
+    /**
+     * Whether a vote on answers was a tie. The ledger keeps a decision for at most a day, and no release stores this fact with the task. After that, the code
+     * of the decision's reason in the task's message is the only trace.
+     */
+    private boolean wasTie(@Nullable Decision decision, Outcome outcome) {
+        var decided = decision == null || decision.about().task().isEmpty() ? null : decision.outcome();
+        return decided == null
+                ? String.valueOf(outcome.message()).contains("(TieBroken")
+                : decided.isTieBroken() && !task.spec().votesOnPatches();
+    }
+
+    private List<String> collect(@Nullable Decision decision) {
         warnings.addAll(task.spec().warnings());
         if (task.birth().choice() != null && task.spec().strategy() != Strategy.CONSENSUS && task.spec().checked()
                 && task.spec().workflow().none() && !task.spec().place().job()) {
@@ -64,7 +79,7 @@ public final class TaskWarnings {
             if (isResultCut(task)) {
                 warnings.add(ResultFlaws.RESULT_CUT);
             }
-            if (task.spec().usesLlm() && String.valueOf(outcome.message()).contains("(TieBroken")) {
+            if (task.spec().usesLlm() && wasTie(decision, outcome)) {
                 warnings.add(
                         "the vote was a tie, so the result is only one of several answers; see swarm decision explain");
             }

@@ -81,6 +81,6 @@ class GoldenSourcesTest {
         assertEquals("results/d", first.sourcesKey());
         assertEquals(List.of(WARNING), first.warnings());
         assertLinesMatch(List.of("to check: 2 of 3 items, such as .*: tax was not found in the document",
-                "not checked: 1 of 3 items, .*no record of the lookup.*"), TaskWarnings.of(task));
+                "not checked: 1 of 3 items, .*no record of the lookup.*"), TaskWarnings.of(task, null));
     }
 }

@@ -118,8 +118,8 @@ class CapacityTest extends TestLeader {
 
         var task = ledger.image().tasks().getFirst();
         assertEquals(TaskPhase.CANCELLED, task.phase());
-        assertTrue(String.valueOf(TaskStates.of(task).message()).contains("ledger is at 140 %"),
-                TaskStates.of(task).message());
+        assertTrue(String.valueOf(TaskStates.of(task, null).message()).contains("ledger is at 140 %"),
+                TaskStates.of(task, null).message());
         assertEquals(LedgerBytes.of(task), usage().used(), "the running sum");
     }
 

@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.hivemind.leader.decisions;
 
-import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
-import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.Resume;
@@ -13,7 +11,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The task in which a model chooses among the answers of others, which have numbers and no authors. Pure. */
@@ -30,12 +27,11 @@ final class JudgePrompt {
     private JudgePrompt() {}
 
     static TaskSpec of(TaskSpec judged, List<String> answers, String agent, Duration deadline) {
-        int room = MAX_CHARS / (answers.size() + 1);
-        var task = new StringBuilder(judged.script());
-        judged.parameters().forEach((name, value) -> task.append("\n\n").append(name).append(": ").append(value));
-        var data = new HashMap<>(Map.of("task", cut(task.toString(), room)));
+        var data = texts(judged, answers);
+        int room = MAX_CHARS / data.size();
+        data.replaceAll((_, text) -> cut(text, room));
         var numbers = IntStream.rangeClosed(1, answers.size()).boxed().toList();
-        numbers.forEach(number -> data.put("answer " + number, cut(answers.get(number - 1), room)));
+
         return TaskSpec.builder()
                 .executor(ExecutorType.LLM.word())
                 .script(PROMPT)
@@ -48,14 +44,22 @@ final class JudgePrompt {
                 .build();
     }
 
+    /** Whether a judge of these answers sees only the beginning of the task or of an answer. */
+    static boolean cutsText(TaskSpec judged, List<String> answers) {
+        var texts = texts(judged, answers).values();
+        return texts.stream().anyMatch(text -> text.length() > MAX_CHARS / texts.size());
+    }
+
+    private static Map<String, String> texts(TaskSpec judged, List<String> answers) {
+        var task = new StringBuilder(judged.script());
+        judged.parameters().forEach((name, value) -> task.append("\n\n").append(name).append(": ").append(value));
+        var texts = new HashMap<>(Map.of("task", task.toString()));
+        answers.forEach(answer -> texts.put("answer " + texts.size(), answer));
+        return texts;
+    }
+
     private static String cut(String text, int chars) {
         return text.length() <= chars ? text : text.substring(0, text.offsetByCodePoints(chars + 1, -1)) + CUT;
     }
 
-    /** What the judge was not shown. */
-    static Optional<String> warning(Task judge) {
-        return judge.spec().parameters().values().stream().anyMatch(text -> text.endsWith(CUT))
-                ? Optional.of("it saw only the beginning of long texts")
-                : TaskWarnings.of(judge).stream().findFirst();
-    }
 }

@@ -8,7 +8,6 @@ import io.claudeflow.swarm.hivemind.ledger.patch.VoteSteps;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
-import io.claudeflow.swarm.mesh.agent.OutputLimits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -71,14 +70,11 @@ final class Jury {
 
     /** What a judge reads of an option. */
     String text(int index) {
-        var option = decision.question().options().get(index);
-        var step = task.spec().votesOnPatches() ? task.step(option.name()) : null;
-        var output = step == null ? null : step.finalOutput();
-        if (step == null || output == null) {
-            return option.content();
-        }
-        return step.resultOrEmpty() + "\n\n" + (output.patchBytes() == 0 ? "It has changed no file." : output.patch())
-                + (output.patchBytes() > OutputLimits.MAX_PATCH_CHARS ? JudgePrompt.CUT : "");
+        return Judges.text(task, decision.question().options().get(index)) + (isCut(index) ? JudgePrompt.CUT : "");
+    }
+
+    boolean isCut(int index) {
+        return Judges.isCut(task, decision.question().options().get(index));
     }
 
     int authors(int option) {

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.hivemind.leader.term.Admission;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
 import io.claudeflow.swarm.hivemind.ledger.patch.Judges;
 import io.claudeflow.swarm.hivemind.ledger.patch.OlderVotes;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Casts the ballots of {@code consensus.judge}. Each judge is a task whose UID follows from the decision, the round and the voter, so a new leader
@@ -100,10 +102,10 @@ public final class ModelJudges {
         var uid = uid(decision, voter);
         var judge = view.task(uid);
         if (judge != null && judge.terminal()) {
-            return castVerdict(decision, task, voter, judge, shown);
+            return castVerdict(decision, task, jury, voter, judge);
         }
         if (voter.lost() || view.forgotten(uid)) {
-            return cast(decision, voter, List.of(), Judges.NO_VERDICT + "it was lost");
+            return castFailure(decision, voter, List.of(), "it was lost");
         }
         if (shown.size() == 1) {
             // A patch that has passed is good enough, whereas one of two answers needs a verdict.
@@ -116,7 +118,8 @@ public final class ModelJudges {
                 Admission.Work.CONTINUED);
     }
 
-    private Future<?> castVerdict(Decision decision, Task task, Voter voter, Task judge, List<Integer> shown) {
+    private Future<?> castVerdict(Decision decision, Task task, Jury jury, Voter voter, Task judge) {
+        var shown = jury.shown(voter);
         var outcome = Objects.requireNonNull(judge.outcome());
         var result = outcome.phase() == TaskPhase.COMPLETED ? Objects.toString(outcome.result(), "") : "";
         var best = answers.field(result, "best");
@@ -124,20 +127,30 @@ public final class ModelJudges {
                 .filter(at -> String.valueOf(at + 1).equals(best))
                 .mapToObj(shown::get)
                 .toList();
+        if (choice.isEmpty()) {
+            return castFailure(decision, voter,
+                    task.spec().votesOnPatches() ? OlderVotes.choiceOfFailedJudge(decision.rules(), shown) : List.of(),
+                    outcome.phase() == TaskPhase.COMPLETED
+                            ? "its answer names none of the options"
+                            : outcome.message());
+        }
+        var warning = shown.stream().anyMatch(jury::isCut)
+                || JudgePrompt.cutsText(task.spec(), shown.stream().map(jury::text).toList())
+                        ? Optional.of("it saw only the beginning of long texts")
+                        : TaskWarnings.of(judge, null).stream().findFirst();
+        return cast(decision, voter, choice,
+                warning.map(text -> "(" + text + ") ").orElse("") + answers.field(result, "reason"));
+    }
 
-        return cast(decision, voter,
-                choice.isEmpty() && task.spec().votesOnPatches()
-                        ? OlderVotes.choiceOfFailedJudge(decision.rules(), shown)
-                        : choice,
-                choice.isEmpty()
-                        ? Judges.NO_VERDICT + (outcome.phase() == TaskPhase.COMPLETED
-                                ? "its answer names none of the options"
-                                : outcome.message())
-                        : JudgePrompt.warning(judge).map(warning -> "(" + warning + ") ").orElse("")
-                                + answers.field(result, "reason"));
+    private Future<?> castFailure(Decision decision, Voter voter, List<Integer> choice, @Nullable String why) {
+        return cast(decision, voter, choice, "the judge gave no verdict: " + why, Judges.FAILED);
     }
 
     private Future<?> cast(Decision decision, Voter voter, List<Integer> choice, String reason) {
+        return cast(decision, voter, choice, reason, "");
+    }
+
+    private Future<?> cast(Decision decision, Voter voter, List<Integer> choice, String reason, String code) {
         var line = reason.codePoints()
                 .limit(MAX_REASON_CHARS)
                 .mapToObj(point -> Character.isISOControl(point) || Character.getType(point) == Character.SURROGATE
@@ -145,7 +158,7 @@ public final class ModelJudges {
                         : Character.toString(point))
                 .collect(Collectors.joining("", "", reason.length() > MAX_REASON_CHARS ? "…" : ""));
         return log.submit(new LedgerCommand.CastBallot(decision.id(), voter.agentUid(), choice,
-                "judge-" + decision.round().number(), line, 0));
+                "judge-" + decision.round().number() + code, line, 0));
     }
 
     private static String uid(Decision decision, Voter voter) {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader.tasks;
 
+import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
 import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -15,6 +16,7 @@ import io.claudeflow.swarm.mesh.task.v1.Welcome;
 import io.claudeflow.swarm.mesh.task.v1.Work;
 import io.claudeflow.swarm.taskjson.FrameFields;
 import io.claudeflow.swarm.taskjson.SubmittedTask;
+import org.jspecify.annotations.Nullable;
 
 /** Converts between the clients' protocol and the ledger's records. */
 final class ClientFrames {
@@ -72,7 +74,7 @@ final class ClientFrames {
                 .build();
     }
 
-    static TaskFrame finished(long request, Task task, Outcome outcome) {
+    static TaskFrame finished(long request, Task task, Outcome outcome, @Nullable Decision decision) {
         var finished = Finished.newBuilder()
                 .setRequest(request)
                 .setTaskUid(task.uid())
@@ -83,7 +85,7 @@ final class ClientFrames {
                 })
                 .setTruncated(outcome.truncated())
                 .setAttempts(task.root().begun())
-                .addAllWarnings(TaskWarnings.of(task));
+                .addAllWarnings(TaskWarnings.of(task, decision));
         var exitCode = task.root().exitCode();
         if (exitCode != null) {
             finished.setExitCode(exitCode);

@@ -230,7 +230,7 @@ public final class ClientSessionHandler {
                 var end = task == null ? null : task.outcome();
                 say(client, task == null || end == null
                         ? ClientFrames.forgotten(request, uid)
-                        : ClientFrames.finished(request, task, end));
+                        : ClientFrames.finished(request, task, end, view.decision(task.uid())));
             }
         }
     }
@@ -270,7 +270,7 @@ public final class ClientSessionHandler {
         if (client != null && end != null) {
             var request = client.outstanding.remove(task.uid());
             if (request != null) {
-                say(client, ClientFrames.finished(request, task, end));
+                say(client, ClientFrames.finished(request, task, end, view.decision(task.uid())));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
+import io.claudeflow.swarm.hivemind.decision.Ballot;
 import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -73,6 +74,11 @@ public final class OlderVotes {
     /** Without the proof, a judge that has failed votes for the first patch that it was shown, because the task would fail if all judges abstained. */
     public static List<Integer> choiceOfFailedJudge(VotingRules rules, List<Integer> shown) {
         return lacksProof(rules) ? List.of(Collections.min(shown)) : List.of();
+    }
+
+    /** A leader of release 0.5.0 marks the ballot of a judge that has failed only by these words, and replicas of that release recognise only them. */
+    static boolean isOfFailedJudge(Ballot ballot) {
+        return ballot.reason().startsWith("the judge gave no verdict: ");
     }
 
     /** Says what a checked vote has lacked. An agent of release 0.4.0 reports no finding, and itself warns of a baseline that passes. */

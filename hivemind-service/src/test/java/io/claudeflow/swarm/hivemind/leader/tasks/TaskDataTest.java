@@ -130,7 +130,7 @@ class TaskDataTest extends TestLeader {
     void aRetryMakesLostArtifactsAgainAndWhatWasMadeFromThem() {
         start(subtask("each", ":").each(List.of("ann", "bob")), subtask("sum", ":", "each"), subtask("other", ":"));
         List.of("each/1", "each/0", "sum", "other").forEach(step -> run(step, true, "", DataPiece.Kind.ARTIFACTS));
-        assertEquals(List.of(new TaskOutput.Total("artifacts", 4, 40)), TaskStates.of(task()).output().data());
+        assertEquals(List.of(new TaskOutput.Total("artifacts", 4, 40)), TaskStates.of(task(), null).output().data());
         lostSteps.add("sub/each/1");
 
         assertEquals("[each/1, sum]", retry());
@@ -161,7 +161,8 @@ class TaskDataTest extends TestLeader {
         var masked = ResultFlaws.masked(List.of("NAME"));
         run("list", true, masked);
 
-        assertEquals("subtask each failed: itemsFrom: the result of list " + masked, TaskStates.of(task()).message());
+        assertEquals("subtask each failed: itemsFrom: the result of list " + masked,
+                TaskStates.of(task(), null).message());
         assertEquals("[list, each]", retry());
     }
 
@@ -180,7 +181,8 @@ class TaskDataTest extends TestLeader {
         start(subtask("first", ":"), subtask("second", ":", "first"), subtask("third", ":", dependency));
         List.of("first", "second", "third").forEach(step -> run(step, true, ""));
 
-        assertEquals(warns, TaskStates.of(task()).output().warnings().toString().contains("have each produced out/a"));
+        assertEquals(warns,
+                TaskStates.of(task(), null).output().warnings().toString().contains("have each produced out/a"));
     }
 
     @Test
@@ -188,7 +190,7 @@ class TaskDataTest extends TestLeader {
         start(subtask("each", ":").each(IntStream.range(0, 40).mapToObj(String::valueOf).toList()));
         IntStream.range(0, 40).forEach(item -> run("each/" + item, true, item < 30 ? "is cut" : "has flaw " + item));
 
-        var warnings = TaskStates.of(task()).output().warnings();
+        var warnings = TaskStates.of(task(), null).output().warnings();
 
         assertEquals("artifacts: no step has produced *.csv in its working directory", warnings.get(0));
         assertTrue(warnings.get(1).startsWith("artifacts: item 0 and 39 other items have each produced out/a"),

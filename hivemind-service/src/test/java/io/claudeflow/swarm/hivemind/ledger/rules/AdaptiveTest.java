@@ -11,7 +11,6 @@ import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
-import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
@@ -72,7 +71,7 @@ class AdaptiveTest {
     }
 
     private ChosenStrategy chosen(String uid) {
-        return Objects.requireNonNull(TaskStates.of(ledger.task(uid)).chosen());
+        return Objects.requireNonNull(ledger.state(uid).chosen());
     }
 
     private Step step(String uid, String path) {

@@ -13,16 +13,20 @@ import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
-import io.claudeflow.swarm.hivemind.ledger.TaskStates;
+import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
+import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.Retries;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.mesh.hivemind.TaskSpecBuilder;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,8 +47,11 @@ class AgreementTest {
     }
 
     private void submit(Map<String, String> consensus, String... agents) {
-        var spec = TaskSpec.builder()
-                .script("think")
+        submit(TaskSpec.builder(), consensus, agents);
+    }
+
+    private void submit(TaskSpecBuilder builder, Map<String, String> consensus, String... agents) {
+        var spec = builder.script("think")
                 .retries(ONCE)
                 .strategy(Strategy.CONSENSUS)
                 .consensus(new DecisionSettings(consensus))
@@ -99,7 +106,7 @@ class AgreementTest {
         say(3, "42");
         assertEquals("COMPLETED 42 null", end());
         assertEquals(4, decision().ballots().size());
-        assertEquals("agreed on by 3 of 4 agents, margin 0.5", TaskStates.of(ledger.task("t")).message());
+        assertEquals("agreed on by 3 of 4 agents, margin 0.5", ledger.state("t").message());
         assertEquals(Decision.Outcome.Kind.SELECTED, Objects.requireNonNull(decision().outcome()).kind());
     }
 
@@ -250,5 +257,28 @@ class AgreementTest {
         assertNull(ledger.task("t").outcome());
         ledger.apply(new LedgerCommand.ActOnDecision("t", LedgerCommand.ActOnDecision.Act.VETO, "no", 0));
         assertEquals("FAILED null Undecided", end());
+    }
+
+    @Test
+    void theWarningOfATieFollowsFromTheDecision() {
+        submit(TaskSpec.builder().executor("llm"), Map.of("tieBreak", "order"), "a", "b");
+        say(0, "42");
+        say(1, "41");
+        var task = ledger.task("t");
+        var reworded = task.with(new Outcome(TaskPhase.COMPLETED, "42", false, null, "other words", Instant.EPOCH, 0));
+
+        assertEquals(1, TaskWarnings.of(reworded, decision()).size());
+    }
+
+    @Test
+    void theWarningOfATieOutlastsTheDecision() {
+        submit(TaskSpec.builder().executor("llm"), Map.of("tieBreak", "order"), "a", "b");
+        say(0, "42");
+        say(1, "41");
+        var stored = ledger.task("t")
+                .with(new Outcome(TaskPhase.COMPLETED, "42", false, null,
+                        "agreed on by 1 of 2 agents, margin 0 (TieBrokenByOrder)", Instant.EPOCH, 0));
+
+        assertEquals(1, TaskWarnings.of(stored, null).size());
     }
 }

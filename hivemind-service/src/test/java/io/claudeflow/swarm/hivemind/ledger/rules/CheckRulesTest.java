@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
-import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
 import io.claudeflow.swarm.hivemind.ledger.patch.Patches;
@@ -91,7 +90,7 @@ class CheckRulesTest {
     }
 
     private String outcome() {
-        return ledger.task("t").phase() + ": " + TaskStates.of(ledger.task("t")).message();
+        return ledger.task("t").phase() + ": " + ledger.state("t").message();
     }
 
     /** An agent of release 0.2.0 reports a failing baseline as a failed step. */
@@ -134,7 +133,7 @@ class CheckRulesTest {
         passes(1, 5, "test.sh", 1);
         passes(2, 9, "", 1);
         assertEquals("COMPLETED: candidate/2 was chosen; 3 of 3 candidates passed the check", outcome());
-        assertEquals(List.of(), TaskWarnings.of(ledger.task("t")));
+        assertEquals(List.of(), TaskWarnings.of(ledger.task("t"), null));
     }
 
     @Test
@@ -170,7 +169,7 @@ class CheckRulesTest {
         passes(1, 9, "", 1);
         assertEquals(List.of("candidate/2"), open());
         passes(2, 9, "", 1);
-        assertTrue(TaskWarnings.of(ledger.task("t"))
+        assertTrue(TaskWarnings.of(ledger.task("t"), null)
                 .getFirst()
                 .startsWith("the check did not run on the unchanged inputs"));
     }
@@ -182,7 +181,8 @@ class CheckRulesTest {
         passes(0, 9, "", 1);
         ledger.tick(Duration.ofDays(1).toMillis());
         assertEquals(TaskPhase.COMPLETED, ledger.task("t").phase());
-        assertTrue(TaskWarnings.of(ledger.task("t")).getFirst().startsWith("it is unknown whether the check tests"));
+        assertTrue(
+                TaskWarnings.of(ledger.task("t"), null).getFirst().startsWith("it is unknown whether the check tests"));
     }
 
     private void retry(boolean reopensVote, Map<String, String> corrections) {

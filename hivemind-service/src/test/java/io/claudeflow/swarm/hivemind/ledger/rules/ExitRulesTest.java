@@ -60,7 +60,7 @@ class ExitRulesTest {
             assertEquals(told, PendingOutcome.variables(ledger.task("t")).get("SWARM_PHASE"));
             run(StepKey.EXIT, exit);
             assertEquals(Arrays.asList(phase, reason, "of ", round), Arrays.asList(outcome().phase(),
-                    outcome().reason(), outcome().result(), TaskStates.of(ledger.task("t")).attempts()));
+                    outcome().reason(), outcome().result(), ledger.state("t").attempts()));
             assertEquals(exit == Ending.FAILED, String.valueOf(outcome().message()).contains("onExit failed"));
             ledger.apply(new LedgerCommand.Rerun("t", round + 1L, true, Map.of()));
         }
@@ -95,7 +95,7 @@ class ExitRulesTest {
     @Test
     void aRestoreDoesNotRunItAgain() {
         run("", Ending.SUCCEEDED);
-        var restored = TaskStates.of(RestoredLedger.of(ledger.image(), 2, Instant.EPOCH).tasks().getFirst());
+        var restored = TaskStates.of(RestoredLedger.of(ledger.image(), 2, Instant.EPOCH).tasks().getFirst(), null);
         assertEquals(
                 "completed, but onExit failed: the swarm was restored from a backup, and the task may have run since",
                 restored.message());
@@ -110,6 +110,6 @@ class ExitRulesTest {
         ledger.tick(60_000);
         assertNull(ledger.task("v").outcome());
         ledger.tick(ExitRules.DEADLINE.toMillis());
-        assertEquals("QueueTimeout", TaskStates.of(ledger.task("v")).reason());
+        assertEquals("QueueTimeout", ledger.state("v").reason());
     }
 }

@@ -16,7 +16,6 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Verdict;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Verdict.Kind;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
-import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
@@ -141,8 +140,8 @@ class LedgerTest {
         var outcome = Objects.requireNonNull(ledger.task("t").outcome());
         assertEquals(TaskPhase.FAILED, outcome.phase());
         assertEquals("ExitCode", outcome.reason());
-        assertEquals(3, TaskStates.of(ledger.task("t")).attempts());
-        assertEquals(1, TaskStates.of(ledger.task("t")).exitCode());
+        assertEquals(3, ledger.state("t").attempts());
+        assertEquals(1, ledger.state("t").exitCode());
     }
 
     @Test

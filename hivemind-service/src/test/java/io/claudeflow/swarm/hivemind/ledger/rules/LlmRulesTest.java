@@ -9,7 +9,6 @@ import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
-import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.llm.Account;
 import io.claudeflow.swarm.hivemind.ledger.llm.Pause;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
@@ -153,7 +152,7 @@ class LlmRulesTest {
     @Test
     void aSpentBudgetIsNotRetried() {
         ledger.apply(Samples.finished("t", 1, "a", LedgerCommand.Ending.BUDGET_SPENT));
-        assertEquals("BudgetSpent", TaskStates.of(ledger.task("t")).reason());
+        assertEquals("BudgetSpent", ledger.state("t").reason());
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.TaskStates;
-import io.claudeflow.swarm.hivemind.ledger.patch.Judges;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
 import io.claudeflow.swarm.hivemind.ledger.patch.Patches;
 import io.claudeflow.swarm.hivemind.ledger.patch.Repairs;
@@ -116,7 +115,7 @@ class ProofRulesTest {
         begin(2, 0, TestFinding.CHECK_PASSED);
         var key = start(StepKey.CANDIDATE + 0);
         ledger.apply(new LedgerCommand.StepProgress(key, "a", null, WaitMessage.of("model gateway", "it is away")));
-        assertTrue(String.valueOf(TaskStates.of(task()).progressMessage())
+        assertTrue(String.valueOf(TaskStates.of(task(), null).progressMessage())
                 .endsWith("; a step waits for the swarm's model gateway: it is away"));
 
         ledger.apply(
@@ -147,8 +146,8 @@ class ProofRulesTest {
         open().stream()
                 .filter(path -> path.startsWith(StepKey.INVALID))
                 .forEach(path -> report(path, TestFinding.UNKNOWN));
-        var proof = TaskStates.of(task()).output().proof();
-        return TaskStates.of(task()).message() + (proof == null ? "" : " (" + proof.reason() + ")");
+        var proof = TaskStates.of(task(), null).output().proof();
+        return TaskStates.of(task(), null).message() + (proof == null ? "" : " (" + proof.reason() + ")");
     }
 
     @Test
@@ -165,8 +164,8 @@ class ProofRulesTest {
         assertEquals("candidate/2 was chosen; 3 of 3 candidates passed the check (TestsFailWithoutFix)", outcome());
         assertEquals(new Proof(true, Proof.TESTS_FAIL_WITHOUT_FIX,
                 "Proven: the patch's tests in test_a.py fail without its fix, and pass with it.", List.of("test_a.py")),
-                TaskStates.of(task()).output().proof());
-        assertEquals(List.of(), TaskStates.of(task()).output().warnings());
+                TaskStates.of(task(), null).output().proof());
+        assertEquals(List.of(), TaskStates.of(task(), null).output().warnings());
         var vote = VoteSummary.of(task(), null);
         assertEquals("it is the only candidate that had a proven patch", vote.reason());
         assertEquals("output of check/proof-2", vote.proofOutput());
@@ -204,7 +203,8 @@ class ProofRulesTest {
         round(0, 5, patch, changedTest, true);
         assertNull(task().step("check/proof-0"));
         assertEquals("candidate/0 was chosen; 1 of 1 candidates passed the check (" + reason + ")", outcome());
-        assertEquals(reason.equals("CheckFailedBefore") ? 0 : 1, TaskStates.of(task()).output().warnings().size());
+        assertEquals(reason.equals("CheckFailedBefore") ? 0 : 1,
+                TaskStates.of(task(), null).output().warnings().size());
     }
 
     @Test
@@ -270,7 +270,7 @@ class ProofRulesTest {
         }
         assertEquals("candidate/0 was chosen; 1 of 1 candidates passed the check" + rounds + " (NoTest)", outcome());
         assertEquals(List.of("Not proven: the patch adds no test, and the check passes without the patch too."),
-                TaskStates.of(task()).output().warnings());
+                TaskStates.of(task(), null).output().warnings());
     }
 
     @ParameterizedTest
@@ -290,7 +290,7 @@ class ProofRulesTest {
         round(0, 5, TestFinding.NO_TESTS, true);
         assertEquals("candidate/0 was chosen; 1 of 1 candidates passed the check in " + (modelFails ? 3 : 4)
                 + " rounds (NoTest)", outcome());
-        assertTrue(TaskStates.of(task()).output().warnings().getLast().contains("its earlier patch counts"));
+        assertTrue(TaskStates.of(task(), null).output().warnings().getLast().contains("its earlier patch counts"));
     }
 
     @ParameterizedTest
@@ -353,19 +353,20 @@ class ProofRulesTest {
                 outcome());
     }
 
-    @Test
-    void judgesWithoutAVerdictAbstainAndTheChoiceIsCalledArbitrary() {
+    /** The first ballot is one of release 0.5.0, which has no code. */
+    @ParameterizedTest
+    @CsvSource({"judge-1, the judge gave no verdict: it is not JSON", "judge-1/NoVerdict, any other words"})
+    void judgesWithoutAVerdictAbstainAndTheChoiceIsCalledArbitrary(String ballotId, String reason) {
         begin(3, 0, TestFinding.CHECK_FAILED);
         for (int candidate = 0; candidate < 3; candidate++) {
             round(candidate, 9 - candidate, TestFinding.NO_TESTS, true);
         }
         for (int judge = 0; judge < 3; judge++) {
-            ledger.apply(new LedgerCommand.CastBallot("t", StepKey.CANDIDATE + judge, List.of(), "judge-1",
-                    Judges.NO_VERDICT + "it is not JSON", 0));
+            ledger.apply(new LedgerCommand.CastBallot("t", StepKey.CANDIDATE + judge, List.of(), ballotId, reason, 0));
         }
         assertEquals("candidate/2 was chosen; 3 of 3 candidates passed the check (CheckFailedBefore)", outcome());
         assertEquals(List.of(
                 "3 judges gave no verdict and abstained, so the choice among the patches of the best rank was arbitrary; see swarm decision explain"),
-                TaskStates.of(task()).output().warnings());
+                TaskStates.of(task(), null).output().warnings());
     }
 }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
-import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
 import io.claudeflow.swarm.hivemind.ledger.patch.Patches;
 import io.claudeflow.swarm.hivemind.ledger.patch.Repairs;
@@ -97,7 +96,7 @@ class RepairsTest {
     }
 
     private String message() {
-        return String.valueOf(TaskStates.of(ledger.task("t")).message());
+        return String.valueOf(ledger.state("t").message());
     }
 
     @Test

@@ -106,9 +106,9 @@ class ReplayTest {
             var after = ledger.task(uid);
             hash = 31 * hash + List.of(applied.results(), applied.seq(), applied.nextDeadline(), after.steps(),
                     after.transitions(), String.valueOf(after.outcome()), String.valueOf(after.termination()),
-                    TaskStates.of(after).subtasks(), TaskStates.of(after).attempts(),
-                    String.valueOf(TaskStates.of(after).progressMessage()),
-                    String.valueOf(TaskStates.of(after).startedAt()))
+                    TaskStates.of(after, null).subtasks(), TaskStates.of(after, null).attempts(),
+                    String.valueOf(TaskStates.of(after, null).progressMessage()),
+                    String.valueOf(TaskStates.of(after, null).startedAt()))
                     .toString()
                     .replace(", output=null", "")
                     .replace(", fresh=false", "")

@@ -74,7 +74,7 @@ class RerunTest {
         run("sub/each/1", 0);
         run("sub/each/2", 0);
         rerun(2, true);
-        assertEquals("[\"#1\", \"#2\", \"#1\"]", TaskStates.of(ledger.task("t")).result());
+        assertEquals("[\"#1\", \"#2\", \"#1\"]", ledger.state("t").result());
         assertEquals(Map.of("round", "2"), ledger.task("t").spec().parameters());
         assertInstanceOf(LedgerResult.Refused.class, rerun(3, false));
         rerun(3, true);
@@ -89,10 +89,10 @@ class RerunTest {
             run("", 1);
             ledger.tick(60_000);
             run("", 1);
-            assertEquals("ended with exit code 1: bad", TaskStates.of(ledger.task("t")).message());
+            assertEquals("ended with exit code 1: bad", ledger.state("t").message());
             rerun(round, false);
         }
-        assertEquals(4, TaskStates.of(ledger.task("t")).attempts());
+        assertEquals(4, ledger.state("t").attempts());
     }
 
     @Test
@@ -104,7 +104,7 @@ class RerunTest {
         run("sub/each/0", 3);
         var task = ledger.task("t");
         assertEquals("2 of 3 items failed (a, b); item a failed: ended with exit code 3: bad",
-                TaskStates.of(task).message());
+                TaskStates.of(task, null).message());
         assertEquals(new StepSummary("each", "b", "Failed", Samples.assignment("a").agentName(), 1, "5ms", 4, null,
                 false, "ended with exit code 4: bad", null, "sub/each/1", null, null, null),
                 StepSummary.of(task, task.steps().get(2)));
@@ -128,7 +128,7 @@ class RerunTest {
         run("sub/list", 0);
         ledger.apply(new LedgerCommand.ListItems("t", "each", List.of("z")));
         run("sub/each/0", 0);
-        assertEquals("[\"#3\"]", TaskStates.of(ledger.task("t")).result());
+        assertEquals("[\"#3\"]", ledger.state("t").result());
     }
 
     @Test
@@ -136,6 +136,6 @@ class RerunTest {
         submit("", 0, true, LIST, EACH.from("list"));
         run("sub/list", 0);
         ledger.apply(new LedgerCommand.ListItems("t", "each", Collections.nCopies(TaskLimits.RUNS, "i")));
-        assertTrue(String.valueOf(TaskStates.of(ledger.task("t")).message()).contains("10001 runs together"));
+        assertTrue(String.valueOf(ledger.state("t").message()).contains("10001 runs together"));
     }
 }

@@ -6,8 +6,10 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
+import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,10 @@ final class TestLedger {
 
     Task task(String uid) {
         return Objects.requireNonNull(find(uid));
+    }
+
+    TaskState state(String uid) {
+        return new LedgerView(image(), 0).state(task(uid));
     }
 
     Decision decision(String id) {

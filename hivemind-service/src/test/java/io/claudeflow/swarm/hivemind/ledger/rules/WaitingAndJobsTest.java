@@ -12,7 +12,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
-import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
@@ -188,7 +187,7 @@ class WaitingAndJobsTest {
         assign("t", 2, "b");
         assertEquals(1, ledger.step("t").count().resumed());
         assertEquals("Resumed", kinds().getLast());
-        var saved = TaskStates.of(ledger.task("t")).saved();
+        var saved = ledger.state("t").saved();
         assertEquals(1L, saved.checkpoint());
         assertNotNull(saved.takenAt());
     }
@@ -224,7 +223,7 @@ class WaitingAndJobsTest {
     void aJobsStepWaitsForThePodOfThatAttemptAlone() {
         submitted("t", spec(null, RESUME, StepPlace.JOB));
         assertEquals(StepPhase.JOB_WANTED, ledger.step("t").phase());
-        assertEquals(List.of(wanted(1)), TaskStates.of(ledger.task("t")).jobs());
+        assertEquals(List.of(wanted(1)), ledger.state("t").jobs());
         var plain = new LedgerCommand.Assign(new StepKey("t", "", 1), assignment("a"));
         assertInstanceOf(LedgerResult.Refused.class, ledger.apply(plain), "not on an agent of the swarm");
         ledger.apply(new LedgerCommand.DeclareAgents(List.of(pod("j", 1)), null));
@@ -235,14 +234,14 @@ class WaitingAndJobsTest {
         started("t", 1, "j");
         ledger.apply(new LedgerCommand.RemoveAgents(List.of("pod-j"), "deleted"));
         ledger.tick(1_300);
-        assertEquals(List.of(wanted(2)), TaskStates.of(ledger.task("t")).jobs());
+        assertEquals(List.of(wanted(2)), ledger.state("t").jobs());
         report(1, JobPhase.FAILED, 137, "too late");
         assertEquals(1, ledger.step("t").charged(), "the attempt had ended already");
         ledger.apply(new LedgerCommand.DeclareAgents(List.of(pod("k", 2)), null));
         assign("t", 2, "k");
         ledger.apply(finished("t", 2, "k", Ending.SUCCEEDED));
         assertEquals(TaskPhase.COMPLETED, outcome().phase());
-        assertEquals(List.of(), TaskStates.of(ledger.task("t")).jobs());
+        assertEquals(List.of(), ledger.state("t").jobs());
     }
 
     @Test
@@ -259,7 +258,7 @@ class WaitingAndJobsTest {
         report(3, JobPhase.STARTED, null, "");
         report(3, JobPhase.SUCCEEDED, 0, "42");
         assertEquals("42", outcome().result());
-        assertEquals(3, TaskStates.of(ledger.task("t")).attempts());
+        assertEquals(3, ledger.state("t").attempts());
     }
 
     private String reasonOfRetry() {
@@ -275,9 +274,9 @@ class WaitingAndJobsTest {
         ledger.tick(60_001);
         assertEquals(StepPhase.BACKOFF, ledger.step("t").phase());
         ledger.apply(new LedgerCommand.Update("t", 2, true, 50));
-        assertEquals(List.of(), TaskStates.of(ledger.task("t")).jobs());
+        assertEquals(List.of(), ledger.state("t").jobs());
         ledger.apply(new LedgerCommand.Update("t", 3, false, 50));
-        assertEquals(List.of(wanted(2)), TaskStates.of(ledger.task("t")).jobs());
+        assertEquals(List.of(wanted(2)), ledger.state("t").jobs());
         ledger.apply(new LedgerCommand.Cancel("t", "no"));
         assertEquals(TaskPhase.CANCELLED, outcome().phase(), "no agent need be asked");
     }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
-import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskLimits;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -71,7 +70,7 @@ class WideTaskTest {
         assertEquals(TaskPhase.PENDING, ledger.task("t").phase());
         run(0, "");
         assertEquals(TaskPhase.RUNNING, ledger.task("t").phase());
-        assertEquals(List.of(), TaskStates.of(ledger.task("t")).agents(), "no agent counts as busy with it");
+        assertEquals(List.of(), ledger.state("t").agents(), "no agent counts as busy with it");
         assertTrue(ledger.task("t").waits(), "the autoscaler counts it among the pending tasks");
         ledger.apply(new LedgerCommand.Update("t", 2, true, 50));
         assertEquals(TaskPhase.SUSPENDED, ledger.task("t").phase());
@@ -81,7 +80,7 @@ class WideTaskTest {
     void theStateOfTenThousandItemsIsSmall() {
         submit(10_000);
         IntStream.range(0, 10_000).forEach(item -> run(item, "result " + item));
-        var state = TaskStates.of(ledger.task("t"));
+        var state = ledger.state("t");
         assertEquals(TaskPhase.COMPLETED, state.phase());
         assertEquals(List.of(10_000, 10_000, 128, 32), List.of(state.attempts(), state.subtasks().getFirst().done(),
                 state.agents().size(), state.subtasks().getFirst().agents().size()));
@@ -104,6 +103,6 @@ class WideTaskTest {
         assertEquals(
                 "1 of 2000 items of p failed (i); subtask p (i) failed: its result of 1 bytes is dropped, because the results of a task may have"
                         + " 64 MiB together; print less, or keep results in the shared memory",
-                TaskStates.of(ledger.task("t")).message());
+                ledger.state("t").message());
     }
 }

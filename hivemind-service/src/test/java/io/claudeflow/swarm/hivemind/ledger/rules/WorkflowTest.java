@@ -10,7 +10,6 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.DecideSubtask;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
-import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
@@ -123,7 +122,7 @@ class WorkflowTest {
         done("sub/d", "four");
         assertEquals(StepPhase.WAITING, step("").phase());
         assertEquals(4, Results.inputs(ledger.task("t"), "").size());
-        assertEquals(80, TaskStates.of(ledger.task("t")).progressPercent());
+        assertEquals(80, ledger.state("t").progressPercent());
         done("", "all");
         assertEquals("all", Objects.requireNonNull(outcome()).result());
     }
@@ -170,7 +169,7 @@ class WorkflowTest {
         ledger.apply(new DecideSubtask("t", "a", DecideSubtask.Decision.SKIP, "it has no items"));
         assertEquals("[:BLOCKED, a:SKIPPED, b:WAITING]", phases());
         assertEquals(Map.of("a", "[]"), Results.inputs(ledger.task("t"), "sub/b"));
-        assertEquals(0, TaskStates.of(ledger.task("t")).subtasks().getFirst().of());
+        assertEquals(0, ledger.state("t").subtasks().getFirst().of());
         ledger.apply(new LedgerCommand.Cancel("t", "enough"));
 
         submit("u", "", true, Strategy.PARALLEL, sub("a").each(List.of()));
@@ -217,7 +216,7 @@ class WorkflowTest {
     void progressCountsWhatRan() {
         submit("", true, new Subtask("part", "x", List.of(), null, null, List.of("a", "b", "c", "d"), 1, false));
         end("sub/part/0", Ending.FAILED, "");
-        var state = TaskStates.of(ledger.task("t"));
+        var state = ledger.state("t");
         assertEquals(TaskPhase.FAILED, state.phase());
         assertEquals(25, state.progressPercent());
         assertEquals("1 of 4 steps have ended", state.progressMessage());
