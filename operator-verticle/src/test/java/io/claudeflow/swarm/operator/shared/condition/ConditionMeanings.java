@@ -128,15 +128,15 @@ import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.WAI
 import java.util.List;
 
 /** What each reason of each condition means. */
-public final class ConditionMeanings {
+final class ConditionMeanings {
     private static final String SECTION = "The section of the spec that the message names asks for something that this"
             + " release does not support. This does not affect Ready.";
 
     /** One row of docs/reference/conditions.md. */
-    public record Entry(String kind, String type, String status, String reason, String meaning) {}
+    record Entry(String kind, String type, String status, String reason, String meaning) {}
 
     /** Rows of docs/reference/conditions.md, in its order. */
-    public static final List<Entry> ENTRIES = List.of(
+    static final List<Entry> ENTRIES = List.of(
             row(CLUSTER, READY, "True", ALL_READY,
                     "The hive-mind has a quorum, every wanted agent is registered, and the shared memory, if the spec has"
                             + " one, takes writes."),
