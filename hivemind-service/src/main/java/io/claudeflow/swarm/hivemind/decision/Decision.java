@@ -6,8 +6,6 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +56,10 @@ public record Decision(About about, VotingRules rules, State state, Round round,
     public record Round(int number, List<Integer> standing, long deadline, boolean extended) {
         public Round {
             standing = List.copyOf(standing);
+        }
+
+        Round until(long time) {
+            return new Round(number, standing, time, extended);
         }
     }
 
@@ -111,14 +113,6 @@ public record Decision(About about, VotingRules rules, State state, Round round,
         return about.question();
     }
 
-    /** Agents that have voted in the present round, by UID. */
-    public Set<String> voted() {
-        return ballots.stream()
-                .filter(ballot -> ballot.round() == round.number())
-                .map(Ballot::agentUid)
-                .collect(Collectors.toSet());
-    }
-
     /** Number of characters in all its texts. */
     public long size() {
         return question().text().length()
@@ -153,6 +147,14 @@ public record Decision(About about, VotingRules rules, State state, Round round,
     /** Whether an agent has voted in the present round. */
     public boolean hasVoted(String agentUid) {
         return Ballots.of(ballots).last(agentUid, round.number()) != null;
+    }
+
+    /** How many voters have put that option first in the present round. A voter's last ballot replaces its earlier ones. */
+    public long supporters(@Nullable Integer option) {
+        return ballots.stream()
+                .filter(ballot -> ballot.equals(Ballots.of(ballots).last(ballot.agentUid(), round.number())))
+                .filter(ballot -> !ballot.ranking().isEmpty() && ballot.ranking().getFirst().equals(option))
+                .count();
     }
 
     /** The hash of the last ballot; without ballots, that of the decision's id. */

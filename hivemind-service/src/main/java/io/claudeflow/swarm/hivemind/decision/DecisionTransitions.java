@@ -113,17 +113,15 @@ public record DecisionTransitions(long time, Instant wall, @Nullable Voter queen
 
     /** Stops the time of the present round, or starts it again in full. */
     public Decision suspended(Decision decision, boolean suspended) {
-        var round = decision.round();
         return decision.state() != State.OPEN
                 ? decision
-                : decision.with(State.OPEN, new Round(round.number(), round.standing(),
-                        suspended ? Long.MAX_VALUE : deadline(decision.rules()), round.extended()), decision.outcome());
+                : decision.with(State.OPEN,
+                        decision.round().until(suspended ? Long.MAX_VALUE : deadline(decision.rules())),
+                        decision.outcome());
     }
 
     private static Decision closed(Decision decision, Outcome outcome) {
-        var round = decision.round();
-        return decision.with(State.CLOSED,
-                new Round(round.number(), round.standing(), Long.MAX_VALUE, round.extended()), outcome);
+        return decision.with(State.CLOSED, decision.round().until(Long.MAX_VALUE), outcome);
     }
 
     /** Ends the round when its deadline has passed or nothing can change the result any more. */
@@ -159,10 +157,7 @@ public record DecisionTransitions(long time, Instant wall, @Nullable Voter queen
         if (option == null || rules.vetoBy() == VetoBy.NONE || rules.vetoWindow().isZero()) {
             return closed(decision, outcome);
         }
-        var round = decision.round();
-        return decision.with(State.PROVISIONAL,
-                new Round(round.number(), round.standing(), time + rules.vetoWindow().toMillis(), round.extended()),
-                outcome);
+        return decision.with(State.PROVISIONAL, decision.round().until(time + rules.vetoWindow().toMillis()), outcome);
     }
 
     private Decision undecided(Decision decision, RoundCount count, Tally tally) {

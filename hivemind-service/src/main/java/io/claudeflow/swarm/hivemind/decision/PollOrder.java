@@ -18,10 +18,9 @@ public final class PollOrder {
      */
     public static List<Voter> next(Decision decision, Predicate<Voter> asked, Predicate<Voter> working) {
         int round = decision.round().number();
-        var voted = decision.voted();
         var missing = decision.electorate()
                 .stream()
-                .filter(voter -> !voter.lost() && !voted.contains(voter.agentUid()))
+                .filter(voter -> !voter.lost() && !decision.hasVoted(voter.agentUid()))
                 .toList();
         var left = missing.stream().filter(asked.negate()).toList();
         var rules = decision.rules();

@@ -72,12 +72,12 @@ public record Question(String text, Kind kind, List<Option> options) {
 
     /** The option of that name; -1: there is none. */
     public int indexOf(String name) {
-        for (int i = 0; i < options.size(); i++) {
-            if (options.get(i).name().equals(name)) {
-                return i;
-            }
-        }
-        return -1;
+        return options.stream().map(Option::name).toList().indexOf(name);
+    }
+
+    /** The first option with that content; -1: there is none. */
+    public int indexOfContent(String content) {
+        return options.stream().map(Option::content).toList().indexOf(content);
     }
 
     /**

@@ -135,11 +135,7 @@ public final class RoundCount {
     }
 
     private long most() {
-        long most = 0;
-        for (int option : standing) {
-            most = Math.max(most, votes[option]);
-        }
-        return most;
+        return standing.stream().mapToLong(option -> votes[option]).max().orElse(0);
     }
 
     private Outcome chosen(int option, String reason) {
@@ -236,19 +232,14 @@ public final class RoundCount {
     }
 
     private boolean majoritySettled() {
-        long all = decisive + openWeight + returning();
+        long all = decisive + openWeight + lostWeight;
         long first = most();
         boolean won = 2 * first > all && Tally.reaches(first, all, rules.threshold());
         return yesOrNo ? won && votes[0] == first || cannotBeApproved() : won;
     }
 
-    /** Weight of lost voters that may still come back in time. */
-    private long returning() {
-        return lostWeight;
-    }
-
     private boolean cannotBeApproved() {
-        long most = votes[0] + openWeight + returning();
+        long most = votes[0] + openWeight + lostWeight;
         boolean tie = rules.tieBreak() != TieBreak.STATUS_QUO && most >= votes[1];
         return !tie && !(most > votes[1] && Tally.reaches(most, most + votes[1], rules.threshold()));
     }

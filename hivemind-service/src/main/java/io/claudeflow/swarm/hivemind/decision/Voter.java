@@ -11,7 +11,7 @@ public record Voter(String agentUid, String name, long weight, boolean queen, bo
     /** The weight of every ballot if all are equal. */
     public static final long ONE = 1_000_000;
 
-    Voter lost(boolean now) {
+    public Voter lost(boolean now) {
         return new Voter(agentUid, name, weight, queen, now);
     }
 }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.decision;
 
 import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import java.math.BigDecimal;
@@ -9,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -202,7 +202,6 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
 
     /** How often each candidate may repair its patch. A vote of an earlier release has no repairs. */
     public int repairs() {
-
         var limit = settings.fields().get(LOGGED + REPAIRS);
         return limit != null && hasCheckRules() ? Integer.parseInt(limit) : 0;
     }
@@ -288,11 +287,8 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
 
         /** The name in camel case, for example {@code statusQuo}. */
         private static String camel(Enum<?> value) {
-            var words = value.name().toLowerCase(Locale.ROOT).split("_", -1);
-            return words[0] + Arrays.stream(words)
-                    .skip(1)
-                    .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
-                    .collect(Collectors.joining());
+            var name = EnumNames.pascal(value);
+            return Character.toLowerCase(name.charAt(0)) + name.substring(1);
         }
 
         int number(String field, int least, int most) {

@@ -14,6 +14,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Agent;
+import io.claudeflow.swarm.hivemind.ledger.swarm.Decisions;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Membership;
 import io.claudeflow.swarm.hivemind.ledger.swarm.SwarmSettings;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -104,7 +105,7 @@ final class BusCommandHandler {
                 commit(new LedgerCommand.SetTopology(new SwarmSettings(topology, ringOrder, consensus, generation)));
             case HivemindCommand.ProposeDecision propose -> propose(propose);
             case HivemindCommand.ReadDecision(var id, var longest) -> present(() -> decisions.read(id, longest)
-                    .map(made -> new HivemindReply.Decision(LedgerView.state(made))));
+                    .map(made -> new HivemindReply.Decision(Decisions.state(made))));
             case HivemindCommand.Vote vote -> vote(vote);
             case HivemindCommand.ReadPlacement(var uid) ->
                 read(uid, task -> new HivemindReply.Placement(placements.of(task)));
@@ -187,7 +188,7 @@ final class BusCommandHandler {
         return decisions
                 .propose(new DecisionRequests.Caller(propose.creator(), null),
                         new DecisionRequests.Draft(propose.id(), question, propose.consensus()))
-                .map(opened -> new HivemindReply.Decision(LedgerView.state(opened.decision().decision())));
+                .map(opened -> new HivemindReply.Decision(Decisions.state(opened.decision().decision())));
     }
 
     private Future<HivemindReply> vote(HivemindCommand.Vote vote) {

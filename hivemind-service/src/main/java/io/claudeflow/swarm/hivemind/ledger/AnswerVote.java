@@ -15,7 +15,6 @@ public final class AnswerVote {
     private static final String DEADLINE = "deadline";
     private static final String UNLIMITED = "365d";
     private static final String MAX_VOTERS_FIELD = "voters.max";
-
     private static final String CANDIDATES = "candidates";
     /** Each answer of a language model costs tokens, and three give most of what voting gains. */
     private static final String MODEL_CANDIDATES = "3";
@@ -46,5 +45,4 @@ public final class AnswerVote {
         }
         return VotingRules.of(many == null ? said : new DecisionSettings(Map.of(MAX_VOTERS_FIELD, many)).over(said));
     }
-
 }

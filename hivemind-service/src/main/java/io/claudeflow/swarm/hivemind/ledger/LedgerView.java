@@ -234,16 +234,6 @@ public final class LedgerView {
                 : Decisions.state(decision));
     }
 
-    /** A decision in the form that is sent over the event bus. */
-    public static DecisionState state(Decision decision) {
-        return Decisions.state(decision);
-    }
-
-    /** The transition kind that reports a decision's outcome. */
-    public static String news(Decision.Outcome outcome) {
-        return Decisions.news(outcome.kind());
-    }
-
     public @Nullable Decision decision(String id) {
         return decisions.get(id);
     }

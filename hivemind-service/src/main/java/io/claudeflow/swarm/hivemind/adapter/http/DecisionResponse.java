@@ -83,11 +83,10 @@ record DecisionResponse(String id, String state, String question, String kind, L
     }
 
     private static List<Voter> electorate(Decision decision) {
-        var voted = decision.voted();
         return decision.electorate()
                 .stream()
                 .map(voter -> new Voter(voter.name(), weight(voter.weight()), voter.queen(),
-                        voted.contains(voter.agentUid()), voter.lost()))
+                        decision.hasVoted(voter.agentUid()), voter.lost()))
                 .toList();
     }
 

@@ -138,9 +138,8 @@ public final class AwaitedVoters {
     }
 
     private void addOwed(Decision decision) {
-        var voted = decision.voted();
         for (var voter : decision.electorate()) {
-            if (!voter.lost() && !voted.contains(voter.agentUid())) {
+            if (!voter.lost() && !decision.hasVoted(voter.agentUid())) {
                 owed.computeIfAbsent(voter.agentUid(), _ -> new ArrayList<>()).add(decision);
             }
         }

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.hivemind.leader.decisions;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.Decision.State;
-import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.swarm.Decisions;
 import io.claudeflow.swarm.mesh.hivemind.DecisionNews;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -47,10 +47,11 @@ final class DecisionJournal {
             return;
         }
         if (before == null) {
-            note(now, 1, "Opened", LedgerView.state(now).message(), now.about().openedAt());
+            note(now, 1, "Opened", Decisions.state(now).message(), now.about().openedAt());
         }
         if (outcome != null && (before == null || before.state() != State.CLOSED)) {
-            note(now, now.round().number(), LedgerView.news(outcome), LedgerView.state(now).message(), outcome.at());
+            note(now, now.round().number(), Decisions.news(outcome.kind()), Decisions.state(now).message(),
+                    outcome.at());
         }
     }
 
@@ -66,7 +67,7 @@ final class DecisionJournal {
             if (decision.state() == State.OPEN && deadline != Long.MAX_VALUE
                     && deadline - time <= decision.rules().deadline().toMillis() / NEARLY
                     && !Integer.valueOf(round).equals(near.put(decision.id(), round))) {
-                note(decision, round, "DeadlineNear", LedgerView.state(decision).message(), wall);
+                note(decision, round, "DeadlineNear", Decisions.state(decision).message(), wall);
             }
         }
     }

@@ -61,5 +61,4 @@ final class JudgePrompt {
     private static String cut(String text, int chars) {
         return text.length() <= chars ? text : text.substring(0, text.offsetByCodePoints(chars + 1, -1)) + CUT;
     }
-
 }

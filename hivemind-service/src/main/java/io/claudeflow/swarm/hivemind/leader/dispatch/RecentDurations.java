@@ -32,7 +32,7 @@ final class RecentDurations {
             return task.phase() == TaskPhase.COMPLETED;
         }
         var step = task.step(path);
-        return step != null && step.end() != null && step.end().kind() == Step.End.Kind.COMPLETED;
+        return step != null && step.hasCompleted();
     }
 
     List<StepDuration> all() {

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * own checks. When patches have passed but none is proven, their candidates are asked once for a test.
  */
 public final class Repairs {
-
     private static final Step.End OUTDATED = new Step.End(Step.End.Kind.SKIPPED, null, false,
             "it was about the patch of an earlier round");
 
@@ -184,5 +183,4 @@ public final class Repairs {
                 .max()
                 .orElse(0);
     }
-
 }

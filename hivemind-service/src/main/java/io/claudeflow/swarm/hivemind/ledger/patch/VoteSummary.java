@@ -101,13 +101,9 @@ public record VoteSummary(List<Candidate> candidates, @Nullable String winner, @
                     ? "the vote was a tie, and an arbitrary choice among the tied patches fell on it"
                     : "the vote was a tie, which consensus.tieBreak has decided";
         }
-        var ballots = decision.ballots()
-                .stream()
-                .filter(ballot -> ballot.round() == decision.round().number() && !ballot.ranking().isEmpty())
-                .toList();
-        return "it got "
-                + ballots.stream().filter(ballot -> ballot.ranking().getFirst().equals(outcome.option())).count()
-                + " of " + ballots.size() + " votes";
+        var tally = decision.tally();
+        return "it got " + decision.supporters(outcome.option()) + " of " + (tally.cast() - tally.abstained())
+                + " votes";
     }
 
     /** Describes every candidate of a vote on patches, including those that have not run since a retry. */

@@ -17,11 +17,9 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,8 +83,7 @@ final class AnswerRules {
     List<Voter> present(List<Voter> electorate) {
         return electorate.stream().map(voter -> {
             var agent = state.agent(voter.agentUid());
-            return new Voter(voter.agentUid(), voter.name(), voter.weight(), voter.queen(),
-                    agent == null || agent.lost());
+            return voter.lost(agent == null || agent.lost());
         }).toList();
     }
 
@@ -137,19 +134,19 @@ final class AnswerRules {
         state.put(task);
         var answer = candidate.resultOrEmpty();
         if (decision.rules().judged() && decision.state() == Decision.State.SCHEDULED) {
-            store(settled(step.hasCompleted() ? collected(decision, answer) : decision));
+            store(settled(step.hasCompleted() ? withAnswer(decision, answer, answer) : decision));
         } else if (!decision.rules().judged() && decision.state() != Decision.State.PROVISIONAL) {
             var agent = Objects.requireNonNull(candidate.assignment()).agentUid();
             store(cast(decision, agent, task.key(candidate), step.hasCompleted() ? digest : null, answer));
         }
     }
 
-    /** Adds an answer as an option to be judged; equal answers are one option. */
-    private static Decision collected(Decision decision, String answer) {
+    /** Adds an answer as an option, unless an option has that content already. */
+    private static Decision withAnswer(Decision decision, String answer, String content) {
         var question = decision.question();
-        return question.options().stream().anyMatch(option -> option.content().equals(answer))
+        return question.indexOfContent(content) >= 0
                 ? decision
-                : decision.with(question.and(new Question.Option(name(question, answer), answer)));
+                : decision.with(question.and(new Question.Option(name(question, answer), content)));
     }
 
     /** Opens the vote on the answers once no agent works on one any more; lost agents are not waited for. */
@@ -172,16 +169,14 @@ final class AnswerRules {
 
     /** How many agents have given an answer that counts. */
     private static int answered(Task task, Decision decision) {
-
         if (!decision.rules().judged()) {
             var tally = decision.tally();
             return tally.cast() - tally.abstained();
         }
-        var options = decision.question().options().stream().map(Question.Option::content).collect(Collectors.toSet());
         var answers = task.answers();
         return (int) decision.electorate()
                 .stream()
-                .filter(voter -> options.contains(answers.getOrDefault(voter.agentUid(), "")))
+                .filter(voter -> decision.question().indexOfContent(answers.getOrDefault(voter.agentUid(), "")) >= 0)
                 .count();
     }
 
@@ -195,16 +190,8 @@ final class AnswerRules {
         if (digest == null) {
             return now.cast(open, agentUid, List.of(), key.toString(), "");
         }
-        var options = open.question().options();
-        int known = IntStream.range(0, options.size())
-                .filter(option -> options.get(option).content().equals(digest))
-                .findFirst()
-                .orElse(-1);
-        var question = known >= 0
-                ? open.question()
-                : open.question().and(new Question.Option(name(open.question(), answer), digest));
-        return now.cast(open.with(question), agentUid, List.of(known >= 0 ? known : options.size()), key.toString(),
-                "");
+        var next = withAnswer(open, answer, digest);
+        return now.cast(next, agentUid, List.of(next.question().indexOfContent(digest)), key.toString(), "");
     }
 
     /** Whether an agent that is back may still vote: not when its answer was lost with it. */
@@ -248,7 +235,7 @@ final class AnswerRules {
         var message = DecisionTransitions.ONLY_ANSWER.equals(outcome.reason())
                 ? "the only answer, of " + answered(task, decision) + " of " + tally.voters() + " agents"
                 : agreed
-                        ? "agreed on by " + supporters(decision, outcome.option()) + " of " + tally.voters()
+                        ? "agreed on by " + decision.supporters(outcome.option()) + " of " + tally.voters()
                                 + " agents, margin " + tally.margin()
                                 + (outcome.isTieBroken() ? " (" + outcome.reason() + ")" : "")
                         : EnumNames.pascal(outcome.kind()) + ": " + tally.cast() + " of " + tally.voters()
@@ -265,20 +252,6 @@ final class AnswerRules {
                 ? "set consensus.compareField to the field of a JSON answer that matters"
                 : "check that each has the field that consensus.compareField names")
                 + ", or let the models choose with consensus.judge: true";
-    }
-
-    /** How many voters have put that option first in the last round. */
-    private static long supporters(Decision decision, @Nullable Integer option) {
-        var last = new HashMap<String, List<Integer>>();
-        int round = decision.tally().round();
-        decision.ballots()
-                .stream()
-                .filter(ballot -> ballot.round() == round)
-                .forEach(ballot -> last.put(ballot.agentUid(), ballot.ranking()));
-        return last.values()
-                .stream()
-                .filter(ranking -> !ranking.isEmpty() && ranking.getFirst().equals(option))
-                .count();
     }
 
     /** The answer that was agreed on; null: none was, or there is no decision. */

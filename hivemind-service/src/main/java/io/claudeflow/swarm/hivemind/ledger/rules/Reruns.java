@@ -77,7 +77,7 @@ final class Reruns {
                 .named(key.substring(TaskScripts.SUBTASK.length()))
                 .stream()
                 .flatMap(subtask -> new SubtaskGraph(task).steps(subtask).stream())
-                .allMatch(step -> completed(step) && !repeatedPaths.contains(step.path()));
+                .allMatch(step -> step.hasCompleted() && !repeatedPaths.contains(step.path()));
     }
 
     /**
@@ -92,10 +92,11 @@ final class Reruns {
                 && task.spec().parameters().entrySet().containsAll(rerun.parameters().entrySet())
                 || !task.spec().usesLlm());
         var repeatedPaths = Set.copyOf(rerun.again());
-        Predicate<Step> isKept = step -> !rerun.all() && completed(step) && !repeatedPaths.contains(step.path());
+        Predicate<Step> isKept = step -> !rerun.all() && step.hasCompleted() && !repeatedPaths.contains(step.path());
         var freshPaths = Set.copyOf(rerun.fresh());
         // If an earlier retry has not produced its new result, the kept result is still the unwanted one.
-        Predicate<Step> isFresh = step -> freshPaths.contains(step.path()) || step.count().fresh() && !completed(step);
+        Predicate<Step> isFresh = step -> freshPaths.contains(step.path())
+                || step.count().fresh() && !step.hasCompleted();
         UnaryOperator<Step> reset = step -> step.reset(resumes && !repeatedPaths.contains(step.path()),
                 isFresh.test(step));
         var steps = new ArrayList<>(List.of(reset.apply(task.root())));
@@ -126,10 +127,7 @@ final class Reruns {
                     && spec.parameters().equals(task.spec().parameters()) && rerun.budget() == null;
             // The same answers would lead to the same vote.
             boolean needsNewAnswers = !spec.votesOnPatches() && spec.equals(task.spec())
-                    && task.steps()
-                            .stream()
-                            .filter(step -> step.path().startsWith(StepKey.CANDIDATE))
-                            .allMatch(Reruns::completed);
+                    && task.candidates().stream().allMatch(Step::hasCompleted);
             task.steps()
                     .stream()
                     .skip(1)
@@ -154,9 +152,5 @@ final class Reruns {
         return !new SubtaskGraph(task).steps(source).stream().allMatch(isKept)
                 || source.itemsFrom() != null && !source.awaitsItems()
                         && producesItemsAgain(task, source.itemsFrom(), isKept);
-    }
-
-    private static boolean completed(Step step) {
-        return step.end() != null && step.end().kind() == Step.End.Kind.COMPLETED;
     }
 }

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.hivemind.ledger.task;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
@@ -200,11 +199,8 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
             return -1;
         }
         var answer = answer(agentUid);
-        long alike = steps.stream()
-                .filter(step -> step.path().startsWith(StepKey.CANDIDATE) && step.resultOrEmpty().equals(answer))
-                .count();
-        var contents = decision.question().options().stream().map(Question.Option::content).toList();
-        return alike > 1 ? -1 : contents.indexOf(answer);
+        long alike = candidates().stream().filter(step -> step.resultOrEmpty().equals(answer)).count();
+        return alike > 1 ? -1 : decision.question().indexOfContent(answer);
     }
 
     /** The approximate size, in characters and bytes, of what submitters and agents have sent for it. */

@@ -42,14 +42,10 @@ public final class TaskOutputs {
         var outcome = task.outcome();
         if (step.path().isEmpty()) {
             return step.begun() > 0 && (outcome == null
-                    ? succeeded(step)
+                    ? step.hasCompleted()
                     : outcome.phase() == TaskPhase.COMPLETED || PendingOutcome.beforeFailure(task) != null);
         }
-        return succeeded(step);
-    }
-
-    private static boolean succeeded(Step step) {
-        return step.end() != null && step.end().kind() == Step.End.Kind.COMPLETED;
+        return step.hasCompleted();
     }
 
     /** The output that belongs to a step's result, which the step's hedge may have produced. Null if no output was recorded, or if the step is a hedge. */
