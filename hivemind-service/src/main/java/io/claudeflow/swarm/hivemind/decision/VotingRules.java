@@ -190,12 +190,12 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
                 .or("deadline", JUDGING_TIME);
     }
 
-    /** A copy for a vote on patches that follows the rules of feature level 8. A vote of release 0.2.0 has to be replayed without them. */
+    /** A copy for a vote on patches that runs a baseline, ranks changed tests last, and stops early. */
     public VotingRules withCheckRules() {
         return of(settings.or(CHECK_RULES, "true"));
     }
 
-    /** A copy with the limit of repairs, which needs feature level 9 unless it is 0. */
+    /** A copy with the limit of repairs. A limit of 0 is not stored, so that older replicas can read these rules. */
     public VotingRules withRepairs(int limit) {
         return limit == 0 ? this : of(settings.or(LOGGED + REPAIRS, Integer.toString(limit)));
     }
@@ -206,7 +206,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         return limit != null && hasCheckRules() ? Integer.parseInt(limit) : 0;
     }
 
-    /** A copy for a vote on patches that follows the rules of feature level 10. A vote of release 0.4.0 has to be replayed without them. */
+    /** A copy for a vote on patches that ranks proven patches first. */
     public VotingRules withProof() {
         return of(settings.or(PROOF, "true"));
     }
@@ -229,7 +229,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         return judged(settings);
     }
 
-    /** The same for settings that are not complete yet. */
+    /** Whether answers are judged under settings that are not complete yet. */
     public static boolean judged(DecisionSettings said) {
         return EXCLUDED.equals(said.fields().get("ballots.own"));
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class AwaitedVoters {
     /** How long a voter may be silent while it has no pod, or its pod has not connected to this leader yet. */
     public static final long MAX_SILENCE_MILLIS = 120_000;
-    /** The same for any absence under the first edition of the rules, which does not wait for a lost voter even if it decides nothing. */
+    /** How long a voter may be absent for any reason under the first edition of the rules, which does not wait for a lost voter even if it decides nothing. */
     public static final long FIRST_EDITION_MAX_SILENCE_MILLIS = 900_000;
     private static final String NO_POD = "none/";
 
@@ -115,7 +115,7 @@ public final class AwaitedVoters {
         }
     }
 
-    /** An answer that was being worked on is lost with its pod, so it is not among them. */
+    /** The decisions that lack the agent's ballot. An answer that it was working on is lost with its pod, so that decision is left out. */
     private List<Decision> ballotsOwed(Agent agent) {
         if (view.openDecisions() == 0) {
             return List.of();

@@ -194,7 +194,7 @@ final class AnswerRules {
         return now.cast(next, agentUid, List.of(next.question().indexOfContent(digest)), key.toString(), "");
     }
 
-    /** Whether an agent that is back may still vote: not when its answer was lost with it. */
+    /** Whether an agent that is back may still vote. It may not if its answer was lost with it. */
     boolean mayStillVote(Decision decision, String agentUid) {
         var task = state.task(decision.about().task());
         return task == null || decision.rules().judged() || task.candidates().stream().noneMatch(step -> {
@@ -254,7 +254,7 @@ final class AnswerRules {
                 + ", or let the models choose with consensus.judge: true";
     }
 
-    /** The answer that was agreed on; null: none was, or there is no decision. */
+    /** The answer that was agreed on; null if there is none, or if the ledger no longer has the decision. */
     @Nullable
     String agreed(Task task) {
         var decision = state.decision(task.uid());

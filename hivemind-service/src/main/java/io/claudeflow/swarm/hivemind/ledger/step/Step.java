@@ -71,8 +71,8 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
      *
      * @param since      logged milliseconds since which the present attempt runs without a new checkpoint; {@link #NEVER}: no attempt runs
      * @param lostMillis run time of attempts that ended without a result, each since its last checkpoint
-     * @param failedPatches of a candidate, one for each round of the present vote after which it went on
-     * @param proofVote of the task's own step; null: the task has no vote that uses the proof
+     * @param failedPatches a candidate's patches from the earlier rounds of the present vote
+     * @param proofVote set only on the task's own step, and only if the task's vote uses the proof
      */
     public record Work(@Nullable Checkpoint checkpoint, long since, long lostMillis, List<FailedPatch> failedPatches,
             @Nullable ProofVote proofVote) {
