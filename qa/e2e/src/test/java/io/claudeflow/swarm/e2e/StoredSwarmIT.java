@@ -200,7 +200,7 @@ class StoredSwarmIT {
             swarm.bash("cd '%s'; swarm %s".formatted(invoices.getParent(), command))
                     .ok()
                     .inOrder("invoices/alder.txt,Completed,Alder Books,120.5,,\n",
-                            "invoices/birch.txt,Completed,Birch Cafe,99.5,,to check: ",
+                            "invoices/birch.txt,Completed,Birch Cafe,99.5,,",
                             "invoices/cedar.txt,Completed,Cedar Labs,2068.61,,\n");
         }
         assertEquals(
@@ -215,14 +215,17 @@ class StoredSwarmIT {
                         .ok()
                         .out(),
                 "the items that were reused and run, and the calls, of the stored task and of the new one");
-        swarm.bash("swarm task items extract-927wc -o json | tr -d ' \\n'")
-                .ok()
-                .inOrder("\"/amount\":{\"found\":true,\"line\":3,\"before\":\"Total:\",\"match\":\"120.50\"",
-                        "\"status\":\"toCheck\"", "\"/amount\":{\"found\":false}");
+        var names = swarm.bash("kubectl get swarmtasks -o name | grep -o 'extract-.*' | grep -v cq58w").ok().out();
+        for (var name : names.lines().toList()) {
+            swarm.bash("swarm task items " + name + " -o json | tr -d ' \\n'")
+                    .ok()
+                    .inOrder("\"/amount\":{\"found\":true,\"line\":3,\"before\":\"Total:\",\"match\":\"120.50\"",
+                            "\"status\":\"toCheck\"", "\"/amount\":{\"found\":false}");
+        }
         // The workbook shows these numbers rounded, so only the stored cells have their decimals.
         swarm.bash("swarm task items extract-cq58w -o csv")
                 .ok()
-                .inOrder("Alder Books in Ulm,1234.56,Ulm,", "Birch Cafe in Kiel,7000.25,Bonn,,to check: ");
+                .inOrder("Alder Books in Ulm,1234.56,Ulm,", "Birch Cafe in Kiel,7000.25,Bonn,,");
     }
 
     /** Repeats the words of a document that begin with FACT. For any other prompt, it adds one line to a file in each round. */
