@@ -7,7 +7,6 @@ import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** Stops the steps that can no longer change the winner, and the checks that are much slower than one that has passed. Times are logged milliseconds. */
