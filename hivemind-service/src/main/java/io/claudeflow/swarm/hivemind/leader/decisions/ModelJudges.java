@@ -8,7 +8,7 @@ import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
-import io.claudeflow.swarm.hivemind.ledger.patch.Judges;
+import io.claudeflow.swarm.hivemind.ledger.patch.Jury;
 import io.claudeflow.swarm.hivemind.ledger.patch.OlderVotes;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
@@ -80,7 +80,7 @@ public final class ModelJudges {
         if (task == null || task.suspended() || due.isEmpty()) {
             return;
         }
-        var jury = new Jury(decision, task, answers);
+        var jury = new Jury(decision, task, answer -> answers.digest(answer, decision.rules().compareField()));
         for (var voter : due) {
             var uid = uid(decision, voter);
             if (writing.add(uid)) {
@@ -90,7 +90,7 @@ public final class ModelJudges {
     }
 
     private Future<?> advance(Decision decision, Task task, Jury jury, Voter voter) {
-        var own = jury.counted(voter);
+        var own = jury.ownChoice(voter);
         if (own.isPresent()) {
             return cast(decision, voter, List.of(own.get()),
                     jury.authors(own.get()) + " of the agents gave this answer, including this one");
@@ -108,12 +108,9 @@ public final class ModelJudges {
             return castFailure(decision, voter, List.of(), "it was lost");
         }
         if (shown.size() == 1) {
-            // A patch that has passed is good enough, whereas one of two answers needs a verdict.
-            return cast(decision, voter, task.spec().votesOnPatches() ? shown : List.of(),
-                    "there is only one answer of the others");
+            return cast(decision, voter, jury.choiceWithoutRival(voter), "there is only one answer of the others");
         }
-        var texts = shown.stream().map(jury::text).toList();
-        var spec = JudgePrompt.of(task.spec(), texts, voter.name(), decision.rules().deadline());
+        var spec = JudgePrompt.of(task.spec(), texts(jury, shown), voter.name(), decision.rules().deadline());
         return submissions.submit(submissions.about(uid, "judge", "ballots", spec, task.about().traceparent(), ""),
                 Admission.Work.CONTINUED);
     }
@@ -135,15 +132,19 @@ public final class ModelJudges {
                             : outcome.message());
         }
         var warning = shown.stream().anyMatch(jury::isCut)
-                || JudgePrompt.cutsText(task.spec(), shown.stream().map(jury::text).toList())
+                || JudgePrompt.cutsText(task.spec(), texts(jury, shown))
                         ? Optional.of("it saw only the beginning of long texts")
                         : TaskWarnings.of(judge, null).stream().findFirst();
         return cast(decision, voter, choice,
                 warning.map(text -> "(" + text + ") ").orElse("") + answers.field(result, "reason"));
     }
 
+    private static List<String> texts(Jury jury, List<Integer> shown) {
+        return shown.stream().map(option -> jury.text(option) + (jury.isCut(option) ? JudgePrompt.CUT : "")).toList();
+    }
+
     private Future<?> castFailure(Decision decision, Voter voter, List<Integer> choice, @Nullable String why) {
-        return cast(decision, voter, choice, "the judge gave no verdict: " + why, Judges.FAILED);
+        return cast(decision, voter, choice, "the judge gave no verdict: " + why, Jury.FAILED);
     }
 
     private Future<?> cast(Decision decision, Voter voter, List<Integer> choice, String reason) {

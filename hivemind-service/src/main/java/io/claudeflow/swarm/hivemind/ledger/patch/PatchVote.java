@@ -185,7 +185,7 @@ public final class PatchVote {
 
     /** Stores the decision. If it has closed, marks the winner, and ends the task or begins the run with invalid files. */
     public void decisionChanged(Decision changed) {
-        var decision = Judges.haveAllAbstained(changed) && !OlderVotes.lacksProof(changed.rules())
+        var decision = Jury.haveAllAbstained(changed) && !OlderVotes.lacksProof(changed.rules())
                 ? store.transitions().decided(changed, Decision.Outcome.Kind.SELECTED, 0, NO_VERDICT)
                 : changed;
         store.put(decision);
@@ -214,7 +214,7 @@ public final class PatchVote {
         var decided = task.with(step.ended(new Step.End(end.kind(), end.result(), end.truncated(), "", true, null)));
         return OlderVotes.lacksProof(task)
                 ? decided
-                : decided.with(task.root().with(task.root().work().with(Judges.summary(decision))));
+                : decided.with(task.root().with(task.root().work().with(Jury.summary(decision))));
     }
 
     /** If the check passes without the patch too and the patch is not proven, the check may not even read the changed files. */

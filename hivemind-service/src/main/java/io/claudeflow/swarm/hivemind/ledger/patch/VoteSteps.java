@@ -46,7 +46,7 @@ public final class VoteSteps {
         return last != null && last.hasCompleted();
     }
 
-    public static List<Step> passed(Task task) {
+    static List<Step> passed(Task task) {
         return task.candidates().stream().filter(step -> hasPassed(task, step)).toList();
     }
 

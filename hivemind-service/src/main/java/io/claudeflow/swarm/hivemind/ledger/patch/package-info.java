@@ -40,7 +40,7 @@
  * <li>Patches that remove, skip or change existing tests.
  * <li>Answers that change no file.
  * </ol>
- * A single finalist wins without ballots. Among several, every candidate has one ballot, even one that has failed, and the most ballots win.
+ * A single finalist wins without ballots. Among several, every candidate has one ballot, even one that has failed, and the most ballots win ({@code Jury}).
  * <ul>
  * <li>No model is asked if more than half of the candidates with a finalist have the same one, or if {@code judge} is off. By default it is on only
  * for prompts. Each candidate with a finalist then votes for its own, and the others abstain.

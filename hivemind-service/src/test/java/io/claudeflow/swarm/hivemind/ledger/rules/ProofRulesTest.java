@@ -9,6 +9,7 @@ import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.TaskStates;
+import io.claudeflow.swarm.hivemind.ledger.patch.Jury;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
 import io.claudeflow.swarm.hivemind.ledger.patch.Patches;
 import io.claudeflow.swarm.hivemind.ledger.patch.Repairs;
@@ -368,5 +369,23 @@ class ProofRulesTest {
         assertEquals(List.of(
                 "3 judges gave no verdict and abstained, so the choice among the patches of the best rank was arbitrary; see swarm decision explain"),
                 TaskStates.of(task(), null).output().warnings());
+    }
+
+    @Test
+    void theMostCommonPatchGetsTheBallotsOfItsAuthorsAndAllOthersJudge() {
+        begin(5, 0, TestFinding.CHECK_FAILED);
+        round(0, 5, TestFinding.NO_TESTS, true);
+        round(1, 6, TestFinding.NO_TESTS, true);
+        round(2, 7, TestFinding.NO_TESTS, true);
+        round(3, 7, TestFinding.NO_TESTS, true);
+        round(4, 8, TestFinding.NO_TESTS, false);
+        var voters = ledger.decision("t").electorate();
+        var jury = new Jury(ledger.decision("t"), task(), answer -> answer);
+
+        assertTrue(jury.needsJudges());
+        assertEquals(List.of(-1, -1, 2, 2, -1),
+                voters.stream().map(voter -> jury.ownChoice(voter).orElse(-1)).toList());
+        assertEquals(List.of(2, 0), jury.shown(voters.get(1)));
+        assertEquals(List.of(1, 2, 0), jury.shown(voters.get(4)));
     }
 }
