@@ -43,7 +43,7 @@ final class ExitRules {
     void begin(Task task, PendingOutcome outcome) {
         var birth = task.birth();
         var next = new Task(task.about(),
-                new Task.Birth(birth.order(), birth.at(), birth.time(), state.after(DEADLINE), birth.choice()),
+                new Task.Birth(birth.order(), birth.at(), birth.time(), attempts.after(DEADLINE), birth.choice()),
                 task.seq(), task.with(task.root().ended(outcome.stored())).steps(), false, null, null,
                 task.transitions());
         var earlier = next.step(StepKey.EXIT);

@@ -28,7 +28,6 @@ import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskTransition;
 import io.claudeflow.swarm.mesh.token.Trust;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -360,12 +359,6 @@ final class LedgerState implements PatchVote.Store {
         var backoff = retries.backoff(task.spec().retries(), step.charged(), seed, time);
         retries = backoff.left();
         return backoff.millis();
-    }
-
-    /** The logged time when that duration has passed. */
-    long after(Duration duration) {
-        long millis = Math.max(0, duration.toMillis());
-        return millis >= Step.NEVER - time ? Step.NEVER : time + millis;
     }
 
     /** The present wall-clock time, as shown to people. */

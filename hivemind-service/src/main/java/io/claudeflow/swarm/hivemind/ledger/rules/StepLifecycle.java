@@ -345,8 +345,10 @@ final class StepLifecycle implements PatchVote.Lifecycle {
         }
     }
 
-    private long after(@Nullable Duration duration) {
-        return duration == null ? Step.NEVER : state.after(duration);
+    /** The logged time when that duration has passed. Without a duration, there is no deadline. */
+    long after(@Nullable Duration duration) {
+        long millis = duration == null ? Step.NEVER : Math.max(0, duration.toMillis());
+        return millis >= Step.NEVER - state.time ? Step.NEVER : state.time + millis;
     }
 
     /** Why an attempt or a task ended. */
