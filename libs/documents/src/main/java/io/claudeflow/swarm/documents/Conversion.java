@@ -21,7 +21,7 @@ public final class Conversion {
     public enum Job {
         /** Extracts the text of a document and of the files inside it, and finds the pages that a model has to see. */
         SECTIONS,
-        /** The same, but it fails for a file with numbered paragraphs or charts. See {@link EarlierReading}. */
+        /** The same, but it fails for a file with numbered paragraphs, charts, or formulas in place of results. See {@link EarlierReading}. */
         UNCHANGED_SECTIONS,
         /** Checks a PDF, counts its pages, and removes an encryption that needs no password. */
         PDF_CHECK,

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.documents;
 
-import io.claudeflow.swarm.documents.sheet.Sheet;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.util.List;
@@ -39,8 +38,7 @@ public final class EarlierReading {
             try (var result = Converted.of(new Conversion.Request(Conversion.Job.UNCHANGED_SECTIONS, name, List.of()),
                     file, wanted)) {
                 return Optional.of(result.reply().warnings())
-                        .filter(warnings -> result.reply().sections().size() == 1
-                                && warnings.stream().noneMatch(Sheet::saysFormulasAreShown));
+                        .filter(_ -> result.reply().sections().size() == 1);
             }
         } catch (IOException changedOrUnreadable) {
             return Optional.empty();

@@ -25,8 +25,11 @@ import java.util.function.BiPredicate;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import javax.imageio.ImageIO;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AttachedFilesTest {
     private static final DocumentReader.Options OPTIONS = new DocumentReader.Options(false, false, 0);
@@ -139,5 +142,22 @@ class AttachedFilesTest {
         assertTrue(failure(zip(Map.of("1.zip", zipThatStates(600 << 20), "2.zip", zipThatStates(600 << 20))))
                 .contains("more than 1 GiB"));
         assertTrue(failure(zipThatStates(10)).contains("a.pdf is damaged"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anEarlierAnswerDoesNotHoldIfFormulasAreShownInPlaceOfResults(boolean uncalculated) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var workbook = new XSSFWorkbook()) {
+            workbook.getCTWorkbook().addNewCalcPr().setFullCalcOnLoad(uncalculated);
+            var cell = workbook.createSheet().createRow(0).createCell(0);
+            cell.setCellFormula("7*1");
+            cell.setCellValue(0);
+            workbook.write(bytes);
+        }
+
+        assertEquals(uncalculated,
+                EarlierReading.warningsIfUnchanged("a.xlsx", FileVersion.of(bytes.toByteArray()), () -> true)
+                        .isEmpty());
     }
 }

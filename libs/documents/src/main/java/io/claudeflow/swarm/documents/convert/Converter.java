@@ -7,7 +7,6 @@ import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.List;
 
 /** Carries out one request, and turns whatever a library throws into a sentence. */
 final class Converter {
@@ -20,15 +19,20 @@ final class Converter {
         var warnings = new ArrayList<String>();
         try {
             return switch (request.job()) {
-                case SECTIONS -> {
+                case SECTIONS, UNCHANGED_SECTIONS -> {
+                    boolean onlyUnchanged = request.job() == Conversion.Job.UNCHANGED_SECTIONS;
+                    // Reading may rewrite the input, so this comes first.
+                    if (onlyUnchanged && NumbersAndCharts.occurIn(request.name(), input)) {
+                        yield Conversion.Reply.failed(request.name() + " has numbered paragraphs or charts");
+                    }
                     try (var sections = new SectionWriter(output)) {
-                        warnings.addAll(new ItemContent(folder, sections).read(request.name(), input));
-                        yield Conversion.Reply.of("", sections.sections(), warnings);
+                        var content = new ItemContent(folder, sections);
+                        warnings.addAll(content.read(request.name(), input));
+                        yield onlyUnchanged && content.showsFormulas()
+                                ? Conversion.Reply.failed(request.name() + " has formulas without results")
+                                : Conversion.Reply.of("", sections.sections(), warnings);
                     }
                 }
-                case UNCHANGED_SECTIONS -> NumbersAndCharts.occurIn(request.name(), input)
-                        ? Conversion.Reply.failed(request.name() + " has numbered paragraphs or charts")
-                        : run(new Conversion.Request(Conversion.Job.SECTIONS, request.name(), List.of()), folder);
                 case PDF_CHECK -> Conversion.Reply.of(Document.PDF, PdfFiles.prepare(input, output), warnings);
                 case PDF_PAGES -> {
                     PdfFiles.copyPages(input, request.pages().getFirst(), request.pages().getLast() + 1, output);

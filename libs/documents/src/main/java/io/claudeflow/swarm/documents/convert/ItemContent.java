@@ -25,6 +25,7 @@ final class ItemContent {
     /** For each warning, the files that it concerns. The item's own file has the empty name. */
     private final Map<String, List<String>> warnings = new LinkedHashMap<>();
     private final List<String> failures = new ArrayList<>();
+    private boolean showsFormulas;
 
     private interface Reading {
         void run() throws IOException;
@@ -55,6 +56,11 @@ final class ItemContent {
             }
         });
         return all;
+    }
+
+    /** Whether a workbook that was read has formulas in place of results. */
+    boolean showsFormulas() {
+        return showsFormulas;
     }
 
     private static String some(List<String> texts, String separator) {
@@ -88,7 +94,9 @@ final class ItemContent {
                     if (type.getSubtype().equals("zip")) {
                         unpack(prefix, file, depth);
                     } else {
-                        output.add(new Passage(label, 0, OfficeText.read(type, file, attachments, warn), false), null);
+                        output.add(new Passage(label, 0,
+                                OfficeText.read(type, file, attachments, warn, () -> showsFormulas = true), false),
+                                null);
                     }
                 }
             }

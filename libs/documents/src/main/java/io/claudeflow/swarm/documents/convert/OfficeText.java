@@ -58,7 +58,8 @@ final class OfficeText {
 
     private OfficeText() {}
 
-    static String read(MediaType type, Path file, Attachments attachments, Consumer<String> warnings)
+    static String read(MediaType type, Path file, Attachments attachments, Consumer<String> warnings,
+            Runnable formulasShown)
             throws IOException {
         var skipped = new SkippedContent();
         var text = switch (type.getSubtype()) {
@@ -69,7 +70,7 @@ final class OfficeText {
                 }
             }
             case "mbox" -> MailText.readMailbox(file, skipped, attachments, warnings);
-            case String other when other.matches(WORKBOOK) -> WorkbookText.read(file, skipped, warnings);
+            case String other when other.matches(WORKBOOK) -> WorkbookText.read(file, skipped, warnings, formulasShown);
             default -> ofOfficeFile(type, file, skipped, attachments, warnings);
         };
         if (text.isBlank()) {

@@ -20,7 +20,9 @@ final class WorkbookText {
                 : row.cells();
     }
 
-    static String read(Path file, SkippedContent skipped, Consumer<String> warnings) throws IOException {
+    /** @param formulasShown runs if cells have their formulas in place of results */
+    static String read(Path file, SkippedContent skipped, Consumer<String> warnings, Runnable formulasShown)
+            throws IOException {
         var text = new MarkdownText();
         try (var workbook = new Workbook(file)) {
             for (var tab : workbook.tabs()) {
@@ -35,6 +37,9 @@ final class WorkbookText {
                     text.append(String.join("\n", sheet.notes()));
                 }
                 sheet.formulaWarnings().forEach(warnings);
+                if (sheet.showsFormulas()) {
+                    formulasShown.run();
+                }
             }
             workbook.embeddedFiles().forEach(skipped::file);
             workbook.charts().forEach(skipped::picture);

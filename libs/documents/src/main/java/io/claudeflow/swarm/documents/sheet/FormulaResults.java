@@ -50,7 +50,7 @@ final class FormulaResults {
         if (!zeros.isEmpty()) {
             warnings.add(subject(zeros.getFirst().cells().formatAsString(), zeros.size()) + (hasOtherResults
                     ? " the result 0, which may never have been calculated"
-                    : Sheet.FORMULAS_SHOWN) + ADVICE);
+                    : " not been calculated, so the formula is read instead of its result") + ADVICE);
         }
         return warnings;
     }

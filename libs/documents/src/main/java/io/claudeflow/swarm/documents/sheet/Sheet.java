@@ -9,17 +9,11 @@ import java.util.Map;
  * @param rows without the empty ones. A cell that is merged over several rows is repeated in each
  * @param notes its comments and text boxes
  * @param formulaWarnings name the formulas that have not been calculated
+ * @param showsFormulas whether cells have their formulas in place of results
  * @param truncated whether it has more than the reader has asked for
  */
 public record Sheet(List<Row> rows, List<String> notes, List<String> formulaWarnings, List<WideCell> wideCells,
-        boolean truncated) {
-    static final String FORMULAS_SHOWN = " not been calculated, so the formula is read instead of its result";
-
-    /** Whether one of the {@link #formulaWarnings} says that cells have their formulas in place of results. */
-    public static boolean saysFormulasAreShown(String warning) {
-        return warning.contains(FORMULAS_SHOWN);
-    }
-
+        boolean showsFormulas, boolean truncated) {
     /** A cell that is merged over several columns, which count from 0. */
     public record WideCell(int rowNumber, int firstColumn, int lastColumn) {}
 

@@ -72,7 +72,8 @@ final class SheetCells extends XMLFilterImpl implements XSSFSheetXMLHandler.Shee
         notes.addAll(textBoxes);
         formulas.placeholders().forEach(this::showFormula);
         merged.forEach(this::fillDown);
-        return new Sheet(List.copyOf(rows.values()), notes, formulas.warnings(), wideCells, isFull());
+        return new Sheet(List.copyOf(rows.values()), notes, formulas.warnings(), wideCells,
+                !formulas.placeholders().isEmpty(), isFull());
     }
 
     private void showFormula(FormulaResults.Formula formula) {
