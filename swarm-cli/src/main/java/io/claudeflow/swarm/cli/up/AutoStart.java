@@ -9,6 +9,7 @@ import io.claudeflow.swarm.cli.local.DataDirectory;
 import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.cli.local.RunRecord;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.terminal.Questions;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.cli.up.live.Board;
@@ -51,7 +52,7 @@ public record AutoStart(CommandContext context, DataDirectory data) {
         try {
             start(false);
         } catch (SwarmException e) {
-            if (!e.getMessage().startsWith(OpenWork.REFUSAL)) {
+            if (!e.code().equals(ExitCode.HAS_OPEN_WORK)) {
                 throw e;
             }
             // The lock is free during the question, so that no script waits for the answer.

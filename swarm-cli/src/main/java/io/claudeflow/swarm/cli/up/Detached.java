@@ -5,6 +5,7 @@ import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
 import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.cli.local.RunRecord;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.process.NewSession;
@@ -131,7 +132,9 @@ final class Detached {
                 return record.get();
             }
             if (!process.isAlive()) {
-                throw new SwarmException(new ErrorCode("StartFailed", ErrorCode.Blame.RESOURCE), lastWords());
+                throw new SwarmException(process.exitValue() == ExitCode.OPEN_WORK
+                        ? ExitCode.HAS_OPEN_WORK
+                        : new ErrorCode("StartFailed", ErrorCode.Blame.RESOURCE), lastWords());
             }
             Thread.sleep(LOOK_MILLIS);
         }

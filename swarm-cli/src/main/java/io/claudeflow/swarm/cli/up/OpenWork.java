@@ -4,9 +4,9 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.local.DataDirectory;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
+import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.history.History;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
-import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,15 +19,12 @@ import org.slf4j.LoggerFactory;
 
 /** Finds the schedules and the unfinished tasks of all namespaces. */
 record OpenWork(KubeApi api) {
-    /** The start of the message with which a swarm's process refuses to resume work. */
-    static final String REFUSAL = "the stored swarm has schedules or unfinished tasks, which may call a paid model";
-
     private static final Set<String> AT_REST = Set.of("Completed", "Failed", "Cancelled", "Refused");
     private static final int NAMES_SHOWN = 5;
     private static final String NOTE = "unfinished-tasks";
     private static final Logger LOG = LoggerFactory.getLogger(OpenWork.class);
 
-    /** Throws Unavailable if there is any. It works before the pods start. */
+    /** Throws OpenWork if there is any. It works before the pods start. */
     void refuse(DataDirectory data) {
         var names = list("swarmtasks").stream()
                 .map(task -> TaskRow.ofResource(task, ""))
@@ -40,8 +37,9 @@ record OpenWork(KubeApi api) {
             names = List.of("tasks that came over HTTP, gRPC or the bus");
         }
         if (!names.isEmpty()) {
-            throw new SwarmException(ErrorCode.UNAVAILABLE,
-                    REFUSAL + " (" + String.join(", ", names.stream().limit(NAMES_SHOWN).toList())
+            throw new SwarmException(ExitCode.HAS_OPEN_WORK,
+                    "the stored swarm has schedules or unfinished tasks, which may call a paid model ("
+                            + String.join(", ", names.stream().limit(NAMES_SHOWN).toList())
                             + (names.size() > NAMES_SHOWN ? ", …)" : ")"));
         }
     }
