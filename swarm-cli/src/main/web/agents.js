@@ -57,7 +57,7 @@ function topology(graph, busy, short) {
   return html`<svg class="topology" viewBox="0 0 ${WIDTH} ${height}" role="img" aria-label=${graph.title}>${edges}
     ${graph.nodes.map((node, index) => svg`<g transform="translate(${points[index].join()})">
       <circle r=${named ? 15 : 6} class=${busy.has(node.name) ? 'busy' : node.phase === 'Connected' ? 'idle' : toneOf(node.phase)}><title>${node.name}: ${node.phase}</title></circle>
-      ${named && node.detail.startsWith('queen') ? svg`<path d="M-8 5v-10l4.5 4.5 3.5-7 3.5 7 4.5-4.5v10z"></path>` : nothing}
+      ${named && node.name === graph.queen ? svg`<path d="M-8 5v-10l4.5 4.5 3.5-7 3.5 7 4.5-4.5v10z"></path>` : nothing}
       ${named ? svg`<text y="34">${short(node.name)}</text>` : nothing}</g>`)}</svg>`;
 }
 

@@ -28,14 +28,14 @@ function callArguments(json) {
 }
 
 /** @param {Line} line */
-function content({ speaker, text }) {
-  if (['task', 'model', 'swarm'].includes(speaker)) return html`<p>${text}</p>`;
-  return speaker.startsWith('model calls ') ? callArguments(text) : block(text, speaker);
+function content({ kind, speaker, text }) {
+  if (['MESSAGE', 'ANSWER'].includes(kind)) return html`<p>${text}</p>`;
+  return kind === 'CALL' ? callArguments(text) : block(text, speaker);
 }
 
 /** @param {Line[]} lines */
 const transcript = lines => html`<ol class="conversation">${lines.map(line => html`
-  <li class=${line.speaker.startsWith('model') ? 'model' : ''}><b>${line.speaker}</b>${content(line)}</li>`)}</ol>`;
+  <li class=${['MESSAGE', 'OUTPUT'].includes(line.kind) ? '' : 'model'}><b>${line.speaker}</b>${content(line)}</li>`)}</ol>`;
 
 /** Only the task's own conversation is unfolded. @param {Task} task */
 export const conversations = task => task.conversations.map(({ title, lines }, at) => html`

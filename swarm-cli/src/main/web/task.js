@@ -99,10 +99,10 @@ function actions(path, { status: { finishedAt, phase, subtasks, vote, repositori
 
 /** @param {string} path @param {Task} task @param {string} version */
 function summary(path, task, version) {
-  const { phase = 'Pending', message, finishedAt, repositories } = task.status;
+  const { phase = 'Pending', reason, message, finishedAt, repositories } = task.status;
   if (phase === 'Completed') return nothing;
-  // The table has the name and the cause of each failure.
-  const count = hasItemTable(task) ? message?.match(/^\d+ of \d+ \w+ failed/)?.[0] : undefined;
+  // The table has the name and the cause of each failure, so only the message's beginning with their number is shown.
+  const count = hasItemTable(task) && reason === 'SubtaskFailed' ? message?.split(' (')[0] : undefined;
   if (count) return verdict('bad', sentence(count));
   /** @type {Loaded<Placement>} */
   const placement = finishedAt || repositories ? {} : live(`${path}/placement`, version);

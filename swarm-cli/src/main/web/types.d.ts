@@ -50,7 +50,7 @@ export interface Task {
     name?: string; phase?: string; message?: string; exitCode?: number; result?: string; attempts?: number; duration?: string;
     submittedAt?: string; startedAt?: string; assignedAgents?: string[]; schedule?: { nextRunAt?: string; lastRunAt?: string; lastRun?: string };
     repositories?: { total?: number };
-    generation?: number; vote?: { winner?: string; reason?: string; baseline?: string; proofOutput?: string }; proof?: Proof;
+    reason?: string; generation?: number; vote?: { winner?: string; reason?: string; baseline?: string; proofOutput?: string }; proof?: Proof;
     traceId?: string; finishedAt?: string; warnings?: string[];
     usage?: Usage; data?: { kind: string; pieces: number; bytes: number }[];
     approvals?: { id: string; tool: string; arguments: string }[]; decidedApprovals?: DecidedApproval[];
@@ -60,7 +60,7 @@ export interface Task {
   candidates: Candidate[];
 }
 
-export interface Line { speaker: string; text: string }
+export interface Line { kind: 'MESSAGE' | 'ANSWER' | 'CALL' | 'OUTPUT' | 'NOTES'; speaker: string; text: string }
 
 export interface Candidate {
   name: string; agent: string; phase: string; check: string; message: string; patchBytes: number; turns: number; tokens: number; lastCommand: string;
@@ -107,7 +107,7 @@ export interface ItemRow { index: number; run: Run; cells: string[]; marks: Mark
 export interface Marks { sources: Source[]; omitted: number }
 export interface Source { pointer: string; found: boolean; place: string; before: string; match: string; after: string }
 
-export interface Graph { title: string; shape: 'FLOW' | 'RING' | 'MESH'; nodes: GraphNode[] }
+export interface Graph { title: string; shape: 'FLOW' | 'RING' | 'MESH'; nodes: GraphNode[]; queen: string }
 export interface GraphNode { name: string; phase: string; detail: string; after: string[] }
 
 export interface Decision {

@@ -38,7 +38,7 @@ public final class AgentGraph {
                     (isQueen(agent) ? "queen" : agent.path("type").asText()) + " " + agent.path("busy").asText(),
                     after(i)));
         }
-        return new Graph(title(), shape, nodes);
+        return new Graph(title(), shape, nodes, formation.path("queen").asText());
     }
 
     private List<String> after(int index) {

@@ -9,8 +9,9 @@ import java.util.Map;
  *
  * @param title description for people who cannot see it
  * @param nodes in drawing order
+ * @param queen the name of the node that is the queen; empty: none
  */
-public record Graph(String title, Shape shape, List<Node> nodes) {
+public record Graph(String title, Shape shape, List<Node> nodes, String queen) {
     public Graph {
         nodes = List.copyOf(nodes);
     }

@@ -28,7 +28,7 @@ final class TaskGraph {
         if (!task.text("spec.task").isEmpty()) {
             nodes.add(new Graph.Node(task.name(), phase(task, nodes), "", withoutFollowers(nodes)));
         }
-        return new Graph("Graph of task " + task.name(), Graph.Shape.FLOW, nodes);
+        return new Graph("Graph of task " + task.name(), Graph.Shape.FLOW, nodes, "");
     }
 
     private static String detail(JsonNode subtask, JsonNode state) {
