@@ -14,25 +14,23 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The votes of one step, each sent again until it is answered. Used on one Vert.x context. */
-final class PendingBallots {
+final class PendingBallots extends PendingRequests<Integer> {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
     private final Step step;
     private final Supplier<Span> spans;
-    private final PendingRequests<Integer> open;
 
     /** @param spans starts a tracing span for each vote */
     PendingBallots(Context context, Step step, Supplier<Span> spans, Consumer<AgentFrame> out) {
+        super(context, out, DEADLINE, "votes", "the vote may or may not have been counted; the same vote again is one");
         this.step = step;
         this.spans = spans;
-        this.open = new PendingRequests<>(context, out, DEADLINE, "votes",
-                "the vote may or may not have been counted; the same vote again is one");
     }
 
     /** Votes; completes with the vote's index in the decision. */
     Future<Integer> cast(String decision, String choice, String reason) {
         var span = spans.get();
-        return open.say(number -> AgentFrame.newBuilder()
+        return say(number -> AgentFrame.newBuilder()
                 .setCastBallot(CastBallot.newBuilder()
                         .setStep(step)
                         .setNumber(number)
@@ -46,17 +44,9 @@ final class PendingBallots {
 
     void answered(BallotAnswer answer) {
         if (answer.getCode().isEmpty()) {
-            open.complete(answer.getNumber(), answer.getIndex());
+            complete(answer.getNumber(), answer.getIndex());
         } else if (!answer.getCode().equals(ErrorCode.UNAVAILABLE.name())) {
-            open.fail(answer.getNumber(), new SwarmException(Frames.code(answer.getCode()), answer.getText()));
+            fail(answer.getNumber(), new SwarmException(Frames.code(answer.getCode()), answer.getText()));
         }
-    }
-
-    void sayAgain() {
-        open.sayAgain();
-    }
-
-    void end(SwarmException reason) {
-        open.end(reason);
     }
 }

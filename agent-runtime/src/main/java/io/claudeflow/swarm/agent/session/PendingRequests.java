@@ -17,7 +17,7 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Requests of one step to the hive-mind that are not answered yet, numbered from 1; at most {@value #MAX_OPEN_REQUESTS}. Used on one Vert.x context. */
-final class PendingRequests<T> {
+abstract sealed class PendingRequests<T> permits PendingBallots, PendingSubmissions, ReferencedVariables, ResultPages {
     static final int MAX_OPEN_REQUESTS = 64;
 
     private final Context context;

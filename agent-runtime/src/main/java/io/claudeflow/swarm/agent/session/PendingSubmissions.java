@@ -11,26 +11,25 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /** The tasks that a step has submitted, each sent again until it is answered. Used on one Vert.x context. */
-final class PendingSubmissions {
+final class PendingSubmissions extends PendingRequests<String> {
     static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final int NAME = 48;
 
     private final Step step;
     private final String task;
     private final SessionCounts counts;
-    private final PendingRequests<String> open;
 
     PendingSubmissions(Context context, Step step, String task, Consumer<AgentFrame> out, SessionCounts counts,
             Duration deadline) {
+        super(context, out, deadline, "submitted tasks",
+                "the task may or may not have been taken");
         this.step = step;
         this.task = task;
         this.counts = counts;
-        this.open = new PendingRequests<>(context, out, deadline, "submitted tasks",
-                "the task may or may not have been taken");
     }
 
     Future<String> submit(Submission submission) {
-        return open.say(number -> Frames.submit(step, number,
+        return say(number -> Frames.submit(step, number,
                 submission.name().isEmpty() ? name(number) : submission.name(), submission));
     }
 
@@ -41,17 +40,9 @@ final class PendingSubmissions {
 
     void answered(TaskSubmitted answer) {
         if (answer.getTaskUid().isEmpty()) {
-            open.fail(answer.getNumber(), new SwarmException(Frames.code(answer.getCode()), answer.getMessage()));
-        } else if (open.complete(answer.getNumber(), answer.getTaskUid())) {
+            fail(answer.getNumber(), new SwarmException(Frames.code(answer.getCode()), answer.getMessage()));
+        } else if (complete(answer.getNumber(), answer.getTaskUid())) {
             counts.submission();
         }
-    }
-
-    void sayAgain() {
-        open.sayAgain();
-    }
-
-    void end(SwarmException reason) {
-        open.end(reason);
     }
 }

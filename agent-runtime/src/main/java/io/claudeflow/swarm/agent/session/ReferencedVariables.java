@@ -14,18 +14,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the hive-mind for the variables of a step that come from Secrets and ConfigMaps. Used on one Vert.x context. */
-final class ReferencedVariables {
+final class ReferencedVariables extends PendingRequests<Variables> {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
     private final Context context;
     private final Step step;
-    private final PendingRequests<Variables> open;
     private @Nullable SwarmException ended;
 
     ReferencedVariables(Context context, Step step, Consumer<AgentFrame> out) {
+        super(context, out, DEADLINE, "requests for variables", "the hive-mind is away");
         this.context = context;
         this.step = step;
-        open = new PendingRequests<>(context, out, DEADLINE, "requests for variables", "the hive-mind is away");
     }
 
     /** Asks again every second while the mesh operator is away. */
@@ -38,7 +37,7 @@ final class ReferencedVariables {
         if (ended != null) {
             return Future.failedFuture(ended);
         }
-        return open.say(number -> AgentFrame.newBuilder()
+        return say(number -> AgentFrame.newBuilder()
                 .setReadVariables(ReadVariables.newBuilder().setStep(step).setNumber(number))
                 .build())
                 .compose(answer -> answer.getCode().isEmpty()
@@ -47,15 +46,12 @@ final class ReferencedVariables {
     }
 
     void answered(Variables answer) {
-        open.complete(answer.getNumber(), answer);
+        complete(answer.getNumber(), answer);
     }
 
-    void sayAgain() {
-        open.sayAgain();
-    }
-
+    @Override
     void end(SwarmException reason) {
         ended = reason;
-        open.end(reason);
+        super.end(reason);
     }
 }

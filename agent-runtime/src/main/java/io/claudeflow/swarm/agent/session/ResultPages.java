@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.agent.session;
 
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.ReadResults;
 import io.claudeflow.swarm.mesh.agent.v1.ResultPage;
@@ -14,15 +13,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Reads, page by page, earlier results that did not fit into the step's assignment. Used on one Vert.x context. */
-final class ResultPages {
+final class ResultPages extends PendingRequests<List<Said>> {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
     private final Step step;
-    private final PendingRequests<List<Said>> open;
 
     ResultPages(Context context, Step step, Consumer<AgentFrame> out) {
+        super(context, out, DEADLINE, "pages of results", "the hive-mind is away");
         this.step = step;
-        this.open = new PendingRequests<>(context, out, DEADLINE, "pages of results", "the hive-mind is away");
     }
 
     Step step() {
@@ -35,7 +33,7 @@ final class ResultPages {
     }
 
     private Future<List<Said>> read(String file, List<Said> known) {
-        return open.say(number -> AgentFrame.newBuilder()
+        return say(number -> AgentFrame.newBuilder()
                 .setReadResults(ReadResults.newBuilder()
                         .setStep(step)
                         .setNumber(number)
@@ -48,14 +46,6 @@ final class ResultPages {
     }
 
     void answered(ResultPage page) {
-        open.complete(page.getNumber(), page.getSaidList());
-    }
-
-    void sayAgain() {
-        open.sayAgain();
-    }
-
-    void end(SwarmException reason) {
-        open.end(reason);
+        complete(page.getNumber(), page.getSaidList());
     }
 }
