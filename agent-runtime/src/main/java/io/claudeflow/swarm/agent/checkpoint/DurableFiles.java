@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.agent.checkpoint;
 
 import io.claudeflow.swarm.kit.io.Fsync;
+import io.claudeflow.swarm.workspace.environment.FileTrees;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,20 +38,7 @@ final class DurableFiles {
     /** Deletes a directory tree as far as possible. */
     static void removeIfPossible(Path root) {
         try {
-            Files.walkFileTree(root, new SimpleFileVisitor<>() {
-                @Override
-                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                    Files.delete(file);
-                    return FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failure)
-                        throws IOException {
-                    Files.delete(folder);
-                    return FileVisitResult.CONTINUE;
-                }
-            });
+            FileTrees.remove(root);
         } catch (IOException left) {
             // What could not be deleted does no harm, and is deleted after the next copy.
         }
