@@ -6,12 +6,11 @@ import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.CancelTask;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.TrustUpdate;
+import io.claudeflow.swarm.operator.shared.retry.SyncLoop;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -49,14 +48,15 @@ public final class LedgerSync implements AutoCloseable {
     private final Supplier<TrustUpdate> trust;
     private final Inventory inventory;
     private final LedgerEventRouter.Listener listener;
-    private final BlockingQueue<Boolean> wake = new ArrayBlockingQueue<>(1);
+    private final SyncLoop loop = new SyncLoop(this::round);
     private final InitialSyncGate gate;
     private @Nullable Long epoch;
     private boolean swept;
     /** UIDs of the ledger's tasks at the previous step. */
     private @Nullable Set<String> known;
     private @Nullable TrustUpdate told;
-    private @Nullable Thread thread;
+    private @Nullable TrustUpdate latestKeys;
+    private long keysReadAt;
 
     /**
      * Creates the synchronisation; {@link #start} runs it.
@@ -79,40 +79,25 @@ public final class LedgerSync implements AutoCloseable {
 
     /** Starts the thread; every cache must be complete. */
     public void start(ThreadFactory threads) {
-        var running = threads.newThread(this::run);
-        thread = running;
-        running.start();
+        loop.start(threads);
     }
 
     /** Another leader was heard: checks the epoch again. */
     public void leaderChanged() {
-        wake.offer(true);
+        loop.wake();
     }
 
-    private void run() {
-        try {
-            var keys = read();
-            while (true) {
-                if (!step(keys)) {
-                    Thread.sleep(PAUSE);
-                } else if (wake.poll(KEYS_EVERY.toMillis(), TimeUnit.MILLISECONDS) == null) {
-                    keys = read();
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private TrustUpdate read() throws InterruptedException {
-        while (true) {
+    private Duration round() {
+        if (latestKeys == null || System.nanoTime() - keysReadAt >= KEYS_EVERY.toNanos()) {
             try {
-                return trust.get();
+                latestKeys = trust.get();
+                keysReadAt = System.nanoTime();
             } catch (SwarmException e) {
                 LOG.atWarn().setCause(e).log("the API server's keys could not be read; trying again");
-                Thread.sleep(PAUSE);
+                return PAUSE;
             }
         }
+        return step(latestKeys) ? KEYS_EVERY : PAUSE;
     }
 
     /** False: retry. */
@@ -191,9 +176,6 @@ public final class LedgerSync implements AutoCloseable {
     @Override
     public void close() {
         gate.set(false);
-        var running = thread;
-        if (running != null) {
-            running.interrupt();
-        }
+        loop.close();
     }
 }

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.TailTasks;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.operator.shared.retry.SyncLoop;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
@@ -21,10 +22,8 @@ public final class TaskChangeReader implements AutoCloseable {
 
     private final HivemindClient hivemind;
     private final TaskStateCache states;
-    private final Object monitor = new Object();
-    private @Nullable Promise<HivemindReply> asked;
-    private boolean leaderChanged;
-    private @Nullable Thread thread;
+    private final SyncLoop loop = new SyncLoop(this::round);
+    private volatile @Nullable Promise<HivemindReply> asked;
 
     public TaskChangeReader(HivemindClient hivemind, TaskStateCache states) {
         this.hivemind = hivemind;
@@ -32,45 +31,31 @@ public final class TaskChangeReader implements AutoCloseable {
     }
 
     public void start(ThreadFactory threads) {
-        var running = threads.newThread(this::run);
-        thread = running;
-        running.start();
+        loop.start(threads);
     }
 
     /** Another leader was heard: fails the request that is pending at the former one. */
     public void leaderChanged() {
-        Promise<HivemindReply> outstanding;
-        synchronized (monitor) {
-            leaderChanged = true;
-            monitor.notifyAll();
-            outstanding = asked;
-        }
+        loop.wake();
+        var outstanding = asked;
         if (outstanding != null) {
             outstanding.tryFail(new SwarmException(ErrorCode.UNAVAILABLE, "the hive-mind has another leader"));
         }
     }
 
-    private void run() {
+    private Duration round() {
         try {
-            while (!Thread.currentThread().isInterrupted()) {
-                try {
-                    read();
-                } catch (SwarmException e) {
-                    LOG.atDebug().setCause(e).log("tail interrupted");
-                    pause();
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            read();
+            return Duration.ZERO;
+        } catch (SwarmException e) {
+            LOG.atDebug().setCause(e).log("tail interrupted");
+            return PAUSE;
         }
     }
 
     private void read() {
         Promise<HivemindReply> promise = Promise.promise();
-        synchronized (monitor) {
-            asked = promise;
-            leaderChanged = false;
-        }
+        asked = promise;
         var command = new TailTasks(states.position(), LARGEST, LONG_POLL_TIMEOUT);
         hivemind.once(CommandTrigger.TAIL, command, LONG_POLL_TIMEOUT.plus(GRACE))
                 .onSuccess(promise::tryComplete)
@@ -84,19 +69,8 @@ public final class TaskChangeReader implements AutoCloseable {
         }
     }
 
-    private void pause() throws InterruptedException {
-        synchronized (monitor) {
-            if (!leaderChanged) {
-                monitor.wait(PAUSE.toMillis());
-            }
-        }
-    }
-
     @Override
     public void close() {
-        var running = thread;
-        if (running != null) {
-            running.interrupt();
-        }
+        loop.close();
     }
 }
