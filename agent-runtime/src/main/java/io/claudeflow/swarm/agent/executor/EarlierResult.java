@@ -11,9 +11,6 @@ import java.util.List;
  * @param items    the same for a prompt, with the names of the items; empty for a script, and for a subtask without items
  */
 public record EarlierResult(String variable, String file, String value, List<Item> items) {
-    public EarlierResult(String variable, String file, String value) {
-        this(variable, file, value, List.of());
-    }
 
     /** @param failure why it has no answer; empty: it has one */
     public record Item(String name, String answer, String failure) {}

@@ -34,20 +34,12 @@ public record StepRequest(String task, String namespace, String taskUid, int att
         environment = Map.copyOf(environment);
     }
 
-    /** Without secrets and further fields. */
-    public StepRequest(String task, String namespace, String taskUid, int attempt, String agent, String script,
-            Map<String, String> parameters, Map<String, String> environment, Limits limits, int lastPercent,
-            String traceparent, ScriptApiAccess scriptApi, StepInputs inputs, @Nullable LlmStep llm) {
-        this(task, namespace, taskUid, attempt, agent, script, parameters, environment, limits, lastPercent,
-                traceparent, scriptApi, inputs, llm, SecretMask.NONE, AgentFields.NONE);
-    }
-
     /** For a script. */
     public StepRequest(String task, String namespace, String taskUid, int attempt, String agent, String script,
             Map<String, String> parameters, Map<String, String> environment, Limits limits, int lastPercent,
             String traceparent, ScriptApiAccess scriptApi, StepInputs inputs) {
         this(task, namespace, taskUid, attempt, agent, script, parameters, environment, limits, lastPercent,
-                traceparent, scriptApi, inputs, null);
+                traceparent, scriptApi, inputs, null, SecretMask.NONE, AgentFields.NONE);
     }
 
     /** A copy with additional variables, which override existing ones. */

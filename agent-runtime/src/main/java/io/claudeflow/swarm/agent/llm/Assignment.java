@@ -25,12 +25,6 @@ public record Assignment(Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNo
         String checkReport, boolean splits) {
     private static final int MAX_OUTPUT_LENGTH = 16_000;
 
-    /** Without an attachment and a failed check. */
-    public Assignment(Entry.Prompt prompt, List<Tool> tools, @Nullable JsonNode answer, int turns,
-            @Nullable Integer context, PauseEnd pauseEnd, boolean retried) {
-        this(prompt, tools, answer, turns, context, pauseEnd, retried, null, "", false);
-    }
-
     /** The most characters of a tool's output: as many as the context has tokens, which is about a quarter of it. */
     public static int maxOutput(@Nullable Integer context) {
         return Math.min(MAX_OUTPUT_LENGTH, Objects.requireNonNullElse(context, MAX_OUTPUT_LENGTH));

@@ -63,8 +63,8 @@ class EarlierResultsTest {
         assertEquals(2, asked.getLast().getReadResults().getFrom());
         page("\"z\"");
         page();
-        assertEquals(List.of(new EarlierResult("SWARM_RESULT_A", "a", "one"),
-                new EarlierResult("SWARM_RESULT_B", "b", "[\"x\", \"y\", \"\\\"z\\\"\"]")), all.result());
+        assertEquals(List.of(new EarlierResult("SWARM_RESULT_A", "a", "one", List.of()),
+                new EarlierResult("SWARM_RESULT_B", "b", "[\"x\", \"y\", \"\\\"z\\\"\"]", List.of())), all.result());
         assertEquals(List.of(), told);
     }
 
@@ -74,7 +74,7 @@ class EarlierResultsTest {
         var first = results.of(inputs);
         page("x", "y");
         page();
-        assertEquals(List.of(new EarlierResult("SWARM_RESULT_B", "b", "[\"x\", \"y\"]")), first.result());
+        assertEquals(List.of(new EarlierResult("SWARM_RESULT_B", "b", "[\"x\", \"y\"]", List.of())), first.result());
         assertEquals(first.result(), results.of(inputs).result());
         assertEquals(2, asked.size());
     }

@@ -59,11 +59,6 @@ public final class EventLog {
      */
     public record Start(EventId after, boolean complete) {}
 
-    /** A log that is limited only by the number and the age of its events. */
-    public EventLog() {
-        this(Long.MAX_VALUE);
-    }
-
     /** @param maxBytes the oldest events are dropped when all together take more heap than this */
     public EventLog(long maxBytes) {
         this.maxBytes = maxBytes;

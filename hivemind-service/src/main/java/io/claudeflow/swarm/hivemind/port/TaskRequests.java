@@ -184,12 +184,7 @@ public interface TaskRequests {
      * @param everybody also the tasks of other submitters
      */
     record Query(@Nullable TaskPhase phase, int limit, @Nullable Long after, @Nullable Duration since,
-            boolean everybody, @Nullable String name) {
-        /** The caller's own tasks of any age. */
-        public Query(@Nullable TaskPhase phase, int limit, @Nullable Long after) {
-            this(phase, limit, after, null, false, null);
-        }
-    }
+            boolean everybody, @Nullable String name) {}
 
     /**
      * A page of tasks.

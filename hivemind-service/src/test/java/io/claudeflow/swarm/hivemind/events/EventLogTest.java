@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class EventLogTest {
-    private final EventLog log = new EventLog();
+    private final EventLog log = new EventLog(Long.MAX_VALUE);
 
     private void append(long index, long millis, int count) {
         log.append(index, millis, IntStream.rangeClosed(1, count)

@@ -30,11 +30,6 @@ public record RunRecord(long pid, Instant started, Map<String, Long> terms, Stri
         terms = Map.copyOf(terms);
     }
 
-    /** Without a directory. */
-    public RunRecord(long pid, Instant started, Map<String, Long> terms) {
-        this(pid, started, terms, "");
-    }
-
     /** A record of this process. */
     public static RunRecord ofThisProcess(Map<String, Long> terms) {
         var self = ProcessHandle.current();

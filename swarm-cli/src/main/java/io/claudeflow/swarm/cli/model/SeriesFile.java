@@ -29,11 +29,7 @@ public final class SeriesFile {
     * @param values one for each step of the axis
     * @param filledIn whether the file has no value for that step
     */
-    public record Series(String name, TimeAxis axis, double[] values, IntPredicate filledIn) {
-        public Series(String name, TimeAxis axis, double[] values) {
-            this(name, axis, values, _ -> false);
-        }
-    }
+    public record Series(String name, TimeAxis axis, double[] values, IntPredicate filledIn) {}
 
     /** Throws Invalid. */
     public SeriesFile(CsvTable table) {

@@ -37,7 +37,7 @@ class RunRecordTest {
     @Test
     void anotherProcessOfTheSameNumberIsNot() throws IOException {
         var file = folder.resolve("run.properties");
-        new RunRecord(ProcessHandle.current().pid(), Instant.parse("2020-01-01T00:00:00Z"), Map.of()).write(file);
+        new RunRecord(ProcessHandle.current().pid(), Instant.parse("2020-01-01T00:00:00Z"), Map.of(), "").write(file);
         assertTrue(RunRecord.running(file).isEmpty());
     }
 

@@ -12,7 +12,7 @@ class SeriesChartTest {
     @Test
     void theNameOfAColumnStaysTextAndEachAnomalyIsMarked() throws Exception {
         var series = new SeriesFile.Series("<script>&", new TimeAxis(TimeAxis.Unit.NUMBER, 1, 1),
-                new double[]{1, 1, 9, 1});
+                new double[]{1, 1, 9, 1}, _ -> false);
         var patterns = JsonInput
                 .read("", "{\"anomalies\": [{\"index\": 2, \"value\": 9}]}".getBytes(StandardCharsets.UTF_8))
                 .orElseThrow();

@@ -71,8 +71,8 @@ class ShellExecutorIT {
 
     @Test
     void whatEarlierStepsSaidIsThereWholeHoweverLongItIs() throws Exception {
-        var results = List.of(new EarlierResult("SWARM_RESULT_LONG", "long", "x".repeat(200_000) + "\n\n"),
-                new EarlierResult("SWARM_RESULT_SHORT", "short", "a b"));
+        var results = List.of(new EarlierResult("SWARM_RESULT_LONG", "long", "x".repeat(200_000) + "\n\n", List.of()),
+                new EarlierResult("SWARM_RESULT_SHORT", "short", "a b", List.of()));
         var request = request("""
                 echo ${#SWARM_RESULT_LONG} "$SWARM_RESULT_SHORT" "[$BASH_ENV]"
                 wc -c < "$SWARM_RESULTS/long"; cat "$SWARM_RESULTS/short"; ls "$SWARM_RESULTS"

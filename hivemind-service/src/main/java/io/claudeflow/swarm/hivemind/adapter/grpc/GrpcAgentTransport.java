@@ -58,10 +58,6 @@ public final class GrpcAgentTransport implements AgentTransport, JoinGroupTransp
     private record Running(Context context, HttpServer gateway, HttpServer peer, GrpcClient client,
             PeerStreams peers) {}
 
-    public GrpcAgentTransport(Vertx vertx, GrpcAgentTransportConfig config) {
-        this(vertx, config, (_, _) -> {});
-    }
-
     /** @param besides adds other services to the agents' port: called with the server and its gRPC services before they listen */
     public GrpcAgentTransport(Vertx vertx, GrpcAgentTransportConfig config,
             BiConsumer<HttpServer, GrpcServer> besides) {

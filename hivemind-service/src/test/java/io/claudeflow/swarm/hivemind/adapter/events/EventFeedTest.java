@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(VertxExtension.class)
 class EventFeedTest {
-    private final EventLog log = new EventLog();
+    private final EventLog log = new EventLog(Long.MAX_VALUE);
     private final List<String> heard = new CopyOnWriteArrayList<>();
     private final Promise<Void> reads = Promise.promise();
     private volatile boolean current = true;

@@ -253,7 +253,7 @@ class GrpcAgentTransportIT {
         var config = new GrpcAgentTransportConfig(3, "127.0.0.1", 0, taken,
                 _ -> SocketAddress.inetSocketAddress(taken, "127.0.0.1"), TestReplica.GROUP, 1, TestReplica.SECRET,
                 Certificates.NONE);
-        var transport = new GrpcAgentTransport(vertx, config);
+        var transport = new GrpcAgentTransport(vertx, config, (_, _) -> {});
         Promise<Void> started = Promise.promise();
 
         vertx.runOnContext(_ -> transport.start().onComplete(started));

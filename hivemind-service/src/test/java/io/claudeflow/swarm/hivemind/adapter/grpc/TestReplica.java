@@ -47,7 +47,7 @@ final class TestReplica implements AgentSessions {
                 GROUP,
                 epoch, secret, Certificates.NONE);
         var context = ((VertxInternal) vertx).createEventLoopContext();
-        var started = new TestReplica(context, new GrpcAgentTransport(vertx, config), replica);
+        var started = new TestReplica(context, new GrpcAgentTransport(vertx, config, (_, _) -> {}), replica);
         started.await(started.transport::start);
         group.put(replica, started);
         return started;

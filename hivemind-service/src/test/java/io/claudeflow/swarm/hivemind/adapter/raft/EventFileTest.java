@@ -31,7 +31,7 @@ class EventFileTest {
     }
 
     private static EventLog.Content read(Path folder) {
-        var log = new EventLog();
+        var log = new EventLog(Long.MAX_VALUE);
         new EventFile(folder).readInto(log);
         return log.content();
     }
@@ -46,7 +46,7 @@ class EventFileTest {
     }
 
     private static void write(Path folder) {
-        var log = new EventLog();
+        var log = new EventLog(Long.MAX_VALUE);
         log.restore(CONTENT);
         new EventFile(folder).write(log);
     }
@@ -59,7 +59,7 @@ class EventFileTest {
         var whole = Files.readAllBytes(file);
         for (int length : List.of(0, whole.length / 2, whole.length - 1)) {
             Files.write(file, Arrays.copyOf(whole, length));
-            assertEquals(new EventLog().content(), read(volume));
+            assertEquals(new EventLog(Long.MAX_VALUE).content(), read(volume));
         }
     }
 }

@@ -131,8 +131,8 @@ class TaskServiceTest {
             fails(ErrorCode.NOT_FOUND, service().cancel(caller, foreign, "no"));
             fails(ErrorCode.NOT_FOUND, service().change(caller, foreign, new Change(true, 1)));
         }
-        assertEquals(List.of(), service().list(OTHER, new Query(null, 10, null)).tasks());
-        assertEquals(1, service().list(USER, new Query(null, 10, null)).tasks().size());
+        assertEquals(List.of(), service().list(OTHER, new Query(null, 10, null, null, false, null)).tasks());
+        assertEquals(1, service().list(USER, new Query(null, 10, null, null, false, null)).tasks().size());
     }
 
     @Test
@@ -209,12 +209,12 @@ class TaskServiceTest {
         @Nullable
         Long after = null;
         do {
-            var page = service().list(USER, new Query(null, 2, after));
+            var page = service().list(USER, new Query(null, 2, after, null, false, null));
             page.tasks().forEach(task -> names.add(task.state().name()));
             after = page.next();
         } while (after != null);
         assertEquals(List.of("t5", "t4", "t3", "t2", "t1"), names);
-        var cancelled = service().list(USER, new Query(TaskPhase.CANCELLED, 2, null));
+        var cancelled = service().list(USER, new Query(TaskPhase.CANCELLED, 2, null, null, false, null));
         assertEquals(List.of("t2"), cancelled.tasks().stream().map(task -> task.state().name()).toList());
         assertNull(cancelled.next());
     }

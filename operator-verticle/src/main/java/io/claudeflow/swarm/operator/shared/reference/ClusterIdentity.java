@@ -5,9 +5,6 @@ import io.claudeflow.swarm.operator.shared.identity.Labels;
 
 /** The fields of a SwarmCluster that {@link ClusterResolution} needs. */
 public record ClusterIdentity(String namespace, String name, String uid, boolean ending, boolean fallback) {
-    public ClusterIdentity(String namespace, String name, String uid, boolean ending) {
-        this(namespace, name, uid, ending, false);
-    }
 
     public static ClusterIdentity of(SwarmCluster cluster) {
         var meta = cluster.getMetadata();

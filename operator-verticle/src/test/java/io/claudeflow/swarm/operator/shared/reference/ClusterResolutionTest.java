@@ -7,9 +7,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClusterResolutionTest {
-    private static final ClusterIdentity A = new ClusterIdentity("lab", "a", "uid-a", false);
-    private static final ClusterIdentity B = new ClusterIdentity("lab", "b", "uid-b", false);
-    private static final ClusterIdentity ENDING = new ClusterIdentity("lab", "c", "uid-c", true);
+    private static final ClusterIdentity A = new ClusterIdentity("lab", "a", "uid-a", false, false);
+    private static final ClusterIdentity B = new ClusterIdentity("lab", "b", "uid-b", false, false);
+    private static final ClusterIdentity ENDING = new ClusterIdentity("lab", "c", "uid-c", true, false);
 
     @Test
     void theOnlyOneTakesWhatNamesNone() {
