@@ -1372,6 +1372,13 @@ spec:
                 description: UID of the SwarmCluster that adopted this resource; it
                   never changes once set.
                 type: string
+              codes:
+                description: 'Stable codes for what the message and the warnings say:
+                  AgentsBusy, WaitingForService, KeyRefused, CheckLacksDependency
+                  or PullRequestConflicts. A later release may add others.'
+                items:
+                  type: string
+                type: array
               conditions:
                 description: Current conditions, one for each type.
                 items:

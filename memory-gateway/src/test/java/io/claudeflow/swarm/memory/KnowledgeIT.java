@@ -159,7 +159,7 @@ class KnowledgeIT {
             assertEquals(new Finding("Use --batch 500", "too many rows", "0123456789abcdef", "agent/a", "import", 2,
                     List.of("fedcba9876543210"),
                     List.of(new Finding.Review("agent/b", Finding.Status.DISPUTED, "too slow",
-                            Instant.parse("2026-12-27T12:00:00Z"))),
+                            Instant.parse("2026-12-27T12:00:00Z"), null)),
                     "a-decision"), new FindingJson().read(new Value("application/json", golden.readAllBytes())));
         }
     }

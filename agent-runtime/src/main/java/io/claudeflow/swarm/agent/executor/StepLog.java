@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.executor;
 
 import io.claudeflow.swarm.mesh.agent.StepLabel;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.vertx.core.Context;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,7 @@ public final class StepLog {
 
     private synchronized void noteLeftOut(List<String> shown) {
         if (leftOut > 0) {
-            shown.add("… " + leftOut + " lines left out: at most " + RATE + " a second are shown");
+            shown.add(ReleasedTexts.LOG_GAP_MARKER.formatted(leftOut, RATE));
             leftOut = 0;
         }
     }

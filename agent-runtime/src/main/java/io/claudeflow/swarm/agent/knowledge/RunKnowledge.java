@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.knowledge;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -24,7 +25,7 @@ public final class RunKnowledge {
     /** A query is part of a URL, and the embedding model reads no more. */
     private static final int QUERY_BYTES = 1_200;
     /** Every failure begins with it, so it would make all of them similar. */
-    private static final Pattern EXIT_CODE = Pattern.compile("^exit code \\d+: ");
+    private static final Pattern EXIT_CODE = Pattern.compile("^" + ReleasedTexts.EXIT_CODE_MARKER + "\\d+: ");
 
     private final FindingStore store;
     private final String task;

@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class Conversation {
     /** Beyond this many bytes, the entries of the checkpoint move to the shared memory, so that the ledger's writes stay small. */
     private static final int INLINE_BYTES = 8 << 10;
-    /** Begins the answer of a delegated task that has changed files. The conversation that gets the answer stores it. */
-    public static final String EDITS_DROPPED = "[This agent has changed only its own copy of these files, so make the changes yourself if you need them: ";
     static final String DROPPED = "[This output was dropped to make room.]";
 
     private final ConversationStore store;
@@ -154,7 +152,8 @@ public final class Conversation {
             }
             // This attempt keeps the output. Only a later one would miss it.
             if (inline.get(at) instanceof Entry.Called called && called.output().length() > DROPPED.length()) {
-                inline.set(at, new Entry.Called(called.call(), DROPPED, called.error()));
+                inline.set(at,
+                        new Entry.Called(called.call(), DROPPED, called.error(), List.of(Entry.Called.Loss.ALL)));
                 json = json();
             }
         }

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.v1.Pause;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.taskjson.conversation.Entry;
+import io.claudeflow.swarm.taskjson.conversation.Entry.Notice.Cause;
 import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +81,7 @@ public final class ConversationLoop {
         if (hurried() && unfinishedRepair == null) {
             warnings.add("the model was told to answer with what it had, because the budget was nearly spent");
         }
-        if (conversation.recent(Entry.Notice.class).anyMatch(notice -> notice.text().equals(RepeatedFailures.STOP))) {
+        if (conversation.recent(Entry.Notice.class).anyMatch(notice -> notice.cause() == Cause.REPETITION_STOPPED)) {
             warnings.add("the model repeated a failing call " + RepeatedFailures.STOP_AFTER
                     + " times, and was told to answer with what it had");
         }
@@ -121,7 +122,7 @@ public final class ConversationLoop {
             return Optional.empty();
         }
         if (!work.checkReport().isEmpty()) {
-            var report = new Entry.Notice(Entry.Notice.Kind.CONTINUE,
+            var report = Entry.Notice.of(Cause.CHECK_FAILED,
                     CHECK_FAILED + PromptData.block("result of the check", work.checkReport()));
             if (conversation.recent(Entry.Notice.class).noneMatch(report::equals)) {
                 conversation.add(report);
@@ -192,8 +193,7 @@ public final class ConversationLoop {
         int count = RepeatedFailures.count(conversation.entries());
         if ((count == RepeatedFailures.ADVICE_AFTER || count == RepeatedFailures.STOP_AFTER)
                 && !(conversation.entries().getLast() instanceof Entry.Notice)) {
-            conversation.add(new Entry.Notice(Entry.Notice.Kind.CONTINUE,
-                    count == RepeatedFailures.ADVICE_AFTER ? RepeatedFailures.ADVICE : RepeatedFailures.STOP));
+            conversation.add(RepeatedFailures.notice(count));
         }
         return count >= RepeatedFailures.STOP_AFTER;
     }
@@ -250,8 +250,7 @@ public final class ConversationLoop {
                 .toList()
                 .reversed()
                 .stream()
-                .takeWhile(notice -> !notice.text().startsWith(CHECK_FAILED)
-                        && !notice.text().startsWith(TestRequest.BEGINNING))
+                .takeWhile(notice -> notice.cause() != Cause.CHECK_FAILED && notice.cause() != Cause.TEST_REQUESTED)
                 .filter(notice -> notice.kind() == kind)
                 .count();
     }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.llm;
 
 import io.claudeflow.swarm.taskjson.conversation.Entry;
+import io.claudeflow.swarm.taskjson.conversation.Entry.Notice.Cause;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,8 +16,14 @@ final class RepeatedFailures {
 
     private RepeatedFailures() {}
 
+    static Entry.Notice notice(int count) {
+        return count < STOP_AFTER
+                ? Entry.Notice.of(Cause.CALL_REPEATED, ADVICE)
+                : Entry.Notice.of(Cause.REPETITION_STOPPED, STOP);
+    }
+
     static boolean isOwn(Entry.Notice notice) {
-        return notice.text().equals(ADVICE) || notice.text().equals(STOP);
+        return notice.cause() == Cause.CALL_REPEATED || notice.cause() == Cause.REPETITION_STOPPED;
     }
 
     /** How many of the last turns have made the same calls, and got the same errors. Any other message of the swarm starts a new count. */

@@ -21,6 +21,13 @@ public final class Replies {
 
     private Replies() {}
 
+    public static boolean refusesKey(Model.Answer answer) {
+        return answer.status() != 200 && refusal(answer)
+                .filter(refusal -> refusal == ProviderQuirks.Refusal.KEY
+                        || refusal == ProviderQuirks.Refusal.PERMISSION)
+                .isPresent();
+    }
+
     /**
      * Throws NoAnswerException if the model has refused or the quota is spent, and a SwarmException if another attempt may succeed.
      *

@@ -21,7 +21,12 @@ public record Tool(String name, String description, JsonNode schema, boolean rep
     /** What a call has led to. */
     public sealed interface Result {}
 
-    public record Output(String text, boolean error) implements Result {}
+    /** @param lacksMedia whether the tool has also returned content that is not text */
+    public record Output(String text, boolean error, boolean lacksMedia) implements Result {
+        public Output(String text, boolean error) {
+            this(text, error, false);
+        }
+    }
 
     /** The results of the tasks with these UIDs will be the output. */
     public record Submitted(List<String> tasks) implements Result {}

@@ -5,12 +5,14 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.v1.Pause;
 import io.claudeflow.swarm.mesh.llm.LlmState;
 import io.claudeflow.swarm.taskjson.conversation.Entry;
+import io.claudeflow.swarm.taskjson.conversation.Entry.Called.Loss;
 import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class ToolRunner {
 
     private static final int ID_DIGITS = 8;
-    private static final String LEFT_OUT = " characters are left out ...]\n";
 
     private final Conversation conversation;
     private final Assignment work;
@@ -41,7 +42,7 @@ final class ToolRunner {
     Optional<Pause> advance(int index, Entry.Call call, @Nullable Entry last) {
         if (last instanceof Entry.Awaiting awaiting) {
             return work.pauseEnd().getId().equals(awaiting.pause())
-                    ? finish(index, results(work.pauseEnd().getResultsList()), false)
+                    ? finishDelegation(index, work.pauseEnd().getResultsList())
                     : Optional.of(Pause.newBuilder().setId(awaiting.pause()).addAllAwaited(awaiting.tasks()).build());
         }
         var tool = work.tools().stream().filter(one -> one.modelName().equals(call.tool())).findFirst().orElse(null);
@@ -108,8 +109,9 @@ final class ToolRunner {
             result = new Tool.Output(String.valueOf(e.getMessage()), true);
         }
         conversation.add(switch (result) {
-            case Tool.Output(var text, var error) ->
-                new Entry.Called(index, cut(text.isEmpty() ? "(no output)" : text, longest()), error);
+            case Tool.Output(var text, var error, var lacksMedia) ->
+                called(index, cut(text.isEmpty() ? "(no output)" : text, longest()), error, text.length() > longest(),
+                        lacksMedia);
             case Tool.Submitted(var tasks) -> new Entry.Awaiting(index, newId(), tasks);
         });
         return Optional.empty();
@@ -120,11 +122,22 @@ final class ToolRunner {
         return Optional.empty();
     }
 
-    private String results(List<String> results) {
-        return IntStream.range(0, results.size())
+    private Optional<Pause> finishDelegation(int index, List<String> results) {
+        int most = longest() / Math.max(1, results.size());
+        var output = IntStream.range(0, results.size())
                 .mapToObj(at -> (results.size() == 1 ? "" : "Result of task " + (at + 1) + ":\n")
-                        + cut(results.get(at), longest() / results.size()))
+                        + cut(results.get(at), most))
                 .collect(Collectors.joining("\n\n"));
+        conversation
+                .add(called(index, output, false, results.stream().anyMatch(result -> result.length() > most), false));
+        return Optional.empty();
+    }
+
+    private static Entry.Called called(int index, String output, boolean error, boolean isCut, boolean lacksMedia) {
+        var losses = Stream.of(Loss.MIDDLE, Loss.MEDIA)
+                .filter(loss -> loss == Loss.MIDDLE ? isCut : lacksMedia)
+                .toList();
+        return new Entry.Called(index, output, error, losses.isEmpty() ? null : losses);
     }
 
     private int longest() {
@@ -138,12 +151,8 @@ final class ToolRunner {
         }
         int head = text.offsetByCodePoints(most / 2 + 1, -1);
         int tail = text.offsetByCodePoints(text.length() - most / 2, 1);
-        return text.substring(0, head) + "\n[... " + (tail - head) + LEFT_OUT
+        return text.substring(0, head) + "\n[... " + (tail - head) + " characters are left out ...]\n"
                 + text.substring(tail);
-    }
-
-    static boolean isCut(String text) {
-        return text.contains(LEFT_OUT);
     }
 
     private static String newId() {

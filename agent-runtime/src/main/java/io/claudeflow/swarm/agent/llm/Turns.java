@@ -7,11 +7,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
-import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.claudeflow.swarm.taskjson.conversation.Entry;
+import io.claudeflow.swarm.taskjson.conversation.Entry.Called.Loss;
+import io.claudeflow.swarm.taskjson.conversation.Entry.Notice.Cause;
 import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +29,7 @@ final class Turns {
     private static final double FULL = 0.8;
     private static final int HASH_DIGITS = 16;
     /** It is stored so that a later attempt still warns. It is sent inside the first message, because some models need alternating roles. */
-    private static final Entry.Notice NO_PICTURES = new Entry.Notice(Entry.Notice.Kind.CONTINUE,
+    private static final Entry.Notice NO_PICTURES = Entry.Notice.of(Cause.PICTURES_REFUSED,
             "The pictures could not be attached. Use only the text, and do not guess what they show.");
     private static final List<Integer> RAISED_LIMITS = List.of(16_384, 32_000);
 
@@ -112,14 +114,22 @@ final class Turns {
             return;
         }
         var reply = Replies.read(prompt.api(), answer, prefix);
-        if (picturesRefused && !conversation.entries().contains(NO_PICTURES)) {
+        if (picturesRefused && !hasNoticeOnPictures()) {
             conversation.add(NO_PICTURES);
         }
         conversation.add(reply);
     }
 
     private boolean lacksPictures() {
-        return picturesRefused || conversation.entries().contains(NO_PICTURES);
+        return picturesRefused || hasNoticeOnPictures();
+    }
+
+    private boolean hasNoticeOnPictures() {
+        return conversation.all(Entry.Notice.class).anyMatch(notice -> notice.cause() == Cause.PICTURES_REFUSED);
+    }
+
+    private boolean anOutputLacks(Loss loss) {
+        return conversation.all(Entry.Called.class).anyMatch(called -> called.lacks(loss));
     }
 
     /** Whether the request was refused for something else than its format or its attachment. */
@@ -183,7 +193,7 @@ final class Turns {
                         sendNotices(dialect, messages, notices);
                     }
                 }
-                case Entry.Notice notice when !notice.equals(NO_PICTURES) -> {
+                case Entry.Notice notice when notice.cause() != Cause.PICTURES_REFUSED -> {
                     notices.add(notice.text());
                     if (!paused) {
                         sendNotices(dialect, messages, notices);
@@ -293,19 +303,17 @@ final class Turns {
             warnings.add("the model got only text, because the provider has refused " + attachment.name()
                     + "; choose a model that takes pictures");
         }
-        if (dropped() > 0 || conversation.all(Entry.Called.class)
-                .anyMatch(called -> called.output().equals(Conversation.DROPPED))) {
+        if (dropped() > 0 || anOutputLacks(Loss.ALL)) {
             warnings.add(
                     "the output of earlier tool calls was dropped from the conversation to make room, and their long arguments were shortened");
         }
-        if (conversation.all(Entry.Called.class).anyMatch(called -> ToolRunner.isCut(called.output()))) {
+        if (anOutputLacks(Loss.MIDDLE)) {
             warnings.add("the model got only the beginning and the end of a tool's long output; see swarm task chat");
         }
-        if (conversation.all(Entry.Called.class)
-                .anyMatch(called -> called.output().contains(GatewayProtocol.ToolResult.LEFT_OUT))) {
+        if (anOutputLacks(Loss.MEDIA)) {
             warnings.add("a tool has returned an image or other content that is not text, which the model did not get");
         }
-        if (conversation.delegatedAnswers().anyMatch(answer -> answer.contains(Conversation.EDITS_DROPPED))) {
+        if (conversation.delegatedAnswers().anyMatch(answer -> answer.contains(ReleasedTexts.DROPPED_EDITS_MARKER))) {
             warnings.add(
                     "an agent to which the model has delegated has changed files, and those edits are not in the patch unless the model has repeated them; see swarm task chat");
         }

@@ -99,6 +99,10 @@ public final class RunOutput {
         output.setReuseKey(digest);
     }
 
+    public synchronized void keyRefused(boolean refused) {
+        output.setKeyRefused(refused);
+    }
+
     public synchronized void reused() {
         output.setReused(true);
     }

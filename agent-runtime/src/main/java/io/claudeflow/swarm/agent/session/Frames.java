@@ -95,17 +95,20 @@ final class Frames {
         return AgentFrame.newBuilder().setAccept(Accept.newBuilder().setStep(step)).build();
     }
 
-    static AgentFrame reject(Step step, String reason) {
-        return AgentFrame.newBuilder().setReject(Reject.newBuilder().setStep(step).setReason(reason)).build();
+    static AgentFrame reject(Step step, String reason, boolean draining) {
+        return AgentFrame.newBuilder()
+                .setReject(Reject.newBuilder().setStep(step).setReason(reason).setDraining(draining))
+                .build();
     }
 
-    static AgentFrame progress(Step step, long number, int percent, String message) {
+    static AgentFrame progress(Step step, long number, int percent, String message, boolean waiting) {
         return AgentFrame.newBuilder()
                 .setProgress(Progress.newBuilder()
                         .setStep(step)
                         .setNumber(number)
                         .setPercent(percent)
-                        .setMessage(message))
+                        .setMessage(message)
+                        .setWaiting(waiting))
                 .build();
     }
 

@@ -36,7 +36,7 @@ final class StepReports implements StepListener {
     private volatile boolean ended;
     private long number;
 
-    private record Report(int percent, String message) {}
+    private record Report(int percent, String message, boolean waiting) {}
 
     /** @param percent the last progress of an earlier attempt, else 0 */
     StepReports(Context context, Step step, StepLog log, LogUpload upload, int percent, Consumer<AgentFrame> out) {
@@ -46,7 +46,7 @@ final class StepReports implements StepListener {
         this.upload = upload;
         this.out = out;
         this.percent = percent;
-        own = new Report(percent > 0 ? percent : -1, "");
+        own = new Report(percent > 0 ? percent : -1, "", false);
     }
 
     /** The last reported progress, of this attempt or an earlier one. Any thread. */
@@ -76,7 +76,7 @@ final class StepReports implements StepListener {
         if (now >= 0) {
             percent = now;
         }
-        own = new Report(now, message);
+        own = new Report(now, message, false);
         report();
     }
 
@@ -96,7 +96,7 @@ final class StepReports implements StepListener {
     }
 
     private void report() {
-        latest.set(waiting.isEmpty() ? own : new Report(own.percent(), waiting));
+        latest.set(waiting.isEmpty() ? own : new Report(own.percent(), waiting, true));
         if (scheduled.compareAndSet(false, true)) {
             context.runOnContext(_ -> send());
         }
@@ -116,7 +116,7 @@ final class StepReports implements StepListener {
         var report = latest.getAndSet(null);
         if (report != null) {
             number++;
-            out.accept(Frames.progress(step, number, report.percent(), report.message()));
+            out.accept(Frames.progress(step, number, report.percent(), report.message(), report.waiting()));
         }
     }
 

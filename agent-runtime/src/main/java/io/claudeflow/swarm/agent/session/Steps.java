@@ -96,7 +96,7 @@ final class Steps {
                 .addKeyValue("attempt", assign.getStep().getAttempt())
                 .addKeyValue("reason", reason)
                 .log("step rejected");
-        say(Frames.reject(assign.getStep(), reason));
+        say(Frames.reject(assign.getStep(), reason, draining));
     }
 
     private void start(Assign assign, String agent) {

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.Input;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
@@ -30,7 +31,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +39,6 @@ public final class ItemRun {
     /** Fewer files are unpacked about as fast as their changes are undone. */
     private static final int MIN_SPARE_FILES = 8;
     private static final int MAX_NAME_BYTES = 300;
-    /** The warnings with which a result is kept if its prompt was cut. Release 0.3.0 has stored them too, so they cannot be codes. */
-    private static final Pattern CUT_PROMPT = Pattern
-            .compile("the model got \\d+ % of its prompt|the parameters and earlier results in the prompt are cut");
 
     private final Assign assign;
     private final ItemSettings settings;
@@ -167,7 +164,7 @@ public final class ItemRun {
             var kept = memory.get("/v1/memory/" + ItemSettings.REUSE_NAMESPACE + "/" + settings.reuse() + "/" + key,
                     ItemSettings.Kept.class);
             return isReadInParts(values)
-                    && kept.warnings().stream().anyMatch(warning -> CUT_PROMPT.matcher(warning).lookingAt())
+                    && kept.warnings().stream().anyMatch(ReleasedTexts::saysPromptWasCut)
                             ? Optional.empty()
                             : Optional.of(kept);
         } catch (FileNotFoundException e) {

@@ -319,9 +319,7 @@ public final class RunFiles implements AutoCloseable {
                             + " now has CRLF line endings, which .gitattributes may normalize; a pull request stores the file as git would, but the patch keeps them"));
         }
         var upload = memory.upload(key.taskUid(), StoredArchive.CHANGES + StoredArchive.step(key.path()), key.attempt(),
-                warning -> Optional.of(warning.replace("artifacts", "changes"))
-                        .filter(_ -> workspace.hasFiles())
-                        .ifPresent(output::warn));
+                workspace.hasFiles() ? output::warn : _ -> {});
         if (changes.isEmpty()) {
             // This frees what an earlier attempt has stored.
             var _ = key.attempt() > 1 ? upload.complete() : null;

@@ -57,7 +57,7 @@ class TestRequestTest {
         world.run();
         var conversation = conversation();
         conversation.folder(new SavedFolder(null, "YnJva2Vu", List.of(), "",
-                Objects.requireNonNull(conversation.folder()).passed()));
+                Objects.requireNonNull(conversation.folder()).passed(), false));
         for (var attempt : List.of(conversation, conversation())) {
             var before = new TestRequest(attempt, "no test").withdraw(_ -> {});
             assertEquals("Fixed.", ((Entry.Reply) before.getLast()).text());

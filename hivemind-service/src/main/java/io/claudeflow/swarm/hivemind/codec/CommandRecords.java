@@ -56,11 +56,12 @@ final class CommandRecords {
                 record.setAssign(
                         AssignRecord.newBuilder().setStep(AgentRecords.write(step)).setTo(AgentRecords.write(to)));
             case LedgerCommand.StepStarted(var step, var agent) -> record.setStarted(report(step, agent, ""));
-            case LedgerCommand.StepProgress(var step, var agent, var percent, var message) -> {
+            case LedgerCommand.StepProgress(var step, var agent, var percent, var message, var waiting) -> {
                 var progress = ProgressRecord.newBuilder()
                         .setStep(AgentRecords.write(step))
                         .setAgentUid(agent)
-                        .setMessage(message);
+                        .setMessage(message)
+                        .setWaiting(waiting);
                 if (percent != null) {
                     progress.setPercent(percent);
                 }
@@ -90,7 +91,7 @@ final class CommandRecords {
                         .setSession(session)
                         .addAllRunning(running.stream().map(AgentRecords::write).toList()));
             case LedgerCommand.RegainAgent(var agent) -> record.setRegain(RegainRecord.newBuilder().setAgentUid(agent));
-            case LedgerCommand.Cancel(var task, var reason) ->
+            case LedgerCommand.Cancel(var task, var reason, _) ->
                 record.setCancel(CancelRecord.newBuilder().setTaskUid(task).setReason(reason));
             case LedgerCommand.Update(var task, var generation, var suspend, var priority, var spec, var budget) -> {
                 var update = UpdateRecord.newBuilder()
@@ -172,7 +173,7 @@ final class CommandRecords {
             case PROGRESS -> new LedgerCommand.StepProgress(AgentRecords.read(record.getProgress().getStep()),
                     record.getProgress().getAgentUid(),
                     record.getProgress().hasPercent() ? record.getProgress().getPercent() : null,
-                    record.getProgress().getMessage());
+                    record.getProgress().getMessage(), record.getProgress().getWaiting());
             case CHECKPOINT -> new LedgerCommand.StepCheckpoint(AgentRecords.read(record.getCheckpoint().getStep()),
                     record.getCheckpoint().getAgentUid(), record.getCheckpoint().getNumber(),
                     Blob.of(record.getCheckpoint().getData().toByteArray()));

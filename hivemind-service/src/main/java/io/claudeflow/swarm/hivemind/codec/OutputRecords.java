@@ -20,6 +20,7 @@ final class OutputRecords {
                 .addAllFiles(output.files())
                 .setPatch(output.patch())
                 .setReused(output.reused())
+                .setKeyRefused(output.keyRefused())
                 .setChangedTest(output.changedTest())
                 .setPatchSize(output.patchBytes());
         if (output.tests().finding() != TestFinding.UNKNOWN) {
@@ -57,7 +58,7 @@ final class OutputRecords {
                 record.getLogTail(), record.getMatchedArtifactsList(), record.getFilesList(), record.getPatch(),
                 record.getPatchSize(), record.getChangedTest(), record.getReused(),
                 new StepOutput.Tests(TestFinding.named(record.getTestFinding()), record.getTestFilesList()),
-                record.hasSources() ? read(record.getSources()) : null);
+                record.hasSources() ? read(record.getSources()) : null, record.getKeyRefused());
     }
 
     private static StepOutput.Sources read(OutputRecord.Sources record) {

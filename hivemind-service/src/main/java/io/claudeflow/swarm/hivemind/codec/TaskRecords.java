@@ -49,6 +49,7 @@ final class TaskRecords {
                     .setDeadline(termination.kind() == TerminationRequest.Kind.DEADLINE)
                     .setSubtaskFailed(termination.kind() == TerminationRequest.Kind.SUBTASK_FAILED)
                     .setDecided(termination.kind() == TerminationRequest.Kind.DECIDED)
+                    .setRestored(termination.kind() == TerminationRequest.Kind.RESTORED)
                     .setUndecided(termination.kind() == TerminationRequest.Kind.UNDECIDED));
         }
         var outcome = task.outcome();
@@ -75,7 +76,8 @@ final class TaskRecords {
                 termination.getDeadline(),
                 TerminationRequest.Kind.SUBTASK_FAILED, termination.getSubtaskFailed(), TerminationRequest.Kind.DECIDED,
                 termination.getDecided(),
-                TerminationRequest.Kind.UNDECIDED, termination.getUndecided());
+                TerminationRequest.Kind.UNDECIDED, termination.getUndecided(), TerminationRequest.Kind.RESTORED,
+                termination.getRestored());
         var kind = kinds.entrySet()
                 .stream()
                 .filter(Map.Entry::getValue)
@@ -115,7 +117,7 @@ final class TaskRecords {
         }
         var progress = step.progress();
         if (progress != null) {
-            record.setHasProgress(true).setProgressMessage(progress.message());
+            record.setHasProgress(true).setProgressMessage(progress.message()).setWaiting(progress.waiting());
             if (progress.percent() != null) {
                 record.setPercent(progress.percent());
             }
@@ -176,7 +178,8 @@ final class TaskRecords {
             case PHASE_UNSPECIFIED, UNRECOGNIZED -> throw SpecRecords.unknown("step phase", record.getPhaseValue());
         };
         var progress = record.getHasProgress()
-                ? new Step.Progress(record.hasPercent() ? record.getPercent() : null, record.getProgressMessage())
+                ? new Step.Progress(record.hasPercent() ? record.getPercent() : null, record.getProgressMessage(),
+                        record.getWaiting())
                 : null;
         var checkpoint = record.getHasCheckpoint()
                 ? new Step.Checkpoint(record.getCheckpointNumber(), Blob.of(record.getCheckpoint().toByteArray()),

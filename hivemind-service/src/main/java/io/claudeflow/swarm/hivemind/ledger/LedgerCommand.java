@@ -116,9 +116,9 @@ public sealed interface LedgerCommand {
     /** The agent began the attempt. */
     record StepStarted(StepKey step, String agentUid) implements LedgerCommand {}
 
-    /** Progress of an attempt; percent null: unknown. */
-    record StepProgress(StepKey step, String agentUid, @Nullable Integer percent,
-            String message) implements LedgerCommand {}
+    /** The progress of an attempt, which has the meaning of a {@code Step.Progress}. */
+    record StepProgress(StepKey step, String agentUid, @Nullable Integer percent, String message,
+            boolean waiting) implements LedgerCommand {}
 
     /** The data from which a later attempt resumes; a number that is not higher than the last one changes nothing. */
     record StepCheckpoint(StepKey step, String agentUid, long number, Blob data) implements LedgerCommand {}
@@ -164,7 +164,12 @@ public sealed interface LedgerCommand {
     }
 
     /** Cancels a task that has not ended. */
-    record Cancel(String taskUid, String reason) implements LedgerCommand {}
+    record Cancel(String taskUid, String reason, boolean byRestore) implements LedgerCommand {
+        /** The log has only this form, because a restore applies its commands before there is a log. */
+        public Cancel(String taskUid, String reason) {
+            this(taskUid, reason, false);
+        }
+    }
 
     /**
      * A submitter's change of a task that has not ended; an older generation changes nothing. Result: Done, or Submitted when the task

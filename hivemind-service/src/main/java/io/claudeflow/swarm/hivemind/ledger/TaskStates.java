@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.ledger;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
+import io.claudeflow.swarm.hivemind.ledger.patch.BaselineStop;
 import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
@@ -12,6 +13,7 @@ import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskOutputs;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskProgress;
+import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import io.claudeflow.swarm.mesh.hivemind.CheckpointInfo;
 import io.claudeflow.swarm.mesh.hivemind.ChosenStrategy;
 import io.claudeflow.swarm.mesh.hivemind.JobAttempt;
@@ -44,7 +46,19 @@ public final class TaskStates {
                 birth.choice() == null ? null : new ChosenStrategy(task.spec().strategy(), birth.choice()),
                 placedBy(task), null,
                 outcome != null && about.origin() == TaskOrigin.KUBERNETES ? LedgerBytes.of(task) : 0,
-                new TaskOutputs(task).summary(TaskWarnings.of(task, decision), Proofs.ofWinner(task)));
+                new TaskOutputs(task).summary(TaskWarnings.of(task, decision), Proofs.ofWinner(task), codes(task)));
+    }
+
+    private static List<String> codes(Task task) {
+        if (task.phase() != TaskPhase.FAILED) {
+            return TaskProgress.firstWait(task).isPresent() ? List.of(TaskCodes.WAITING_FOR_SERVICE) : List.of();
+        }
+        if (BaselineStop.hasStoppedAsMissing(task)) {
+            return List.of(TaskCodes.CHECK_LACKS_DEPENDENCY);
+        }
+        return task.steps().stream().map(Step::output).anyMatch(output -> output != null && output.keyRefused())
+                ? List.of(TaskCodes.KEY_REFUSED)
+                : List.of();
     }
 
     private static @Nullable String placedBy(Task task) {

@@ -118,8 +118,8 @@ final class GoldenSamples {
                 new LedgerCommand.Submit(ABOUT, ASSIGNMENT),
                 new LedgerCommand.Submit(new Task.About("t", TaskOrigin.CLIENT, "", "", "", 0, BARE, ""), null),
                 new LedgerCommand.Assign(STEP, ASSIGNMENT), new LedgerCommand.StepStarted(STEP, "agent-1"),
-                new LedgerCommand.StepProgress(STEP, "agent-1", 50, "half"),
-                new LedgerCommand.StepProgress(STEP, "agent-1", null, ""),
+                new LedgerCommand.StepProgress(STEP, "agent-1", 50, "half", false),
+                new LedgerCommand.StepProgress(STEP, "agent-1", null, "", false),
                 new LedgerCommand.StepCheckpoint(STEP, "agent-1", 5, Blob.of(new byte[]{1, 2})),
                 new LedgerCommand.RejectStep(STEP, "agent-1", "busy"),
                 new LedgerCommand.HandBackStep(STEP, "agent-1", Blob.of(new byte[]{3})),
@@ -249,7 +249,7 @@ final class GoldenSamples {
         for (var phase : EnumSet.allOf(StepPhase.class)) {
             tasks.add(open(about, birth, phase, 2, new Step.Work(saved, 55, 44), true, null));
         }
-        for (var kind : Task.TerminationRequest.Kind.values()) {
+        for (var kind : EnumSet.complementOf(EnumSet.of(Task.TerminationRequest.Kind.RESTORED))) {
             tasks.add(open(about, birth, StepPhase.CANCELLING, 1, new Step.Work(null, Step.NEVER, 3), false,
                     new Task.TerminationRequest(kind, "why")));
         }

@@ -62,7 +62,7 @@ class GoldenSourcesTest {
             commands.add(
                     new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 0, "{}", false, 7, "", "",
                             new StepOutput(1, 0, List.of(), List.of(), "", "", List.of(), List.of(), "", 0, "", false,
-                                    StepOutput.Tests.UNKNOWN, item < 2 ? sources : null)));
+                                    StepOutput.Tests.UNKNOWN, item < 2 ? sources : null, false)));
         }
         var entry = new LedgerEntry(7, 1, 1, 1, 1, commands);
         assertEquals(entry,

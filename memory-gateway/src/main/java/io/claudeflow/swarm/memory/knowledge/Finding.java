@@ -3,6 +3,7 @@ package io.claudeflow.swarm.memory.knowledge;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -29,8 +30,6 @@ public record Finding(String text, @Nullable String failure, @Nullable String sc
     /** The reviewer name under which the outcome of a vote is recorded. */
     static final String VOTE = "vote";
 
-    /** The reason given in an automatic confirmation, which is added when the reviewer has reported the same text. */
-    static final String FOUND_THE_SAME = "found the same";
     private static final int MAX_REVIEWS = 256;
 
     public Finding {
@@ -50,8 +49,15 @@ public record Finding(String text, @Nullable String failure, @Nullable String sc
         }
     }
 
-    /** @param by an account, or {@value #VOTE} */
-    public record Review(String by, Status verdict, String reason, Instant at) {
+    /**
+     * @param by an account, or {@value #VOTE}
+     * @param automatic whether it was added because the reviewer has reported the same text; null: release 0.5.0 or earlier has stored it
+     */
+    public record Review(String by, Status verdict, String reason, Instant at, @Nullable Boolean automatic) {
+        boolean repeatsFinding() {
+            return automatic == null ? ReleasedTexts.saysFindingWasRepeated(reason) : automatic;
+        }
+
         boolean ofAgent() {
             return by.startsWith("agent/");
         }
@@ -80,10 +86,10 @@ public record Finding(String text, @Nullable String failure, @Nullable String sc
     boolean confirmedAutomatically() {
         return reviews.stream()
                 .filter(review -> review.verdict() == Status.CONFIRMED)
-                .map(Review::reason)
+                .map(Review::repeatsFinding)
                 .distinct()
                 .toList()
-                .equals(List.of(FOUND_THE_SAME));
+                .equals(List.of(true));
     }
 
     boolean retracted() {

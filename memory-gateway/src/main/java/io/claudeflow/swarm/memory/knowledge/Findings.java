@@ -98,7 +98,7 @@ public final class Findings {
         return get(id).compose(known -> echo || known.finding().author().equals(caller.account())
                 || known.finding().reviews().stream().anyMatch(review -> review.by().equals(caller.account()))
                         ? Future.succeededFuture(known)
-                        : review(caller, id, Finding.Status.CONFIRMED, Finding.FOUND_THE_SAME).otherwise(known));
+                        : review(caller, id, Finding.Status.CONFIRMED, "found the same", true).otherwise(known));
     }
 
     /** Fails with NotFound. */
@@ -151,8 +151,11 @@ public final class Findings {
 
     /** Confirms, disputes or retracts. Only its author and people retract a finding, and no agent confirms its own. */
     public Future<Judged> review(Caller caller, String id, Finding.Status verdict, String reason) {
+        return review(caller, id, verdict, reason, false);
+    }
+
+    private Future<Judged> review(Caller caller, String id, Finding.Status verdict, String reason, boolean automatic) {
         // An automatic confirmation leaves the expiry of the claim, because agents that run the same script repeat each other without end.
-        boolean automatic = verdict == Finding.Status.CONFIRMED && reason.equals(Finding.FOUND_THE_SAME);
         return edit(id, automatic ? Finding.Status.CLAIM : verdict, finding -> {
             boolean agent = caller instanceof Caller.Agent;
             boolean own = finding.author().equals(caller.account());
@@ -164,7 +167,7 @@ public final class Findings {
                 throw new SwarmException(ErrorCode.INVALID,
                         "finding " + id + " is your own; another agent has to confirm it");
             }
-            return finding.with(new Finding.Review(caller.account(), verdict, reason, clock.instant()));
+            return finding.with(new Finding.Review(caller.account(), verdict, reason, clock.instant(), automatic));
         }).compose(edited -> judged(id, edited));
     }
 
@@ -239,6 +242,7 @@ public final class Findings {
         return verdict == Finding.Status.CLAIM
                 ? finding.voted(null)
                 : finding.voted(null)
-                        .with(new Finding.Review(Finding.VOTE, verdict, "decision " + decision, clock.instant()));
+                        .with(new Finding.Review(Finding.VOTE, verdict, "decision " + decision, clock.instant(),
+                                false));
     }
 }

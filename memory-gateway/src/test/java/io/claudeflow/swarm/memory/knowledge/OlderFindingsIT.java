@@ -42,7 +42,7 @@ class OlderFindingsIT {
 
     private static Finding confirmed(String text, String reason) {
         return lesson(text, "first")
-                .with(new Finding.Review("agent/b", Finding.Status.CONFIRMED, reason, Instant.EPOCH));
+                .with(new Finding.Review("agent/b", Finding.Status.CONFIRMED, reason, Instant.EPOCH, null));
     }
 
     @Test

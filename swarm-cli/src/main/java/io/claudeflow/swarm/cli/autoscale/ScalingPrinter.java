@@ -16,7 +16,7 @@ final class ScalingPrinter {
         var decision = entry.path("decision");
         terminal.line(entry.path("time").asText() + ": " + decision.path("desired") + " agents desired, "
                 + decision.path("size") + " ordered, " + decision.path("ready") + " ready");
-        terminal.line(decision.path("message").asText().replace(", but", ",\nbut") + "\n");
+        terminal.line(decision.path("message").asText().replace("), ", "),\n") + "\n");
         var rows = new ArrayList<>(List.of(List.of("METRIC", "AGENTS", "VALUE")));
         decision.path("proposals")
                 .forEach(one -> rows.add(List.of(one.path("metric").asText(), one.path("agents").asText("missing"),

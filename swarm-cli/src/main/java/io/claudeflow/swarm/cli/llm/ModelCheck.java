@@ -47,9 +47,10 @@ public record ModelCheck(boolean passed, String message) {
             return new ModelCheck(true, model + " has called the tool, with " + usage.path("inputTokens")
                     + " input and " + usage.path("outputTokens") + " output tokens.");
         }
-        var message = task.path("message").asText();
-        return new ModelCheck(false, task.path("phase").asText().equals("Completed") || message.contains("budget.turns")
+        // The task's budget of one turn is spent by a reply with an invalid call. The swarm's budget would have allowed no call.
+        boolean turnSpent = task.path("reason").asText().equals("BudgetSpent") && usage.path("calls").asLong() > 0;
+        return new ModelCheck(false, task.path("phase").asText().equals("Completed") || turnSpent
                 ? model + " answers, but has not called the tool. Choose an llm.model with tools, turn them on in its server, or allow more tokens in llm.options."
-                : "The call has failed: " + message);
+                : "The call has failed: " + task.path("message").asText());
     }
 }

@@ -94,7 +94,7 @@ public record ModelRollout(KubeApi api, String namespace, String name) {
         }
         return cluster.condition("LlmReady")
                 .filter(ready -> ready.reason().matches("Waiting.*|.*Loading"))
-                .map(ready -> ready.message().endsWith("(component=model-gateway).")
+                .map(ready -> ready.reason().equals("WaitingForModelGateway") && !cluster.holds("Degraded")
                         ? "Waiting for the model gateway to start…"
                         : "Waiting: " + ready.message());
     }

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.logs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
 final class AttemptPrinter {
     /** What an agent writes into its pod's log in place of lines that came too fast. */
     private static final Pattern LEFT_OUT = Pattern
-            .compile("… (\\d{1,18}) lines left out: at most \\d+ a second are shown");
+            .compile(ReleasedTexts.LOG_GAP_MARKER.formatted("(\\d{1,18})", "\\d+"));
 
     private final Terminal terminal;
     private final boolean prefix;

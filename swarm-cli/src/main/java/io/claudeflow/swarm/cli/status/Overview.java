@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.status;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.kube.PagedList;
+import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
 import io.claudeflow.swarm.cli.terminal.Age;
@@ -11,7 +12,7 @@ import io.claudeflow.swarm.cli.terminal.Paint;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
+import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -161,7 +162,9 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
         return tasks.stream()
                 .filter(task -> task.text("status.phase").equals("Pending") && task.holds("Accepted")
                         && task.text("spec.schedule.cron").isEmpty() && !Templates.hasRepositories(task))
-                .map(task -> task.text("status.message").replaceFirst("(?<=are busy), .*", ""))
+                .map(task -> TaskStatus.codes(task.json().path("status")).contains(TaskCodes.AGENTS_BUSY)
+                        ? task.text("status.message").split(", ", 2)[0]
+                        : task.text("status.message"))
                 .filter(reason -> !reason.isEmpty())
                 .collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()))
                 .entrySet()
@@ -190,7 +193,7 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
      * @param clusterUid empty if the task's swarm is not known; then this has to hold for all swarms with a model
      */
     private boolean failedWithAnEarlierKey(TaskRow task, String clusterUid) {
-        if (!task.phase().equals("Failed") || !ProviderQuirks.Refusal.KEY.isExplainedIn(task.message())) {
+        if (!task.phase().equals("Failed") || !task.codes().contains(TaskCodes.KEY_REFUSED)) {
             return false;
         }
         var swarms = clusters.stream()

@@ -3,8 +3,9 @@ package io.claudeflow.swarm.cli.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
+import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,11 +29,20 @@ class OverviewTest {
 
     @Test
     void aRefusedKeyIsAProblemOnlyUntilTheProviderAcceptsAnother() {
-        var refused = ProviderQuirks.Refusal.KEY.explain("401");
+        var refused = "401; check the key in llm.secretRef, and store the right one";
 
         assertEquals(1, notesOfTaskThatFailedAtNoon(refused, "11:00"));
         assertEquals(0, notesOfTaskThatFailedAtNoon(refused, "13:00"));
         assertEquals(1, notesOfTaskThatFailedAtNoon("exit code 1", "13:00"));
+    }
+
+    @Test
+    void tasksInLineAreKnownByTheirCode() {
+        var tasks = Stream.of("all are at work, 1st", "all are at work, 2nd").map(OverviewTest::pending).toList();
+        tasks.forEach(task -> ((ObjectNode) task.json().path("status")).putArray("codes").add(TaskCodes.AGENTS_BUSY));
+
+        assertEquals(List.of("2 Pending: all are at work"),
+                new Overview(List.of(), List.of(), tasks, List.of(), Clock.systemUTC()).waiting());
     }
 
     private static int notesOfTaskThatFailedAtNoon(String message, String providersReadySince) {

@@ -103,9 +103,9 @@ public final class MemoryClient {
         var plain = Map.of("Swarm-Type", type, "Swarm-Ttl", String.valueOf(TaskData.RETENTION.toSeconds()));
         var owned = new HashMap<>(plain);
         owned.put(TaskData.TASK_HEADER, AttemptLog.owner(taskUid));
-        // During an upgrade, a gateway of an older release refuses the header.
+        // During an upgrade, a gateway of an older release refuses the header. Any other invalid request fails again without it.
         return send(HttpMethod.PUT, path, owned, body, deadline)
-                .compose(reply -> reply.status() == BAD_REQUEST && reply.detail().contains(TaskData.TASK_HEADER)
+                .compose(reply -> reply.status() == BAD_REQUEST
                         ? send(HttpMethod.PUT, path, plain, body, deadline)
                         : Future.succeededFuture(reply));
     }

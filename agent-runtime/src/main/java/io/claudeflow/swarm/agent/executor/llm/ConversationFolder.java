@@ -64,7 +64,7 @@ final class ConversationFolder implements Closeable {
             }
             throw e;
         }
-        if (last != null && last.missing().startsWith(SavedFolder.UNSAVED)) {
+        if (last != null && last.unsaved()) {
             if (files.workspace().hasFiles()) {
                 throw new NoAnswerException("the conversation cannot go on without " + last.missing());
             }
@@ -180,8 +180,9 @@ final class ConversationFolder implements Closeable {
             saved = null;
             output.say("the files would not survive a pause or a crash: " + e.getMessage());
             conversation.folder(new SavedFolder(last == null ? null : last.archive(),
-                    last == null ? null : last.inline(), List.of(), SavedFolder.UNSAVED + e.getMessage(),
-                    last == null ? null : last.passed()));
+                    last == null ? null : last.inline(), List.of(),
+                    "the latest changes of its files, which could not be saved: " + e.getMessage(),
+                    last == null ? null : last.passed(), true));
         }
     }
 

@@ -26,6 +26,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.kit.time.AwakeTimer;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -87,7 +88,7 @@ final class LlmRun implements StepRun {
         this.listener = listener;
         files = Objects.requireNonNull(request.inputs().files());
         agent = new ContextCalls(parts.vertx().getOrCreateContext());
-        model = new StepModel(parts.gateway(), agent, step.calls().gateway(), guard);
+        model = new StepModel(parts.gateway(), agent, step.calls().gateway(), guard, listener.output());
     }
 
     LlmRun start() {
@@ -164,7 +165,8 @@ final class LlmRun implements StepRun {
     private String answer(String text) {
         return files.droppedEdits().isEmpty()
                 ? text
-                : Conversation.EDITS_DROPPED + request.mask().on(String.join(", ", files.droppedEdits())) + "]\n"
+                : ReleasedTexts.DROPPED_EDITS_MARKER + request.mask().on(String.join(", ", files.droppedEdits()))
+                        + "]\n"
                         + text;
     }
 

@@ -1,19 +1,28 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
 import io.claudeflow.swarm.agent.llm.Model;
+import io.claudeflow.swarm.agent.llm.Replies;
+import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.script.GatewayRun;
 import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.documents.DocumentMemory;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
+import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the requests of one attempt to the model gateway. Blocks. */
-record StepModel(Gateway gateway, ContextCalls agent, GatewayRun run, ProviderGuard guard) {
+record StepModel(Gateway gateway, ContextCalls agent, GatewayRun run, ProviderGuard guard, RunOutput output) {
     /** @param item whether the step is one of many, which all stop when the provider refuses the task */
     Model with(Document.@Nullable Attachment attachment, boolean item) {
         return (api, body) -> item
-                ? guard.call(run.step(), () -> call(GatewayProtocol.MODELS + api.path(), body.toString(), attachment))
-                : call(GatewayProtocol.MODELS + api.path(), body.toString(), attachment);
+                ? guard.call(run.step(), () -> ask(api, body.toString(), attachment))
+                : ask(api, body.toString(), attachment);
+    }
+
+    private Model.Answer ask(ModelApi api, String body, Document.@Nullable Attachment attachment) {
+        var answer = call(GatewayProtocol.MODELS + api.path(), body, attachment);
+        output.keyRefused(Replies.refusesKey(answer));
+        return answer;
     }
 
     private Model.Answer call(String path, String body, Document.@Nullable Attachment attachment) {

@@ -100,7 +100,7 @@ final class Toolbox {
                                     accepted(gateway.send(path + "/" + encoded(tool.name()), arguments.toString(),
                                             tool.repeatable())),
                                     GatewayProtocol.ToolResult.class);
-                            return new Tool.Output(result.text(), result.error());
+                            return new Tool.Output(result.text(), result.error(), result.lacksMedia());
                         }))
                 .toList();
     }

@@ -43,7 +43,7 @@ final class ReportedOutput {
                 Math.max(0, output.getPatchSize()), cut(output.getChangedTest(), OutputLimits.MAX_TEXT_CHARS),
                 output.getReused(),
                 new StepOutput.Tests(TestFinding.named(output.getTestFinding()), texts(output.getTestFilesList())),
-                output.hasSources() ? sources(output.getSources()) : null);
+                output.hasSources() ? sources(output.getSources()) : null, output.getKeyRefused());
     }
 
     /** Null: they are too long or invalid, so the item counts as not checked. */

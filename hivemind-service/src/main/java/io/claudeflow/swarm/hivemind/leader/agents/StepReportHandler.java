@@ -20,6 +20,7 @@ import io.claudeflow.swarm.mesh.agent.v1.Outcome;
 import io.claudeflow.swarm.mesh.agent.v1.Reject;
 import io.claudeflow.swarm.mesh.agent.v1.Step;
 import io.claudeflow.swarm.mesh.agent.v1.StepResult;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.llm.LlmState;
 import java.util.Collection;
@@ -33,7 +34,6 @@ public final class StepReportHandler {
     private static final Logger LOG = LoggerFactory.getLogger(StepReportHandler.class);
     public static final int MAX_CHECKPOINT_BYTES = 64 * 1024;
     public static final int MAX_MESSAGE_CHARS = 1_024;
-    private static final String DRAINING = "draining";
 
     private final TermProposer log;
     private final ConnectedAgents sessions;
@@ -79,7 +79,7 @@ public final class StepReportHandler {
                 var progress = frame.getProgress();
                 if (frames.current(progress.getStep())) {
                     throttle.progress(AgentFrames.key(progress.getStep()), agent, progress.getNumber(),
-                            progress.getPercent(), bounded(progress.getMessage()));
+                            progress.getPercent(), bounded(progress.getMessage()), progress.getWaiting());
                 }
             }
             case CHECKPOINT -> checkpoint(agent, frame.getCheckpoint(), now);
@@ -218,7 +218,7 @@ public final class StepReportHandler {
     }
 
     private void reject(AgentSession session, String agent, Reject reject, long now) {
-        if (reject.getReason().contains(DRAINING)) {
+        if (reject.getDraining() || ReleasedTexts.saysAgentIsDraining(reject.getReason())) {
             session.draining = true;
             dispatch.leave(agent);
         }

@@ -26,10 +26,8 @@ public final class ProgressThrottle {
         long pendingSince = Long.MAX_VALUE;
         long lastNumber = Long.MIN_VALUE;
         long written = Long.MIN_VALUE / 2;
-        @Nullable
-        Integer percent;
-        String message = "";
-        boolean progressPending;
+        /** The report that has not been written yet. */
+        LedgerCommand.@Nullable StepProgress pending;
 
         Sample(String agentUid) {
             this.agentUid = agentUid;
@@ -40,13 +38,12 @@ public final class ProgressThrottle {
         progress.computeIfAbsent(step, _ -> new Sample(agentUid)).startPending = true;
     }
 
-    public void progress(StepKey step, String agentUid, long number, int percent, String message) {
+    public void progress(StepKey step, String agentUid, long number, int percent, String message, boolean waiting) {
         var sample = progress.computeIfAbsent(step, _ -> new Sample(agentUid));
         if (number > sample.lastNumber) {
             sample.lastNumber = number;
-            sample.percent = percent < 0 ? null : Math.min(100, percent);
-            sample.message = message;
-            sample.progressPending = true;
+            sample.pending = new LedgerCommand.StepProgress(step, sample.agentUid,
+                    percent < 0 ? null : Math.min(100, percent), message, waiting);
         }
     }
 
@@ -59,9 +56,9 @@ public final class ProgressThrottle {
     public List<LedgerCommand> due(long now) {
         var due = new ArrayList<LedgerCommand>();
         progress.forEach((step, sample) -> {
-            if (sample.progressPending && now - sample.written >= PERIOD) {
-                due.add(new LedgerCommand.StepProgress(step, sample.agentUid, sample.percent, sample.message));
-                sample.progressPending = false;
+            if (sample.pending != null && now - sample.written >= PERIOD) {
+                due.add(sample.pending);
+                sample.pending = null;
                 sample.startPending = false;
                 sample.written = now;
             } else if (sample.startPending && sample.pendingSince == Long.MAX_VALUE) {

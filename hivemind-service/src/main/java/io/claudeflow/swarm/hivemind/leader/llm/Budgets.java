@@ -60,7 +60,7 @@ final class Budgets {
         var every = budget.every();
         return Optional.ofNullable(budget.tokens())
                 .map(limit -> new Budget(Account.SWARM, usage(Account.SWARM, period).tokens(), limit,
-                        () -> SwarmBudget.SPENT + limit + " tokens is spent"
+                        () -> "the swarm's budget of " + limit + " tokens is spent"
                                 + (every == null ? "" : " until " + Instant.ofEpochMilli(period).plus(every))
                                 + "; raise spec.budget.tokens of the SwarmCluster"));
     }

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one page of a task's logs from the shared memory, and reports those as gone that only the ledger knows of. */
@@ -93,7 +94,11 @@ final class LogPages {
     }
 
     private boolean sentToMemory() {
-        return expected.values().stream().anyMatch(log -> log.message() != null && log.message().endsWith(GONE));
+        return task != null && task.steps()
+                .stream()
+                .flatMap(step -> Stream.ofNullable(step.output()))
+                .flatMap(output -> output.pieces(DataPiece.Kind.LOG))
+                .anyMatch(log -> !log.digest().isEmpty());
     }
 
     private static <T> Future<T> unavailable(Throwable cause) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a task ends after its baseline, so that no model is paid in vain. A check that merely fails does not end it, because that may be the bug. */
-final class BaselineStop {
+public final class BaselineStop {
     private BaselineStop() {}
 
     /** Call it when the baseline has ended, with the code and the message of its failure. Empty: the candidates run. */
@@ -21,8 +21,7 @@ final class BaselineStop {
             return Optional.of(new Task.TerminationRequest(Task.TerminationRequest.Kind.DECIDED,
                     "no candidate has run; the check passes before any change, and consensus.stopIfPassing is set"));
         }
-        if (isSet(task, VotingRules.STOP_IF_MISSING)
-                && VoteSteps.tests(baseline).finding() == TestFinding.CHECK_LACKS_DEPENDENCY) {
+        if (lacksDependency(task)) {
             return Optional.of(new Task.TerminationRequest(Task.TerminationRequest.Kind.UNDECIDED,
                     "no candidate has run; the check names something hidden or missing, and consensus.stopIfMissing is set"));
         }
@@ -33,6 +32,18 @@ final class BaselineStop {
                         .map(why -> "consensus.requireProof cannot be met, because " + why);
         return obstacle.map(why -> new Task.TerminationRequest(Task.TerminationRequest.Kind.UNDECIDED,
                 "no candidate has run; " + why));
+    }
+
+    /** Whether {@code stopIfMissing} has ended the task. */
+    public static boolean hasStoppedAsMissing(Task task) {
+        var end = task.termination();
+        return end != null && end.kind() == Task.TerminationRequest.Kind.UNDECIDED && lacksDependency(task);
+    }
+
+    private static boolean lacksDependency(Task task) {
+        var baseline = task.step(StepKey.BASELINE);
+        return baseline != null && isSet(task, VotingRules.STOP_IF_MISSING)
+                && VoteSteps.tests(baseline).finding() == TestFinding.CHECK_LACKS_DEPENDENCY;
     }
 
     private static boolean isSet(Task task, String field) {

@@ -30,7 +30,7 @@ final class ExitRules {
         if (PendingOutcome.of(task) != null) {
             ended(task, why.message());
         } else if (forgotten || state.drain() != null
-                || phase == TaskPhase.CANCELLED && RestoredLedger.cancels(task, why.message())
+                || phase == TaskPhase.CANCELLED && RestoredLedger.cancels(task, task.termination())
                 || phase == TaskPhase.CANCELLED && task.with(root).startedAt() == null) {
             attempts.record(task, root, phase, new StepLifecycle.Why(why.reason(),
                     why.message() + "; onExit has not run", why.result(), why.truncated()));

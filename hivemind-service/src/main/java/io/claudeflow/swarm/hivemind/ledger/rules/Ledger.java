@@ -115,7 +115,7 @@ public final class Ledger {
             case LedgerCommand.RestartAgent restart -> agents.restart(restart);
             case LedgerCommand.Submit submit -> tasks.submit(submit);
             case LedgerCommand.Assign assign -> tasks.assign(assign);
-            case LedgerCommand.Cancel cancel -> tasks.cancel(cancel.taskUid(), cancel.reason());
+            case LedgerCommand.Cancel cancel -> tasks.cancel(cancel);
             case LedgerCommand.Update update -> tasks.update(update);
             case LedgerCommand.JobReport report -> jobs.report(report);
             case LedgerCommand.DecideSubtask decide -> attempts.flow().decide(decide);

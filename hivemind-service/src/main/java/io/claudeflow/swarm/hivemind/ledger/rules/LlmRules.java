@@ -159,7 +159,7 @@ final class LlmRules {
                         .ifPresent(pause -> resume(pause.with(ended.uid(), result(ended)), "Continued",
                                 "the tasks that it has submitted have ended"));
             } else if (abandoned != null) {
-                var _ = tasks.cancel(abandoned, "the task that waited for it has ended");
+                var _ = tasks.cancel(new LedgerCommand.Cancel(abandoned, "the task that waited for it has ended"));
             } else {
                 return;
             }

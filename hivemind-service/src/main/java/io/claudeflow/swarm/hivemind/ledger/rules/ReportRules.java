@@ -11,6 +11,7 @@ import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.task.RunHistory;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.text.EnumNames;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
@@ -32,13 +33,10 @@ final class ReportRules {
     }
 
     LedgerResult started(LedgerCommand.StepStarted report) {
-        var present = present(report.step(), report.agentUid());
-        if (present == null) {
+        if (present(report.step(), report.agentUid()) == null) {
             return late(report.step());
         }
-        if (present.step().phase() == StepPhase.ASSIGNED) {
-            attempts.start(present.task(), present.step());
-        }
+        begun(report.step(), report.agentUid());
         return STORED;
     }
 
@@ -49,7 +47,7 @@ final class ReportRules {
         begun(report.step(), report.agentUid());
         var present = present(report.step(), report.agentUid());
         if (present != null) {
-            var progress = new Step.Progress(report.percent(), report.message());
+            var progress = new Step.Progress(report.percent(), report.message(), report.waiting());
             state.put(present.task().with(present.step().with(progress)));
         }
         return STORED;
@@ -148,7 +146,7 @@ final class ReportRules {
         if (Objects.equals(report.exitCode(), 0) && !report.message().isEmpty()) {
             return "failed: " + report.message();
         }
-        var code = "exit code " + report.exitCode();
+        var code = ReleasedTexts.EXIT_CODE_MARKER + report.exitCode();
         return "ended with " + (report.message().startsWith(code)
                 ? report.message()
                 : code + (report.message().isEmpty() ? "" : ": " + report.message()));

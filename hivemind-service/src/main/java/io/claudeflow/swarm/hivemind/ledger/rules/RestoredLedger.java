@@ -8,6 +8,7 @@ import io.claudeflow.swarm.hivemind.ledger.swarm.DecisionsImage;
 import io.claudeflow.swarm.hivemind.ledger.swarm.SwarmSettings;
 import io.claudeflow.swarm.hivemind.ledger.task.PendingOutcome;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the saved ledger of a swarm into the first state of its successor. Pure. */
 public final class RestoredLedger {
@@ -69,7 +71,7 @@ public final class RestoredLedger {
                 commands.add(new LedgerCommand.Update(task.uid(), task.about().generation() + 1, true,
                         task.spec().priority()));
             } else if (!drained || voted(task) || PendingOutcome.of(task) != null) {
-                commands.add(new LedgerCommand.Cancel(task.uid(), REASON + ", and the task may have run since"));
+                commands.add(new LedgerCommand.Cancel(task.uid(), REASON + ", and the task may have run since", true));
             }
         }
         var tasks = saved.tasks().stream().map(Task::uid).collect(Collectors.toSet());
@@ -102,8 +104,10 @@ public final class RestoredLedger {
     }
 
     /** Whether a cancellation concerns the saved state of a task, which may have ended in another way since. */
-    static boolean cancels(Task task, String reason) {
-        return reason.startsWith(REASON)
+    static boolean cancels(Task task, Task.@Nullable TerminationRequest request) {
+        return request != null
+                && (request.kind() == Task.TerminationRequest.Kind.RESTORED
+                        || ReleasedTexts.saysSwarmWasRestored(request.reason()))
                 || task.about().origin() == TaskOrigin.KUBERNETES && task.about().generation() == 0;
     }
 }

@@ -218,7 +218,7 @@ final class StepLifecycle implements PatchVote.Lifecycle {
 
     private static TaskPhase phase(TerminationRequest termination) {
         return switch (termination.kind()) {
-            case CANCEL, FORGET -> TaskPhase.CANCELLED;
+            case CANCEL, RESTORED, FORGET -> TaskPhase.CANCELLED;
             case DEADLINE, SUBTASK_FAILED, UNDECIDED -> TaskPhase.FAILED;
             case DECIDED -> TaskPhase.COMPLETED;
         };
@@ -226,7 +226,7 @@ final class StepLifecycle implements PatchVote.Lifecycle {
 
     private static @Nullable String reason(TerminationRequest termination) {
         return switch (termination.kind()) {
-            case CANCEL, FORGET -> "Cancelled";
+            case CANCEL, RESTORED, FORGET -> "Cancelled";
             case DEADLINE -> "DeadlineExceeded";
             case SUBTASK_FAILED -> "SubtaskFailed";
             case UNDECIDED -> "Undecided";

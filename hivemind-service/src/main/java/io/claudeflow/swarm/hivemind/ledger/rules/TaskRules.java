@@ -233,11 +233,14 @@ final class TaskRules {
         return pause != null && !pause.over();
     }
 
-    LedgerResult cancel(String taskUid, String reason) {
-        var task = state.task(taskUid);
+    LedgerResult cancel(LedgerCommand.Cancel cancel) {
+        var task = state.task(cancel.taskUid());
+        var request = new TerminationRequest(
+                cancel.byRestore() ? TerminationRequest.Kind.RESTORED : TerminationRequest.Kind.CANCEL,
+                cancel.reason());
         if (task != null && !task.terminal() && task.termination() == null
-                && (PendingOutcome.of(task) == null || RestoredLedger.cancels(task, reason))) {
-            attempts.end(task, new TerminationRequest(TerminationRequest.Kind.CANCEL, reason));
+                && (PendingOutcome.of(task) == null || RestoredLedger.cancels(task, request))) {
+            attempts.end(task, request);
         }
         return new Done(state.seq());
     }

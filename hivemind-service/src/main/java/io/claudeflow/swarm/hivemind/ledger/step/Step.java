@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.hivemind.ledger.step;
 
-import io.claudeflow.swarm.mesh.agent.WaitMessage;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +28,7 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
         @Nullable LastAttempt last, @Nullable StepOutput output) {
     /** A wait for a service ends with its attempt, also if the agent has not said so. */
     public Step {
-        if (progress != null && (assignment == null || !phase.held()) && WaitMessage.is(progress.message())) {
+        if (progress != null && (assignment == null || !phase.held()) && progress.waiting()) {
             progress = new Progress(progress.percent(), "");
         }
     }
@@ -60,8 +60,21 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
         }
     }
 
-    /** A report of how far a step has come; percent null: unknown. */
-    public record Progress(@Nullable Integer percent, String message) {}
+    /**
+     * A report of how far a step has come.
+     *
+     * @param percent null: unknown
+     * @param waiting whether the step waits for a service, which the message names
+     */
+    public record Progress(@Nullable Integer percent, String message, boolean waiting) {
+        public Progress {
+            waiting = waiting || ReleasedTexts.saysWaitingForService(message);
+        }
+
+        public Progress(@Nullable Integer percent, String message) {
+            this(percent, message, false);
+        }
+    }
 
     /** Data from which a later attempt resumes; numbered over all attempts. */
     public record Checkpoint(long number, Blob data, Instant takenAt) {}

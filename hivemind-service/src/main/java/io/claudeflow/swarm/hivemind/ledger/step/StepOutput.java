@@ -21,10 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param reused whether its result is that of an earlier run
  * @param tests what it has found out about tests
  * @param sources where the values of its answer were found; null: they were not looked up
+ * @param keyRefused whether the provider has refused the key in its last call of a model
  */
 public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<String> warnings, String resultFlaw,
         String logTail, List<Integer> matchedArtifacts, List<String> files, String patch, long patchBytes,
-        String changedTest, boolean reused, Tests tests, @Nullable Sources sources) {
+        String changedTest, boolean reused, Tests tests, @Nullable Sources sources, boolean keyRefused) {
     private static final int MAX_EARLIER_LOGS = 15;
     /** About what a piece or a text takes in the heap besides its characters. */
     private static final int OBJECT_BYTES = 160;
@@ -64,7 +65,7 @@ public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<Str
             String logTail, List<Integer> matchedArtifacts, List<String> files, String patch, long patchBytes,
             String changedTest, boolean reused, Tests tests) {
         this(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, patch, patchBytes,
-                changedTest, reused, tests, null);
+                changedTest, reused, tests, null, false);
     }
 
     /** Of a step that has found out nothing about tests. */
@@ -91,7 +92,7 @@ public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<Str
         var kept = logs.stream().skip(Math.max(0, logs.size() - MAX_EARLIER_LOGS));
         return new StepOutput(attempt, now, Stream.concat(kept, pieces.stream()).toList(), warnings, resultFlaw,
                 logTail,
-                matchedArtifacts, files, patch, patchBytes, changedTest, reused, tests, sources);
+                matchedArtifacts, files, patch, patchBytes, changedTest, reused, tests, sources, keyRefused);
     }
 
     /** About how many bytes it takes. */

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.ledger.task;
 
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import java.util.Map;
@@ -12,7 +13,6 @@ public record PendingOutcome(TaskPhase phase, @Nullable String reason, String me
         boolean truncated) {
     /** The reason of a task whose work has completed, and whose onExit has failed. */
     private static final String EXIT_FAILED = "OnExitFailed";
-    private static final String BUT = ", but onExit failed: ";
 
     /** Null: the task's onExit does not run now. */
     public static @Nullable PendingOutcome of(Task task) {
@@ -28,14 +28,16 @@ public record PendingOutcome(TaskPhase phase, @Nullable String reason, String me
         var outcome = task.outcome();
         return outcome == null || !EXIT_FAILED.equals(outcome.reason())
                 ? null
-                : new PendingOutcome(TaskPhase.COMPLETED, null, String.valueOf(outcome.message()).split(BUT, 2)[0],
+                : new PendingOutcome(TaskPhase.COMPLETED, null,
+                        String.valueOf(outcome.message()).split(ReleasedTexts.ON_EXIT_MARKER, 2)[0],
                         outcome.result(), outcome.truncated());
     }
 
     /** The outcome after onExit has failed. */
     public PendingOutcome after(String failure) {
         return phase == TaskPhase.COMPLETED
-                ? new PendingOutcome(TaskPhase.FAILED, EXIT_FAILED, message + BUT + failure, result, truncated)
+                ? new PendingOutcome(TaskPhase.FAILED, EXIT_FAILED, message + ReleasedTexts.ON_EXIT_MARKER + failure,
+                        result, truncated)
                 : new PendingOutcome(phase, reason, message + "; onExit failed too: " + failure, result, truncated);
     }
 

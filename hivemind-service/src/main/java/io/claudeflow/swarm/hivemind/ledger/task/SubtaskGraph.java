@@ -153,7 +153,7 @@ public final class SubtaskGraph {
         }
         return ("SubtaskFailed".equals(reason) ? failedItems() : "")
                 + (isTable()
-                        ? stored.replaceFirst("^(?:subtask )?each \\((.*?)\\)(?= failed: |: )", noun() + " $1")
+                        ? stored.replaceFirst("^[^(:]*\\beach \\((.*?)\\)(?=[^():]*: )", noun() + " $1")
                         : stored);
     }
 

@@ -96,6 +96,8 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         public enum Kind {
             /** Cancelled by its submitter or an operator. */
             CANCEL,
+            /** Cancelled by the restore of a backup, because it may have run since the backup. */
+            RESTORED,
             /** Its resource is gone: it is removed from the ledger as soon as it ends, without an acknowledgement. */
             FORGET,
             /** Its deadline has passed. */

@@ -141,10 +141,10 @@ public final class TaskOutputs {
     }
 
     /** Summarizes the task's output. The totals and the reuse counts need a pass over all steps, so they are computed only once the task has ended. */
-    public TaskOutput summary(List<String> warnings, @Nullable Proof proof) {
+    public TaskOutput summary(List<String> warnings, @Nullable Proof proof, List<String> codes) {
         return new TaskOutput(warnings, task.terminal() ? totals() : List.of(),
                 task.terminal() && ItemSettings.of(task.spec().agentFields()).reuse() != null ? reuse() : null,
-                proof);
+                proof, codes);
     }
 
     private TaskOutput.Reuse reuse() {

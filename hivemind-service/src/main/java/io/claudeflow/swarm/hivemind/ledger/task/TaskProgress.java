@@ -2,10 +2,10 @@ package io.claudeflow.swarm.hivemind.ledger.task;
 
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
-import io.claudeflow.swarm.mesh.agent.WaitMessage;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** How far a task has come, as its status shows it. Pure. */
@@ -32,14 +32,16 @@ public final class TaskProgress {
     }
 
     private static String waitOfAStep(Task task) {
+        return firstWait(task).map(wait -> "; a step " + wait.message()).orElse("");
+    }
+
+    /** The report of the first step that waits for a service. */
+    public static Optional<Step.Progress> firstWait(Task task) {
         return task.tree()
                 .having(StepTrait.HELD)
                 .map(Step::progress)
                 .filter(Objects::nonNull)
-                .map(Step.Progress::message)
-                .filter(WaitMessage::is)
-                .findFirst()
-                .map(message -> "; a step " + message)
-                .orElse("");
+                .filter(Step.Progress::waiting)
+                .findFirst();
     }
 }

@@ -1788,6 +1788,10 @@ components:
         resultTruncated: {type: boolean, description: "Whether only head and tail of the result were kept."}
         resultKey: {type: string, description: "The key of the whole result in the shared memory, if it is truncated here."}
         resultWarning: {type: string, description: "That one of the warnings which concerns only the combined result, and not the results of the items."}
+        codes:
+          type: array
+          items: {type: string}
+          description: "Stable codes for what the message says: WaitingForService, KeyRefused or CheckLacksDependency. A later release may add others."
         generation: {type: integer, description: It grows with each change and each retry.}
         inputRequired: {type: boolean, description: Whether a call waits for approval.}
         reuse:

@@ -104,7 +104,7 @@ final class CommandsAtTheLimits {
         var checkpoint = new byte[StepReportHandler.MAX_CHECKPOINT_BYTES];
         random.nextBytes(checkpoint);
         commands.add(new LedgerCommand.Assign(key, Samples.assignment(AGENT)));
-        commands.add(new LedgerCommand.StepProgress(key, AGENT, 100, text(StepReportHandler.MAX_MESSAGE_CHARS)));
+        commands.add(new LedgerCommand.StepProgress(key, AGENT, 100, text(StepReportHandler.MAX_MESSAGE_CHARS), false));
         commands.add(new LedgerCommand.StepCheckpoint(key, AGENT, Long.MAX_VALUE, Blob.of(checkpoint)));
         if (random.nextBoolean()) {
             return checkpoint.length;

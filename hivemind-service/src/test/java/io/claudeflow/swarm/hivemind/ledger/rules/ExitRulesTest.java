@@ -112,4 +112,12 @@ class ExitRulesTest {
         ledger.tick(ExitRules.DEADLINE.toMillis());
         assertEquals("QueueTimeout", ledger.state("v").reason());
     }
+
+    @ParameterizedTest
+    @CsvSource({"any words, true", "the swarm was restored from a backup, false"})
+    void aRestoreStopsItByItsFlagOrByTheReleasedSentence(String reason, boolean byRestore) {
+        run("", Ending.SUCCEEDED);
+        ledger.apply(new LedgerCommand.Cancel("t", reason, byRestore));
+        assertEquals(TaskPhase.FAILED, outcome().phase());
+    }
 }

@@ -152,7 +152,7 @@ class LedgerSim {
             var holder = task == null ? null : task.root().holder();
             var agent = holder == null || random.nextInt(10) == 0 ? agent() : holder.agentUid();
             if (random.nextInt(3) == 0) {
-                return new LedgerCommand.StepProgress(key, agent, random.nextInt(101), "on");
+                return new LedgerCommand.StepProgress(key, agent, random.nextInt(101), "on", false);
             }
             var ending = Ending.values()[random.nextInt(Ending.values().length)];
             var report = Samples.finished(key.taskUid(), key.attempt(), agent, ending);

@@ -115,7 +115,8 @@ class ProofRulesTest {
     void theWaitOfACandidateIsInTheTasksMessageUntilItsAttemptEnds() {
         begin(2, 0, TestFinding.CHECK_PASSED);
         var key = start(StepKey.CANDIDATE + 0);
-        ledger.apply(new LedgerCommand.StepProgress(key, "a", null, WaitMessage.of("model gateway", "it is away")));
+        ledger.apply(
+                new LedgerCommand.StepProgress(key, "a", null, WaitMessage.of("model gateway", "it is away"), true));
         assertTrue(String.valueOf(TaskStates.of(task(), null).progressMessage())
                 .endsWith("; a step waits for the swarm's model gateway: it is away"));
 
@@ -326,6 +327,14 @@ class ProofRulesTest {
         begin(1, 2, baseline, Map.of(field, "true"), Map.of(), true);
         assertEquals(phase, task().phase());
         assertTrue(outcome().endsWith("consensus." + field + " is set"), outcome());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stopIfPassing, CHECK_PASSED, ''", "stopIfMissing, CHECK_FAILED, ''",
+        "stopIfMissing, CHECK_LACKS_DEPENDENCY, CheckLacksDependency"})
+    void onlyAStopForAMissingDependencyHasThatCode(String field, TestFinding baseline, String code) {
+        begin(1, 2, baseline, Map.of(field, "true"), Map.of(), true);
+        assertEquals(code, String.join(",", TaskStates.of(task(), null).output().codes()));
     }
 
     @ParameterizedTest

@@ -9,10 +9,9 @@ public final class HeadAndTail {
     /** The size of each end, in bytes; the rest of the limit is for the line between them. */
     public static final int END = AgentVariables.MAX_RESULT_BYTES / 2 - 128;
 
-    /** The part of that line which says where the full text is stored. */
-    private static final String KEPT = "; all of it: swarm memory get " + AgentVariables.RESULTS + "/";
+    /** The line between the ends is recognised by the key of the full text, with which it ends. */
     private static final Pattern BETWEEN = Pattern
-            .compile("\\n\\[\\.\\.\\. \\d+ bytes left out" + Pattern.quote(KEPT) + "(\\S+) \\.\\.\\.]\\n");
+            .compile("\\n\\[\\.\\.\\. .{1,128} " + Pattern.quote(AgentVariables.RESULTS) + "/(\\S+) \\.\\.\\.]\\n");
     /** The maximum number of bytes missing at the end of the head because a character was cut. */
     private static final int CHARACTER = 16;
 
@@ -20,7 +19,7 @@ public final class HeadAndTail {
 
     /** Shortens a text whose full version is stored under that name. */
     public static String of(byte[] whole, String name) {
-        return of(whole, whole.length, KEPT + name);
+        return of(whole, whole.length, "; all of it: swarm memory get " + AgentVariables.RESULTS + "/" + name);
     }
 
     /** Shortens a text that is stored nowhere. Its digest keeps texts apart that differ only in the middle, for example in a vote. */

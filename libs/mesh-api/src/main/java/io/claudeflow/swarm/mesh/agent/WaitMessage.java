@@ -1,22 +1,27 @@
 package io.claudeflow.swarm.mesh.agent;
 
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
+import io.claudeflow.swarm.mesh.codes.TaskCodes;
+import java.util.List;
+
 /** The progress message of a step that waits for one of the swarm's services. The hive-mind shows it for the whole task while it lasts. */
 public final class WaitMessage {
-    private static final String PREFIX = "waits for the swarm's ";
-
     private WaitMessage() {}
 
     /** @param service such as {@code shared memory} */
     public static String of(String service, String reason) {
-        return PREFIX + service + ": " + reason;
+        return "waits for the swarm's " + service + ": " + reason;
     }
 
-    /** Whether the message of a task has such a one. */
+    /** @deprecated look for {@link TaskCodes#WAITING_FOR_SERVICE} among the task's codes */
+    @Deprecated
     public static boolean in(String taskMessage) {
-        return taskMessage.contains(PREFIX);
+        return ReleasedTexts.taskCodes(List.of(), taskMessage).contains(TaskCodes.WAITING_FOR_SERVICE);
     }
 
+    /** @deprecated use the field {@code waiting} of the progress report */
+    @Deprecated
     public static boolean is(String progressMessage) {
-        return progressMessage.startsWith(PREFIX);
+        return ReleasedTexts.saysWaitingForService(progressMessage);
     }
 }

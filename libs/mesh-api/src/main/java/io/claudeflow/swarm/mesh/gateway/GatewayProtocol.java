@@ -83,10 +83,18 @@ public final class GatewayProtocol {
 
     public record Tools(List<Tool> tools) {}
 
-    /** @param error whether the tool reports a failure */
-    public record ToolResult(String text, boolean error) {
-        /** Begins the note in the place of content that is not text. */
+    /**
+     * @param error whether the tool reports a failure
+     * @param lacksMedia whether the tool has also returned content that is not text
+     */
+    public record ToolResult(String text, boolean error, boolean lacksMedia) {
+        /** @deprecated the note on content that is not text may be reworded; use {@link #lacksMedia} */
+        @Deprecated
         public static final String LEFT_OUT = "[content of the type ";
+
+        public ToolResult(String text, boolean error) {
+            this(text, error, false);
+        }
     }
 
     /** An error in a shape that the SDKs of both OpenAI and Anthropic show. Only status 503 is worth repeating. */

@@ -139,7 +139,8 @@ public final class ProviderQuirks {
                     DEFAULTS_BY_STATUS.stream().filter(row -> row.status == status)).findFirst().orElse(OTHER);
         }
 
-        /** Whether a message has the advice that {@link #explain} adds. */
+        /** @deprecated the advice may be reworded; look for {@code TaskCodes.KEY_REFUSED} among the task's codes */
+        @Deprecated
         public boolean isExplainedIn(String message) {
             return !advice.isEmpty() && message.contains(advice);
         }

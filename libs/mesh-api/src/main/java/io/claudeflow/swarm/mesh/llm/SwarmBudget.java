@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record SwarmBudget(@Nullable Long tokens, @Nullable Duration every, @Nullable Integer requestsPerMinute) {
     public static final SwarmBudget NONE = new SwarmBudget(null, null, null);
-    /** How the message about a spent budget begins. */
+    /** @deprecated a message may be reworded; use {@code NeuralReply.ModelStatus.budgetSpent} */
+    @Deprecated
     public static final String SPENT = "the swarm's budget of ";
 
     /** The start of the period with that time, in milliseconds since 1970. */

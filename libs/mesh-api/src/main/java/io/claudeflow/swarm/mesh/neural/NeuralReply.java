@@ -9,8 +9,15 @@ public sealed interface NeuralReply {
     /** The state of all models, by name. */
     record Models(Map<String, ModelStatus> models) implements NeuralReply {}
 
-    /** @param problem name, path and cause if it has failed; else empty */
-    record ModelStatus(ModelState state, String problem) {}
+    /**
+     * @param problem name, path and cause if it has failed; else empty
+     * @param budgetSpent whether the problem is that the swarm's budget for language models is spent
+     */
+    record ModelStatus(ModelState state, String problem, boolean budgetSpent) {
+        public ModelStatus(ModelState state, String problem) {
+            this(state, problem, false);
+        }
+    }
 
     enum ModelState {
         /** A built-in model that is fetched when it is first used. */

@@ -62,10 +62,53 @@ public sealed interface Entry {
     /** The call has submitted tasks, and waits for them. */
     record Awaiting(int call, String pause, List<String> tasks) implements Entry {}
 
-    record Called(int call, String output, boolean error) implements Entry {}
+    /** @param losses what the output lacks of the tool's result; null: nothing, or release 0.5.0 or earlier has stored it */
+    record Called(int call, String output, boolean error, @Nullable List<Loss> losses) implements Entry {
+        public enum Loss {
+            /** The result was too long. */
+            MIDDLE,
+            /** The checkpoint had no room for it. */
+            ALL,
+            /** The result had content that is not text. */
+            MEDIA
+        }
 
-    /** A message of the swarm to the model. */
-    record Notice(Kind kind, String text) implements Entry {
+        public Called(int call, String output, boolean error) {
+            this(call, output, error, null);
+        }
+
+        public boolean lacks(Loss loss) {
+            return losses == null ? ReleasedEntries.lacks(output, loss) : losses.contains(loss);
+        }
+    }
+
+    /**
+     * A message of the swarm to the model.
+     *
+     * @param cause tells notices of the kind CONTINUE apart, because older releases cannot read a new kind; null: nothing depends on it
+     */
+    record Notice(Kind kind, String text, @Nullable Cause cause) implements Entry {
+        public Notice {
+            cause = cause == null && kind == Kind.CONTINUE ? ReleasedEntries.cause(text) : cause;
+        }
+
+        public Notice(Kind kind, String text) {
+            this(kind, text, null);
+        }
+
+        public static Notice of(Cause cause, String text) {
+            return new Notice(Kind.CONTINUE, text, cause);
+        }
+
+        public enum Cause {
+            CHECK_FAILED,
+            TEST_REQUESTED,
+            TEST_WITHDRAWN,
+            CALL_REPEATED,
+            REPETITION_STOPPED,
+            PICTURES_REFUSED
+        }
+
         public enum Kind {
             /** The last answer was cut off or empty. */
             INCOMPLETE,

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.taskjson.conversation;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import java.util.List;
 import java.util.Objects;
@@ -12,19 +13,21 @@ import org.jspecify.annotations.Nullable;
  * @param inline a small archive in Base64
  * @param missing what does not come back with it; empty: nothing
  * @param passed the folder as it was when the model was asked for a test; null: it was not asked
+ * @param unsaved whether the folder has changed since it was last saved
  */
 public record SavedFolder(@Nullable StoredArchive archive, @Nullable String inline, List<String> emptyFolders,
-        String missing, @Nullable SavedFolder passed) {
-    /** Begins {@code missing} if the folder has changed since it was last saved. */
-    public static final String UNSAVED = "the latest changes of its files, which could not be saved: ";
+        String missing, @Nullable SavedFolder passed, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unsaved) {
+    public SavedFolder {
+        unsaved = unsaved || ReleasedEntries.saysUnsaved(missing);
+    }
 
     public SavedFolder(@Nullable StoredArchive archive, @Nullable String inline, List<String> emptyFolders,
             String missing) {
-        this(archive, inline, emptyFolders, missing, null);
+        this(archive, inline, emptyFolders, missing, null, false);
     }
 
     public SavedFolder withPassed(@Nullable SavedFolder earlier) {
-        return new SavedFolder(archive, inline, emptyFolders, missing, earlier);
+        return new SavedFolder(archive, inline, emptyFolders, missing, earlier, unsaved);
     }
 
     /** Whether its archive has to stay, because the conversation may return to it. */

@@ -52,7 +52,7 @@ public final class ArtifactRequests {
         completed = persistent
                 ? DONE
                 : DONE.with(TaskData.WARNING_HEADER,
-                        "The artifacts are lost when the memory restarts, because it has no volume; create the SwarmCluster with spec.memory.persistence: true"
+                        "Artifacts and changes of files are lost when the memory restarts, because it has no volume; create the SwarmCluster with spec.memory.persistence: true"
                                 + (backend.volume() == MemoryBackend.Volume.NEVER
                                         ? " and spec.memory.type: redis."
                                         : "."));

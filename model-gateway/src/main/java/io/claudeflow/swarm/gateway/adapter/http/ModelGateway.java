@@ -185,7 +185,7 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
                 .map(_ -> providers.trouble(parts.admissions().now())
                         .orElse(new NeuralReply.ModelStatus(
                                 budgetSpent.isEmpty() ? NeuralReply.ModelState.READY : NeuralReply.ModelState.FAILED,
-                                budgetSpent)));
+                                budgetSpent, !budgetSpent.isEmpty())));
     }
 
     public Future<Void> close() {

@@ -116,7 +116,10 @@ public final class McpToolServer implements ToolServer {
                 .collect(Collectors.joining("\n"));
         var data = result.path("structuredContent");
         var whole = data.isMissingNode() || data.isNull() || repeats(text, data) ? text : (text + "\n" + data).strip();
-        return new GatewayProtocol.ToolResult(mask.apply(whole), result.path("isError").asBoolean());
+        return new GatewayProtocol.ToolResult(mask.apply(whole), result.path("isError").asBoolean(),
+                result.path("content")
+                        .valueStream()
+                        .anyMatch(part -> !part.has("uri") && !part.findPath("text").isTextual()));
     }
 
     private static String text(JsonNode part) {
@@ -124,7 +127,7 @@ public final class McpToolServer implements ToolServer {
                 ? ("[link to " + part.path("name").asText() + ": " + part.path("uri").asText() + "] "
                         + part.path("description").asText("")).strip()
                 : part.findPath("text")
-                        .asText(GatewayProtocol.ToolResult.LEFT_OUT + part.findPath("mimeType").asText("unknown")
+                        .asText("[content of the type " + part.findPath("mimeType").asText("unknown")
                                 + " is left out]");
     }
 

@@ -90,7 +90,8 @@ class McpToolServerTest {
         result = "{'isError': true, 'content': [{'type': 'text', 'text': 'not with hush'}, {'type': 'image', 'data': '', 'mimeType': 'image/png'}]}";
 
         assertEquals(List.of(new ToolServer.Tool("search", "", Map.of("type", "object"))), server.tools());
-        assertEquals(new GatewayProtocol.ToolResult("not with ***\n[content of the type image/png is left out]", true),
+        assertEquals(
+                new GatewayProtocol.ToolResult("not with ***\n[content of the type image/png is left out]", true, true),
                 server.call("search", Map.of("for", "raft")));
         assertEquals(List.of("Bearer hush {\"for\":\"raft\"}"), calls);
     }

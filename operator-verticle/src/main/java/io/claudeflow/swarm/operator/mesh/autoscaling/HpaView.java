@@ -36,7 +36,7 @@ public final class HpaView {
                 .addToAnnotations(PREFIX + "about",
                         "The swarm's autoscaler decides by these annotations, not by the Metrics below.")
                 .addToAnnotations(PREFIX + "decision",
-                        status.desired() + " agents: " + status.message().replace(", but", ",\nbut"))
+                        status.desired() + " agents: " + status.message().replace("), ", "),\n"))
                 .addToAnnotations(PREFIX + "metrics", metrics)
                 .endMetadata()
                 .withNewSpec()

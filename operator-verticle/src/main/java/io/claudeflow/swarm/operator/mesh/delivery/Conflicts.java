@@ -4,32 +4,43 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.Reviews;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
+import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import java.time.Duration;
 import java.util.List;
 
-/** Finds out whether a pull request that has just got its commit conflicts with its base. Blocks for up to 16 s, and never fails the delivery. */
-final class Conflicts {
-    private static final String CONFLICTS = "conflicts with its base";
+/**
+ * What a delivery has found out about conflicts between its pull request and the base.
+ *
+ * @param found whether the warnings name a conflict
+ */
+public record Conflicts(boolean found, List<String> warnings) {
+    static final Conflicts NONE = new Conflicts(false, List.of());
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
     private static final int MAX_PAUSES = 6;
 
-    private Conflicts() {}
+    /** Whether a warning in the task's status says that its pull request conflicts with the base. */
+    public static boolean areNamedIn(SwarmTask task) {
+        return ReleasedTexts.taskCodes(task.getStatus().codes(), String.join("\n", task.getStatus().warnings()))
+                .contains(TaskCodes.PULL_REQUEST_CONFLICTS);
+    }
 
-    /** A conflict that the task's status has named before its work is not named again. */
-    static List<String> warnings(SwarmTask task, Forge forge, long pullRequest, String base) {
-        if (task.getStatus().warnings().stream().anyMatch(warning -> warning.contains(CONFLICTS))) {
-            return List.of();
+    /** Blocks for up to 16 s, and never fails the delivery. A conflict that the task's status has named before its work is not named again. */
+    static Conflicts find(SwarmTask task, Forge forge, long pullRequest, String base) {
+        if (areNamedIn(task)) {
+            return NONE;
         }
         var unknown = "it is not known whether the pull request can be merged into " + base + ", because ";
         try {
             return switch (await(forge.reviews(), pullRequest)) {
-                case NO -> List.of();
-                case YES -> List.of("the pull request " + CONFLICTS + " " + base + "; merge " + base
-                        + " into its branch by hand, because the swarm does not resolve conflicts");
-                case NOT_YET_KNOWN -> List.of(unknown + "the server is still checking that");
+                case NO -> NONE;
+                case YES ->
+                    new Conflicts(true, List.of("the pull request conflicts with its base " + base + "; merge " + base
+                            + " into its branch by hand, because the swarm does not resolve conflicts"));
+                case NOT_YET_KNOWN -> new Conflicts(false, List.of(unknown + "the server is still checking that"));
             };
         } catch (ForgeException e) {
-            return List.of(unknown + e.getMessage());
+            return new Conflicts(false, List.of(unknown + e.getMessage()));
         }
     }
 

@@ -70,8 +70,8 @@ public final class Deliveries implements AutoCloseable {
         /** The check has found no obstacle. */
         record Ready() implements Outcome {}
 
-        record Delivered(String url, long number, String base, String commit,
-                List<String> warnings) implements Outcome {}
+        record Delivered(String url, long number, String base, String commit, List<String> warnings,
+                boolean conflicts) implements Outcome {}
 
         record NoChanges() implements Outcome {}
 

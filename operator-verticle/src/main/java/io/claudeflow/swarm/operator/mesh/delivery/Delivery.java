@@ -106,7 +106,7 @@ final class Delivery {
         boolean open = earlier != null && earlier.state() == Forge.PullRequest.State.OPEN;
         if (earlier != null && Description.isOf(task, earlier.description())
                 && earlier.state() == Forge.PullRequest.State.MERGED) {
-            return delivered(earlier, earlier.branchTip(), List.of());
+            return delivered(earlier, earlier.branchTip(), List.of(), false);
         }
         var obstacle = obstacle(earlier);
         if (obstacle != null) {
@@ -123,14 +123,14 @@ final class Delivery {
             // to the branch since.
             case Branches.Pushed.ChangedByPerson _ when earlier != null
                     && Description.isOf(task, earlier.description()) ->
-                delivered(earlier, earlier.branchTip(), List.of());
+                delivered(earlier, earlier.branchTip(), List.of(), false);
             case Branches.Pushed.ChangedByPerson _ -> changedByPerson(earlier);
             case Branches.Pushed.Done(var commit, var ofFiles) -> {
                 var published = publish(open ? earlier : null, description);
+                var conflicts = conflicts(published.pullRequest(), baseCommit);
                 yield delivered(published.pullRequest(), commit,
-                        Stream.of(ofFiles, published.warnings(), conflicts(published.pullRequest(), baseCommit))
-                                .flatMap(List::stream)
-                                .toList());
+                        Stream.of(ofFiles, published.warnings(), conflicts.warnings()).flatMap(List::stream).toList(),
+                        conflicts.found());
             }
         };
     }
@@ -154,10 +154,10 @@ final class Delivery {
     }
 
     /** There can be no conflict while the base branch is at the commit that the task has worked on. */
-    private List<String> conflicts(Forge.PullRequest pullRequest, String baseCommit) {
+    private Conflicts conflicts(Forge.PullRequest pullRequest, String baseCommit) {
         return forge.branches().tip(pullRequest.base()).equals(Optional.of(baseCommit))
-                ? List.of()
-                : Conflicts.warnings(task, forge, pullRequest.number(), pullRequest.base());
+                ? Conflicts.NONE
+                : Conflicts.find(task, forge, pullRequest.number(), pullRequest.base());
     }
 
     /**
@@ -241,8 +241,9 @@ final class Delivery {
         }
     }
 
-    private Deliveries.Outcome delivered(Forge.PullRequest pullRequest, String commit, List<String> warnings) {
+    private Deliveries.Outcome delivered(Forge.PullRequest pullRequest, String commit, List<String> warnings,
+            boolean conflicts) {
         return new Deliveries.Outcome.Delivered(pullRequest.url(), pullRequest.number(), pullRequest.base(), commit,
-                warnings);
+                warnings, conflicts);
     }
 }

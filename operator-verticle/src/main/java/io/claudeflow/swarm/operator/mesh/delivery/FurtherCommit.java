@@ -45,7 +45,7 @@ record FurtherCommit(SwarmTask task, Forge forge, long number, String branch) {
                     ? obstacle
                     : forge.branches()
                             .find(commit, pull.tip())
-                            .map(id -> delivered(pull, id, List.of()))
+                            .map(id -> delivered(pull, id, List.of(), false))
                             .orElse(obstacle);
         }
         return switch (forge.branches().push(commit)) {
@@ -54,8 +54,9 @@ record FurtherCommit(SwarmTask task, Forge forge, long number, String branch) {
             case Branches.Pushed.Done(var id, var ofFiles) -> {
                 var warnings = new ArrayList<>(ofFiles);
                 warnings.addAll(describe(description));
-                warnings.addAll(Conflicts.warnings(task, forge, number, pull.base()));
-                yield delivered(pull, id, warnings);
+                var conflicts = Conflicts.find(task, forge, number, pull.base());
+                warnings.addAll(conflicts.warnings());
+                yield delivered(pull, id, warnings, conflicts.found());
             }
         };
     }
@@ -120,7 +121,7 @@ record FurtherCommit(SwarmTask task, Forge forge, long number, String branch) {
         return new Outcome.Stopped(ConditionCatalog.DELIVERY_FAILED, message);
     }
 
-    private Outcome delivered(Reviews.Pull pull, String commit, List<String> warnings) {
-        return new Outcome.Delivered(pull.url(), number, pull.base(), commit, List.copyOf(warnings));
+    private Outcome delivered(Reviews.Pull pull, String commit, List<String> warnings, boolean conflicts) {
+        return new Outcome.Delivered(pull.url(), number, pull.base(), commit, List.copyOf(warnings), conflicts);
     }
 }

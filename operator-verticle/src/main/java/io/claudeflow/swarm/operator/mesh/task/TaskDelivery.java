@@ -6,6 +6,7 @@ import io.claudeflow.swarm.api.v1alpha1.task.PullRequestStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestStatus.State;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
+import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
 import io.claudeflow.swarm.operator.mesh.delivery.Deliveries.Outcome;
 import io.claudeflow.swarm.operator.mesh.delivery.DeliveryRules;
@@ -15,6 +16,8 @@ import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +52,12 @@ record TaskDelivery(SwarmTaskParts parts, StatusWriter<SwarmTask, SwarmTaskStatu
         if (task.getSpec().pullRequest() == null) {
             return ofLedger;
         }
+        var codes = new ArrayList<>(ofLedger.codes());
+        if (FeedbackWarning.of(task).contains(FeedbackWarning.CONFLICT)) {
+            codes.add(TaskCodes.PULL_REQUEST_CONFLICTS);
+        }
         var warned = ofLedger.toBuilder()
+                .codes(codes)
                 .warnings(Stream.of(DeliveryRules.warning(task.getSpec(), parts.sandboxes(cluster)).stream(),
                         FeedbackWarning.of(task).stream().map(FeedbackWarning::text), ofLedger.warnings().stream())
                         .flatMap(some -> some)
@@ -124,9 +132,10 @@ record TaskDelivery(SwarmTaskParts parts, StatusWriter<SwarmTask, SwarmTaskStatu
             case Outcome.UnderWay(var problem) -> write(task, before.toBuilder()
                     .message(problem.isEmpty() ? DELIVERING : DELIVERING + "; it is tried again, because " + problem)
                     .build(), context);
-            case Outcome.Delivered(var url, var number, var base, var commit, var warnings) -> {
+            case Outcome.Delivered(var url, var number, var base, var commit, var warnings, var conflicts) -> {
                 done.pullRequest(new PullRequestStatus(State.DELIVERED, url, number, begun.branch(), base, commit,
                         begun.committedAt()))
+                        .codes(conflicts ? List.of(TaskCodes.PULL_REQUEST_CONFLICTS) : before.codes())
                         .warnings(Stream.concat(before.warnings().stream(), warnings.stream()).toList());
                 end(task, FinalStatus.ended(task, done.build(), Phase.COMPLETED, "", "the pull request is " + url, now),
                         "PullRequestDelivered", context);

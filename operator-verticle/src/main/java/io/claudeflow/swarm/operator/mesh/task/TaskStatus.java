@@ -11,6 +11,7 @@ import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.StrategyStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.SubtaskStatus;
 import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import io.claudeflow.swarm.mesh.hivemind.ChosenStrategy;
 import io.claudeflow.swarm.mesh.hivemind.DecisionState;
 import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
@@ -184,6 +185,7 @@ final class TaskStatus {
                         .map(items -> new ReuseStatus(items.reused(), items.ran()))
                         .orElse(null))
                 .warnings(state.output().warnings())
+                .codes(codes(state, placement))
                 .data(state.output()
                         .data()
                         .stream()
@@ -288,6 +290,13 @@ final class TaskStatus {
             case PENDING, RUNNING, SUSPENDED ->
                 ConditionState.no(ConditionCatalog.FAILED, ConditionCatalog.RUNNING, "It has not ended.");
         };
+    }
+
+    private static List<String> codes(TaskState state, @Nullable TaskPlacement placement) {
+        var first = placement == null || state.phase() != TaskPhase.PENDING ? null : placement.first();
+        return first != null && first.reason() == TaskPlacement.Reason.AGENTS_BUSY
+                ? List.of(TaskCodes.AGENTS_BUSY)
+                : state.output().codes();
     }
 
     private static String sentence(TaskState state) {

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
 import io.claudeflow.swarm.forges.Reviews;
+import io.claudeflow.swarm.operator.mesh.delivery.Conflicts;
 import io.claudeflow.swarm.operator.mesh.delivery.Description;
 import io.claudeflow.swarm.operator.mesh.delivery.Markdown;
 import io.claudeflow.swarm.operator.mesh.feedback.FeedbackWarning;
@@ -20,7 +21,7 @@ final class ReviewComment {
         var text = progress(run);
         // The verdict on a commit has the warnings of its task.
         boolean isNamed = hasCommit(run)
-                && run.getStatus().warnings().stream().anyMatch(warning -> warning.contains("conflicts with"));
+                && Conflicts.areNamedIn(run);
         boolean conflicts = conflict == Reviews.Conflict.YES || conflict == Reviews.Conflict.NOT_YET_KNOWN
                 && FeedbackWarning.of(run).contains(FeedbackWarning.CONFLICT);
         return conflicts && !isNamed

@@ -4,6 +4,7 @@ import static io.claudeflow.swarm.forges.contract.Clone.File.plain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.Reviews;
@@ -48,5 +49,13 @@ class ConflictsTest extends DeliveryFixture {
         assertEquals(
                 List.of("it is not known whether the pull request can be merged into main, because the server is away"),
                 warnings());
+    }
+
+    @Test
+    void theOutcomeSaysThatThereIsAConflict() {
+        person.push("main", plain("cart.py", "theirs"));
+        server.before("reviews.conflict", () -> repository.pullRequests.getFirst().conflict = Reviews.Conflict.YES);
+
+        assertTrue(assertInstanceOf(Outcome.Delivered.class, deliver(task(""))).conflicts());
     }
 }

@@ -43,7 +43,8 @@ class DeliveryTest extends DeliveryFixture {
 
         var pullRequest = repository.pullRequests.getFirst();
         var commit = repository.tip(BRANCH);
-        assertEquals(new Outcome.Delivered(pullRequest.url(), pullRequest.number, "main", commit.id(), List.of()),
+        assertEquals(
+                new Outcome.Delivered(pullRequest.url(), pullRequest.number, "main", commit.id(), List.of(), false),
                 outcome);
         assertEquals(new FakeRepository.Commit(base, Map.of("cart.py", plain("cart.py", "fixed")),
                 "Changes of the task fix", TIME, true), commit);
@@ -216,7 +217,7 @@ class DeliveryTest extends DeliveryFixture {
     void aDeliveryThatWasNotRecordedCountsAlthoughAPersonHasCommittedOrMergedSince() {
         var pullRequest = delivered(task(""));
         var byPerson = personCommits();
-        var expected = new Outcome.Delivered(pullRequest.url(), pullRequest.number, "main", byPerson, List.of());
+        var expected = new Outcome.Delivered(pullRequest.url(), pullRequest.number, "main", byPerson, List.of(), false);
 
         assertEquals(expected, deliver(task("")));
         assertEquals(byPerson, repository.tip(BRANCH).id());

@@ -58,7 +58,8 @@ class FurtherCommitTest extends DeliveryFixture {
         var outcome = deliveredRound();
 
         var commit = repository.tip(BRANCH);
-        assertEquals(new Outcome.Delivered(pullRequest.url(), pullRequest.number, "main", commit.id(), List.of()),
+        assertEquals(
+                new Outcome.Delivered(pullRequest.url(), pullRequest.number, "main", commit.id(), List.of(), false),
                 outcome);
         assertEquals(List.of(tip, Set.of("cart.py", "review"), "reviewed"),
                 List.of(commit.parent(), commit.files().keySet(), contentOnBranch("cart.py")));

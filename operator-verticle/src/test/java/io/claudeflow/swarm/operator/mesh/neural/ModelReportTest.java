@@ -58,4 +58,19 @@ class ModelReportTest {
         assertEquals(List.of(Set.of(), Set.of("a", "b")),
                 ModelDeclarations.of(CLUSTER, agents).stream().map(DeclaredModel::agents).toList());
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            any words                               | true  | BudgetSpent
+            the swarm's budget of 5 tokens is spent | false | BudgetSpent
+            any words                               | false | Invalid
+            """)
+    void aSpentBudgetIsKnownByItsFlagOrByTheReleasedSentence(String problem, boolean spent, String reason) {
+        var cluster = YAML.unmarshal(
+                "metadata: {name: c}\nspec: {agentTemplate: {llm: {endpoint: 'http://llm', model: m}}}",
+                SwarmCluster.class);
+        var report = new ModelReport(cluster, List.of(), Map.of(), new ModelStatus(ModelState.FAILED, problem, spent));
+
+        assertEquals(reason, report.ofProviders().orElseThrow().reason());
+    }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
+import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import io.claudeflow.swarm.mesh.hivemind.CheckpointInfo;
 import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
@@ -148,5 +149,15 @@ class TaskStatusTest {
         once.setStatus(
                 TaskStatus.of(once, Golden.SWARM, state(TaskPhase.PENDING, null, null, 0), null, null, null, BEGIN));
         assertEquals(Phase.PENDING, binding.unbound(once, BEGIN).phase());
+    }
+
+    @Test
+    void aTaskInLineHasACode() {
+        var placement = new TaskPlacement("u", TaskPhase.PENDING, List.of(),
+                List.of(new TaskPlacement.WaitingPart(null, TaskPlacement.Reason.AGENTS_BUSY, "any words")));
+        var status = TaskStatus.of(task(""), Golden.SWARM, state(TaskPhase.PENDING, null, null, 0), null, null,
+                placement, BEGIN);
+
+        assertEquals(List.of(TaskCodes.AGENTS_BUSY), status.codes());
     }
 }

@@ -13,6 +13,7 @@ import io.claudeflow.swarm.forges.fake.FakeRepository;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.operator.CallingThread;
 import io.claudeflow.swarm.operator.TestTasks;
+import io.claudeflow.swarm.operator.mesh.feedback.FeedbackWarning;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -218,5 +219,17 @@ class ReviewRoundsTest extends ReviewFixture {
             }
         });
         return left;
+    }
+
+    @Test
+    void aConflictThatHasItsCodeIsNotNamedAgain() {
+        var run = onlyRun();
+        pull.conflict = Reviews.Conflict.YES;
+        TestTasks.setStatus(swarm, run, "phase: Completed, pullRequest: {state: Delivered, commit: c0ffee}, "
+                + "warnings: [any words], codes: [PullRequestConflicts]");
+        poll();
+
+        assertContains("any words", said(pull));
+        assertFalse(said(pull).contains(FeedbackWarning.CONFLICT.text()), said(pull));
     }
 }

@@ -2,6 +2,8 @@ package io.claudeflow.swarm.cli.task.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
+import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import java.util.List;
 import java.util.Set;
@@ -19,10 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param inputRequired whether the task waits for a person
  * @param reuse null if the task does not reuse results
  * @param usage null if the task has called no model
+ * @param codes the {@link TaskCodes} that apply to it
  */
 public record TaskStatus(String phase, String reason, String message, int exitCode, Execution execution,
         @Nullable Integer progress, @Nullable Candidates candidates, String waitingCall, boolean inputRequired,
-        Result result, List<String> warnings, @Nullable Reuse reuse, @Nullable TokenUsage usage) {
+        Result result, List<String> warnings, @Nullable Reuse reuse, @Nullable TokenUsage usage, Set<String> codes) {
     private static final Set<String> FINAL_PHASES = Set.of("Completed", "Failed", "Cancelled");
 
     /** Where the task runs, which attempt this is, and how long it took. */
@@ -82,7 +85,12 @@ public record TaskStatus(String phase, String reason, String message, int exitCo
                 execution,
                 status.hasNonNull("progress") ? Integer.valueOf(status.path("progress").asInt()) : null, candidates,
                 status.at("/approvals/0/id").asText(""), inputRequired, result, texts(status.path("warnings")), reuse,
-                TokenUsage.of(status.path("usage")).orElse(null));
+                TokenUsage.of(status.path("usage")).orElse(null), codes(status));
+    }
+
+    /** Reads the {@link TaskCodes} of a status, also if an older swarm has written only a message. */
+    public static Set<String> codes(JsonNode status) {
+        return ReleasedTexts.taskCodes(texts(status.path("codes")), status.path("message").asText(""));
     }
 
     private static String whyNotAccepted(KubeObject task) {
@@ -111,7 +119,11 @@ public record TaskStatus(String phase, String reason, String message, int exitCo
 
     /** Whether {@code consensus.stopIfMissing} has ended the task. */
     public boolean stoppedAsMissing() {
-        return phase.equals("Failed") && message.endsWith("consensus.stopIfMissing is set");
+        return phase.equals("Failed") && codes.contains(TaskCodes.CHECK_LACKS_DEPENDENCY);
+    }
+
+    boolean waitsForService() {
+        return codes.contains(TaskCodes.WAITING_FOR_SERVICE);
     }
 
     public boolean hasCandidates() {

@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.cli.task.client;
 
-import io.claudeflow.swarm.mesh.agent.WaitMessage;
-
 /** Describes the state of a running or waiting task in one line. Pure. */
 final class TaskStep {
     private TaskStep() {}
@@ -16,7 +14,7 @@ final class TaskStep {
         }
         var agents = status.execution().agents();
         if (status.hasCandidates() && status.phase().equals("Running") && !status.inputRequired()
-                && !agents.isEmpty() && !WaitMessage.in(status.message())) {
+                && !agents.isEmpty() && !status.waitsForService()) {
             // Each candidate has a line of its own.
             return line.toString();
         }

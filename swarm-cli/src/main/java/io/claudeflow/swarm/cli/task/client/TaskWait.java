@@ -10,7 +10,6 @@ import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.time.AwakeClock;
-import io.claudeflow.swarm.mesh.agent.WaitMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -189,7 +188,7 @@ public final class TaskWait {
             loggedTenths = tenths;
             terminal.say(task.label() + ": " + status.progress() + " %");
         } else if (!status.phase().equals("Running") || status.execution().agents().isEmpty()
-                || WaitMessage.in(status.message())) {
+                || status.waitsForService()) {
             CompletableFuture.delayedExecutor(STALLED.toSeconds(), TimeUnit.SECONDS).execute(() -> {
                 if (!over && step.equals(lastLine)) {
                     terminal.say(step);

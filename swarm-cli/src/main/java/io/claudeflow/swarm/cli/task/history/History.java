@@ -101,7 +101,7 @@ public final class History {
         rows.add(List.of("NAME", "PHASE", "FROM", "AGO", "TOOK", "UID", "BY", "MESSAGE"));
         tasks.forEach(task -> rows.add(List.of(task.name(), task.phase(), task.from(),
                 Age.of(Duration.between(task.time(), now)), task.duration(), task.uid(), task.submittedBy(),
-                task.message().equals("completed") ? "" : task.message())));
+                task.message().equalsIgnoreCase(task.phase()) ? "" : task.message())));
         var header = rows.getFirst();
         // Names say nothing to a person who has the swarm alone.
         var omitted = wide

@@ -3,10 +3,12 @@ package io.claudeflow.swarm.cli.task.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.llm.ModelCheck;
+import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import java.time.Instant;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param schedule the name of the template whose run it is, or empty
  */
 public record TaskRow(String name, String uid, String from, String phase, Instant submitted, @Nullable Instant ended,
-        String duration, String message, String schedule, boolean inputRequired, String submittedBy) {
+        String duration, String message, String schedule, boolean inputRequired, String submittedBy,
+        Set<String> codes) {
     private static final String CLIENT = "client";
 
     /** @param prefix stands before its name */
@@ -33,7 +36,8 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
                 task.refusal().orElse(task.text("status.message")),
                 task.json().at("/metadata/ownerReferences/0/name").asText(),
                 task.holds("InputRequired"),
-                PersonName.printable(task.json().at("/metadata/annotations").path(PersonName.ANNOTATION).asText()));
+                PersonName.printable(task.json().at("/metadata/annotations").path(PersonName.ANNOTATION).asText()),
+                TaskStatus.codes(task.json().path("status")));
     }
 
     public static TaskRow ofLedger(JsonNode task, String prefix) {
@@ -42,7 +46,7 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
                 Instant.parse(task.path("submittedAt").asText()),
                 task.has("finishedAt") ? Instant.parse(task.path("finishedAt").asText()) : null,
                 task.path("duration").asText(), task.path("message").asText(), "",
-                task.path("inputRequired").asBoolean(), task.path("submittedBy").asText());
+                task.path("inputRequired").asBoolean(), task.path("submittedBy").asText(), TaskStatus.codes(task));
     }
 
     /** From the event of its end, which has no duration. Only the UID of a SwarmTask has nothing after its UUID. */
@@ -51,7 +55,8 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
         var uid = event.at("/data/uid").asText();
         return new TaskRow(prefix + event.path("subject").asText(), uid, uid.contains(".") ? CLIENT : "kubectl",
                 Phrases.capitalized(event.path("type").asText().substring("swarm.task.".length())), time, time, "",
-                event.at("/data/message").asText(), "", false, event.at("/data/submittedBy").asText());
+                event.at("/data/message").asText(), "", false, event.at("/data/submittedBy").asText(),
+                TaskStatus.codes(event.path("data")));
     }
 
     boolean isPassedModelCheck() {

@@ -1,18 +1,21 @@
 package io.claudeflow.swarm.cli.task.result;
 
 import io.claudeflow.swarm.cli.task.patch.Candidate;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
+import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import java.util.List;
+import java.util.Set;
 
 /** What to do after a vote without a winner. Pure. */
 final class NextSteps {
     private NextSteps() {}
 
     /** @param task its name, followed by {@code selection}, which are the options that select its swarm */
-    static List<String> afterFailedVote(String task, String selection, List<Candidate> candidates) {
+    static List<String> afterFailedVote(String task, String selection, Set<String> codes, List<Candidate> candidates) {
         var retry = "To go on: swarm task retry " + task + " --wait";
-        if (candidates.stream()
-                .anyMatch(one -> one.check().isEmpty()
-                        && one.message().matches("(?s).*(llm\\.secretRef|model ended with status 401).*"))) {
+        if (codes.contains(TaskCodes.KEY_REFUSED) || candidates.stream()
+                .filter(one -> one.check().isEmpty())
+                .anyMatch(one -> ReleasedTexts.taskCodes(List.of(), one.message()).contains(TaskCodes.KEY_REFUSED))) {
             return List
                     .of("The provider has refused the key. To correct it: swarm llm use PROVIDER/MODEL --key-env NAME"
                             + selection, retry);

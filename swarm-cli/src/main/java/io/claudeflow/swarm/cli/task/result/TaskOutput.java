@@ -285,7 +285,12 @@ public final class TaskOutput {
         } else {
             return new PrintedTable(List.of(), null, summary);
         }
-        warned.add(ResultFlaws.RESULT_CUT);
+        if (ended.status().result().truncated()) {
+            // The table has the whole results, so the warning that their combination is cut does not apply.
+            try (var hivemind = ServiceOptions.hivemind(api, task.get().swarm())) {
+                warned.add(hivemind.get(task.get().path()).path("resultWarning").asText());
+            }
+        }
         return new PrintedTable(results.runs(), table, summary);
     }
 
@@ -326,7 +331,8 @@ public final class TaskOutput {
             }
             if (winner.isEmpty() && ended.status().phase().equals("Failed")) {
                 lines.add("To see why: swarm task logs " + selected(ended));
-                lines.addAll(NextSteps.afterFailedVote(selected(ended), selection(ended), Candidate.all(state)));
+                lines.addAll(NextSteps.afterFailedVote(selected(ended), selection(ended), latest.codes(),
+                        Candidate.all(state)));
             }
         } catch (SwarmException | IOException e) {
             lines.add("swarm: the details of the candidates cannot be read: " + e.getMessage());

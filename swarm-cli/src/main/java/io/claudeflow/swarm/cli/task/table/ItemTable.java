@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,9 @@ final class ItemTable {
                     item.path("phase").asText(),
                     wide ? agent : agent.replaceFirst(".*-([^-]+-[0-9]+)$", "$1"), item.path("duration").asText(),
                     item.has("message")
-                            ? item.path("message").asText().replaceFirst("^ended with exit code", "exit")
+                            ? item.path("message")
+                                    .asText()
+                                    .replaceFirst("^[^:]*?" + ReleasedTexts.EXIT_CODE_MARKER, "exit ")
                             : (item.has("warnings") ? "(warning) " : "") + item.path("result").asText()));
         }
         Columns.printFitting(terminal, rows, wide);

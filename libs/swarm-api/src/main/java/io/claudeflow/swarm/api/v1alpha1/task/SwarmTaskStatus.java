@@ -89,7 +89,10 @@ public record SwarmTaskStatus(
         @JsonPropertyDescription("Of a template with spec.repositories: the numbers of its tasks.") //
         @Nullable RepositoriesStatus repositories,
         @JsonPropertyDescription("Of a vote on patches: whether the patch that has won is proven.") //
-        @Nullable ProofStatus proof) {
+        @Nullable ProofStatus proof,
+        @JsonPropertyDescription("Stable codes for what the message and the warnings say: AgentsBusy, WaitingForService,"
+                + " KeyRefused, CheckLacksDependency or PullRequestConflicts. A later release may add others.") //
+        List<String> codes) {
 
     public SwarmTaskStatus {
         assignedAgents = Absent.list(assignedAgents);
@@ -99,6 +102,27 @@ public record SwarmTaskStatus(
         data = Absent.list(data);
         corrections = Absent.map(corrections);
         decidedApprovals = Absent.list(decidedApprovals);
+        codes = Absent.list(codes);
+    }
+
+    /** @deprecated leaves {@code codes} unset; use {@link #builder()} */
+    @Deprecated
+    public SwarmTaskStatus(@Nullable Phase phase, @Nullable Long observedGeneration, @Nullable String clusterUid,
+            @Nullable Integer attempts, List<String> assignedAgents, @Nullable String placedBy,
+            @Nullable Integer progress, @Nullable String message, @Nullable Integer exitCode, @Nullable String result,
+            @Nullable Boolean resultTruncated, @Nullable String startedAt, @Nullable String finishedAt,
+            @Nullable String duration, @Nullable Integer resumeCount, @Nullable CheckpointStatus checkpoint,
+            @Nullable String lostWork, @Nullable String decisionId, @Nullable DecisionStatus decision,
+            @Nullable StrategyStatus strategy, @Nullable String traceId, @Nullable String jobName,
+            List<SubtaskStatus> subtasks, List<Condition> conditions, @Nullable UsageStatus usage,
+            @Nullable Integer rerun, @Nullable ScheduleStatus schedule, @Nullable String ledgerUid,
+            List<String> warnings, List<DataStatus> data, Map<String, String> corrections, @Nullable ReuseStatus reuse,
+            List<DecidedApprovalStatus> decidedApprovals, @Nullable PullRequestStatus pullRequest,
+            @Nullable RepositoriesStatus repositories, @Nullable ProofStatus proof) {
+        this(phase, observedGeneration, clusterUid, attempts, assignedAgents, placedBy, progress, message, exitCode,
+                result, resultTruncated, startedAt, finishedAt, duration, resumeCount, checkpoint, lostWork, decisionId,
+                decision, strategy, traceId, jobName, subtasks, conditions, usage, rerun, schedule, ledgerUid, warnings,
+                data, corrections, reuse, decidedApprovals, pullRequest, repositories, proof, List.of());
     }
 
     /** @deprecated leaves {@code proof} unset; use {@link #builder()} */
@@ -338,6 +362,7 @@ public record SwarmTaskStatus(
         private Map<String, String> corrections = Map.of();
         private @Nullable ReuseStatus reuse;
         private @Nullable ProofStatus proof;
+        private List<String> codes = List.of();
         private @Nullable PullRequestStatus pullRequest;
         private @Nullable RepositoriesStatus repositories;
         private List<DecidedApprovalStatus> decidedApprovals = List.of();
@@ -378,6 +403,7 @@ public record SwarmTaskStatus(
             corrections = from.corrections;
             reuse = from.reuse;
             proof = from.proof;
+            codes = from.codes;
             pullRequest = from.pullRequest;
             repositories = from.repositories;
             decidedApprovals = from.decidedApprovals;
@@ -543,6 +569,11 @@ public record SwarmTaskStatus(
             return this;
         }
 
+        public Builder codes(List<String> value) {
+            codes = value;
+            return this;
+        }
+
         public Builder reuse(@Nullable ReuseStatus value) {
             reuse = value;
             return this;
@@ -569,7 +600,7 @@ public record SwarmTaskStatus(
                     message, exitCode, result, resultTruncated, startedAt, finishedAt, duration, resumeCount,
                     checkpoint, lostWork, decisionId, decision, strategy, traceId, jobName, subtasks, conditions,
                     usage, rerun, schedule, ledgerUid, warnings, data, corrections, reuse, decidedApprovals,
-                    pullRequest, repositories, proof);
+                    pullRequest, repositories, proof, codes);
         }
     }
 }

@@ -1,0 +1,49 @@
+package io.claudeflow.swarm.agent.llm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.claudeflow.swarm.taskjson.conversation.Entry;
+import io.claudeflow.swarm.taskjson.conversation.JsonValues;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StoredCodesTest {
+    private static String golden(String name) throws IOException {
+        return Files.readString(Path.of("src/test/resources/golden/conversation-1-" + name + ".json"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"codes", "sentences"})
+    void entriesHaveTheirCodesWhetherTheseOrOnlyTheReleasedSentencesAreStored(String name) throws IOException {
+        var stored = new Conversation(ConversationStore.NONE, golden(name));
+
+        assertEquals(List.of(Entry.Notice.Cause.values()),
+                stored.all(Entry.Notice.class).map(Entry.Notice::cause).toList());
+        assertEquals(List.of(Entry.Called.Loss.values()),
+                stored.all(Entry.Called.class)
+                        .flatMap(called -> Stream.of(Entry.Called.Loss.values()).filter(called::lacks))
+                        .toList());
+        assertTrue(Objects.requireNonNull(stored.folder()).unsaved());
+    }
+
+    @Test
+    void theCodesAreWrittenAsTheyWereStored() throws IOException {
+        assertEquals(JsonValues.parse(golden("codes")),
+                JsonValues.parse(new Conversation(ConversationStore.NONE, golden("codes")).json()));
+    }
+
+    @Test
+    void aRefusedKeyIsKnownByTheProvidersAnswer() {
+        assertTrue(Replies.refusesKey(new Model.Answer(401, "{}", 0)));
+        assertFalse(Replies.refusesKey(new Model.Answer(429, "{}", 0)));
+    }
+}

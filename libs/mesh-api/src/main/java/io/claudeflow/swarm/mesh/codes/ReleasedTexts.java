@@ -1,0 +1,68 @@
+package io.claudeflow.swarm.mesh.codes;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Recognises the sentences that releases up to 0.5.0 have stored or sent without a code. Never change a text here. The sentences of today are written
+ * elsewhere and come with a code, so they may be reworded. Only the public markers are still written, because those releases parse them. Pure.
+ */
+public final class ReleasedTexts {
+    /** Stands before the exit code in an agent's message on a failed script. The ledger's state depends on it. */
+    public static final String EXIT_CODE_MARKER = "exit code ";
+    /** Separates the message of a task's work from that of its onExit. The ledger's state depends on it. */
+    public static final String ON_EXIT_MARKER = ", but onExit failed: ";
+    /** Begins the result of a delegated task that has changed files. */
+    public static final String DROPPED_EDITS_MARKER = "[This agent has changed only its own copy of these files, so make the changes yourself if you need them: ";
+    /** The format of the line in an agent's log that replaces lines which came too fast. It takes their number and the rate. */
+    public static final String LOG_GAP_MARKER = "… %s lines left out: at most %s a second are shown";
+
+    private static final String WAIT = "waits for the swarm's ";
+    private static final Map<String, Pattern> TASK_CODES = Map.of( //
+            TaskCodes.AGENTS_BUSY, Pattern.compile("are busy, "), //
+            TaskCodes.WAITING_FOR_SERVICE, Pattern.compile(WAIT), //
+            TaskCodes.KEY_REFUSED, Pattern.compile("the key in llm\\.secretRef|model ended with status 401"), //
+            TaskCodes.CHECK_LACKS_DEPENDENCY, Pattern.compile("consensus\\.stopIfMissing is set$"), //
+            TaskCodes.PULL_REQUEST_CONFLICTS, Pattern.compile("conflicts with its base"));
+    private static final Pattern CUT_PROMPT = Pattern
+            .compile("the model got \\d+ % of its prompt|the parameters and earlier results in the prompt are cut");
+
+    private ReleasedTexts() {}
+
+    /** Returns the {@link TaskCodes} that a task has reported, together with those that its message or warning stands for. */
+    public static Set<String> taskCodes(Collection<String> reported, String text) {
+        var codes = new HashSet<>(reported);
+        TASK_CODES.entrySet()
+                .stream()
+                .filter(code -> code.getValue().matcher(text).find())
+                .forEach(code -> codes.add(code.getKey()));
+        return codes;
+    }
+
+    public static boolean saysWaitingForService(String progressMessage) {
+        return progressMessage.startsWith(WAIT);
+    }
+
+    public static boolean saysAgentIsDraining(String rejection) {
+        return rejection.contains("draining");
+    }
+
+    public static boolean saysSwarmWasRestored(String cancellation) {
+        return cancellation.startsWith("the swarm was restored from a backup");
+    }
+
+    public static boolean saysSwarmBudgetIsSpent(String problem) {
+        return problem.startsWith("the swarm's budget of ");
+    }
+
+    public static boolean saysPromptWasCut(String warning) {
+        return CUT_PROMPT.matcher(warning).lookingAt();
+    }
+
+    public static boolean saysFindingWasRepeated(String reasonOfReview) {
+        return reasonOfReview.equals("found the same");
+    }
+}

@@ -1,0 +1,25 @@
+package io.claudeflow.swarm.cli.task.result;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.claudeflow.swarm.cli.task.patch.Candidate;
+import io.claudeflow.swarm.mesh.codes.TaskCodes;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class NextStepsTest {
+    private static List<String> after(Set<String> codes, String message) {
+        return NextSteps.afterFailedVote("t", "", codes,
+                List.of(new Candidate("candidate/0", "a", "Failed", "", message, 0, 0, 0, "", List.of(), "", "")));
+    }
+
+    @Test
+    void aRefusedKeyIsKnownByItsCodeOrByTheReleasedSentence() {
+        var advice = after(Set.of(TaskCodes.KEY_REFUSED), "any words");
+
+        assertNotEquals(advice, after(Set.of(), "any words"));
+        assertEquals(advice, after(Set.of(), "the call of the model ended with status 401: no"));
+    }
+}
