@@ -85,7 +85,7 @@ class Command:
         with tempfile.TemporaryDirectory() as temporary:
             file = Path(temporary, "report.json")
             # Standard input takes a longer prompt than an argument does.
-            words = options({**values, "report": file, "prompt": None if prompt is None else "-"})
+            words = options({**values, "report": file, "prompt": "-" if prompt and prompt.strip() else prompt})
             ending = self.run(verb, [*words, "--", *arguments], folder=folder, text=prompt or "", progress=progress)
             try:
                 report: dict[str, Any] = json.loads(file.read_bytes())

@@ -1,3 +1,4 @@
+from collections.abc import Callable
 from typing import Any
 
 
@@ -12,8 +13,8 @@ class SwarmError(Exception):
 class TaskFailed(SwarmError):
     """A task has failed or was cancelled."""
 
-    def __init__(self, task: dict[str, Any]) -> None:
-        super().__init__(f"{task.get('message', task['phase'])} (task {task['uid']})")
+    def __init__(self, task: dict[str, Any], name: str | None = None) -> None:
+        super().__init__(f"{task.get('message', task['phase'])} (task {name or task['uid']})")
         self.uid: str = task["uid"]
         self.reason: str | None = task.get("reason")
         self.exit_code: int | None = task.get("exitCode")
@@ -22,9 +23,9 @@ class TaskFailed(SwarmError):
 class ItemsFailed(SwarmError):
     """Some items have failed, and `errors` has their messages by index. In `results`, `map` has None for them, and `extract` a row with the error."""
 
-    def __init__(self, results: list[Any], errors: dict[int, str]) -> None:
+    def __init__(self, results: list[Any], errors: dict[int, str], name: Callable[[int], str] = str) -> None:
         index, message = next(iter(errors.items()))
-        super().__init__(f"{len(errors)} of {len(results)} items have failed; item {index}: {message}")
+        super().__init__(f"{len(errors)} of {len(results)} items have failed; item {name(index)}: {message}")
         self.results = results
         self.errors = errors
 

@@ -56,8 +56,9 @@ def run(command: Command, paths: list[StrPath], answer: dict[str, Any] | None, v
         schema.write_text(json.dumps(answer))
         report, _ = command.job("extract", {**values, "answer": None if answer is None else schema}, inputs, prompt=prompt, progress=progress)
     table = Table(report)
-    if errors := {index: row.error for index, row in enumerate(table) if row.error is not None}:
-        raise ItemsFailed(table, errors)
+    errors = {index: row.error for index, row in enumerate(table) if row.error is not None}
+    if errors and report["phase"] != "Cancelled":
+        raise ItemsFailed(table, errors, lambda index: table[index].item)
     if report["phase"] != "Completed":
-        raise TaskFailed(report)
+        raise TaskFailed(report, table.task)
     return table

@@ -59,7 +59,7 @@ class NotApplied(SwarmError):
 def run(command: Command, check: str, values: Mapping[str, object], prompt: str | None, folder: Path, progress: Progress) -> Fix:
     report, ending = command.job("fix", values, [check], prompt=prompt, folder=folder, progress=progress)
     if report["outcome"] == "Failed":
-        raise TaskFailed(report)
+        raise TaskFailed(report, report["task"])
     proof = Proof.of(report.get("proof"))
     if proof and not proof.proven:
         warnings.warn(proof.message, SwarmWarning, stacklevel=3)
