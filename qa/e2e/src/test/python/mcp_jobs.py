@@ -14,6 +14,10 @@ CHECK = "python3 -m unittest"
 FIELDS = "payer, amount:number, due:date"
 
 
+def connected(folder):
+    return mcp.Client(mcp.stdio_client(mcp.StdioServerParameters(command="swarm", args=["mcp"], env=dict(os.environ), cwd=folder)))
+
+
 async def call(client, tool, fails=False, **arguments):
     """Follows the server's advice until the job has ended, and returns the texts of the result."""
     result = (await asyncio.wait_for(client.call_tool(tool, arguments), 60)).model_dump(by_alias=True)
@@ -40,12 +44,18 @@ async def patches(client):
     verdict, patch, _ = await call(client, "fix", check=CHECK, candidates=1)
     assert json.loads(verdict)["proof"]["proven"] and "+    return price * quantity" in patch
     assert "price + quantity" in Path("cart.py").read_text()
-    applied = await report(client, "fix", check="sleep 2; " + CHECK, candidates=1, apply=True, wait_seconds=0)
+    slow = {"check": "sleep 3; " + CHECK, "candidates": 1, "wait_seconds": 0}
+    first = (await client.call_tool("fix", slow)).content[0].text
+    applied = await report(client, "fix", apply=True, **slow)
+    assert applied["task"] in first, "the same call has paid for a second task"
     assert (applied["applied"], applied["files"]) == (True, ["cart.py"]), applied
     subprocess.run(CHECK.split(), check=True)
-    assert not (await report(client, "fix", fails=True, task=json.loads(verdict)["task"], apply=True))["applied"]
+    assert (await report(client, "fix", task=json.loads(verdict)["task"], apply=True))["applied"], "the files have the same patch already"
     nothing = await report(client, "fix", check=CHECK)
     assert nothing["outcome"] == "NothingToFix" and "usage" not in nothing, nothing
+    Path("other").mkdir()
+    async with connected("other") as other:
+        assert "has got the files of" in " ".join(await call(other, "fix", True, task=applied["task"], apply=True))
 
 
 async def tables(client):
@@ -53,7 +63,7 @@ async def tables(client):
     assert (table["rowCount"], table["toCheckCount"], table["failedCount"]) == (6, 1, 0) and zipfile.is_zipfile("invoices.xlsx"), table
     assert table["firstProblems"] == [{"item": "invoices/birkenfeld-hosting.pdf", "status": "toCheck", "toCheck": ["amount"]}], table
     assert "Marlow & Finch Books,1260," in (await call(client, "extract", task=table["task"]))[1]
-    assert "usage" not in await report(client, "extract", paths=["invoices"], fields=FIELDS, output="invoices.xlsx")
+    assert "usage" not in await report(client, "extract", paths=["invoices"], fields=FIELDS)
     return table["task"]
 
 
@@ -62,13 +72,12 @@ async def limits(client, table):
     Path("../private.csv").write_text("item,phase,error\n")
     Path("mine.csv").write_text("a\n1\n")
     Path(".git").mkdir()
-    for link, target in ("up", ".."), ("link.csv", "../private.csv"), ("dangling.csv", "../new.csv"), (".safe.csv.partial", "../private.txt"):
+    for link, target in ("up", ".."), ("link.csv", "../private.csv"), ("dangling.csv", "../new.csv"):
         os.symlink(target, link)
     for path in "../private.txt", "../*.txt", "up", "up/*.txt", "link.csv", str(Path("../private.txt").resolve()), "-":
         assert (await call(client, "extract", True, paths=[path], fields="a"))[0].startswith("swarm: paths: ")
-    for output in "../new.csv", "up/new.csv", "link.csv", "dangling.csv", "mine.csv", ".git/new.csv":
+    for output in "../new.csv", "up/new.csv", "link.csv", "dangling.csv", "mine.csv", "invoices.xlsx", ".git/new.csv":
         assert (await call(client, "extract", True, task=table, output=output))[0].startswith("swarm: output: ")
-    await call(client, "extract", task=table, output="safe.csv")
     assert sorted(os.listdir("..")) == ["private.csv", "private.txt", "project"] and Path("../private.txt").read_text() == "secret"
     assert (Path("../private.csv").read_text(), Path("mine.csv").read_text()) == ("item,phase,error\n", "a\n1\n")
     await call(client, "fix", True, task=table, apply=True)
@@ -86,7 +95,7 @@ async def budgets(client):
 
 
 async def main():
-    async with mcp.Client(mcp.stdio_client(mcp.StdioServerParameters(command="swarm", args=["mcp"], env=dict(os.environ)))) as client:
+    async with connected(".") as client:
         if sys.argv[1] == "same":
             await same(client)
         else:

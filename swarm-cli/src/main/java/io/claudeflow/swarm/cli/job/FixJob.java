@@ -3,9 +3,11 @@ package io.claudeflow.swarm.cli.job;
 import static io.claudeflow.swarm.cli.process.Usage.require;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.task.client.TaskFolder;
 import io.claudeflow.swarm.cli.task.submit.TaskRequest;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +76,9 @@ public final class FixJob {
         request.vote.candidates = candidates;
         request.vote.protect = protect;
         request.vote.stopIfPassing = prompt == null && !readsInput;
+        request.annotations = repository == null
+                ? Map.of(TaskFolder.ANNOTATION, context.directory().toString())
+                : Map.of();
         request.setup = setup;
         request.sandbox = sandbox;
         request.timeout = timeout;

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.job;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.task.client.TaskFolder;
 import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import io.claudeflow.swarm.cli.task.patch.TaskChanges;
 import io.claudeflow.swarm.cli.task.patch.WorkingTree;
@@ -43,6 +44,10 @@ public record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
 
     /** Prints the patch if there is one, and otherwise says why there is none. */
     public JobReport finish(JobRunner.Ended ended) throws InterruptedException {
+        var resource = Objects.requireNonNull(ended.task().resource());
+        if (root != null) {
+            TaskFolder.requireSame(resource, root);
+        }
         var status = ended.status();
         var delivery = new Delivery(ended.exitCode(), List.of(), false);
         boolean completed = ended.exitCode() == ExitCode.OK;
@@ -50,8 +55,7 @@ public record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
             terminal.say("There is nothing to fix, and no model was called. To ask for a change, add --prompt TEXT.");
         } else if (status.stoppedAsMissing()) {
             terminal.say("No model was called. Run the command again with the options that the warning names.");
-        } else if (completed
-                && !Objects.requireNonNull(ended.task().resource()).json().path("spec").has("pullRequest")) {
+        } else if (completed && !resource.json().path("spec").has("pullRequest")) {
             if (status.result().hasChanges()) {
                 delivery = deliver(ended);
             } else {
@@ -104,13 +108,12 @@ public record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
         boolean applies = root != null && (apply || confirm(saved));
         if (root != null && applies) {
             try {
-                new WorkingTree(root).apply(changes);
+                new WorkingTree(root).applyAndSay(changes, terminal);
             } catch (IOException e) {
                 terminal.warn("swarm: ", Phrases.printable(String.valueOf(e.getMessage())));
                 terminal.say("The patch is saved in " + saved);
                 return new Delivery(ExitCode.FAILED, changes.paths(), false);
             }
-            terminal.say("Applied the patch to " + Phrases.counted(changes.paths().size(), "file") + ".");
         } else if (terminal.interactive() || terminal.closed()) {
             terminal.say(SAVED + saved);
             return new Delivery(terminal.closed() ? ExitCode.FAILED : ExitCode.OK, changes.paths(), false);

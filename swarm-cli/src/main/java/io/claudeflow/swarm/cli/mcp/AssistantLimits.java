@@ -4,7 +4,7 @@ import static io.claudeflow.swarm.cli.process.Usage.require;
 
 import io.claudeflow.swarm.cli.task.input.PrivateOptions;
 import io.claudeflow.swarm.cli.task.submit.TaskRequest;
-import io.claudeflow.swarm.cli.task.table.WrittenTable;
+import io.claudeflow.swarm.cli.task.table.TableFile;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
@@ -35,17 +35,16 @@ record AssistantLimits(Path folder, PrivateOptions borrowed) {
         }
     }
 
-    /** Resolves the file for a table. Throws Invalid if it is outside the folder or in .git, or would replace anything but an earlier table. */
-    Path output(String name) {
+    /** The file for a table. Throws Invalid if it is outside the folder or in .git, or exists, because a person may have edited even an earlier table. */
+    TableFile output(String name) {
         var path = folder.resolve(name).normalize();
-        boolean exists = Files.exists(path, LinkOption.NOFOLLOW_LINKS);
-        var existing = inside("output", exists ? name : Objects.requireNonNullElse(path.getParent(), path).toString());
-        require(!(realPath("output", existing) + "/").toLowerCase(Locale.ROOT).contains("/.git/"),
+        var parent = realPath("output",
+                inside("output", Objects.requireNonNullElse(path.getParent(), path).toString()));
+        require(!(parent + "/").toLowerCase(Locale.ROOT).contains("/.git/"),
                 "output: " + name + " is inside .git; choose another folder");
-        require(!exists || WrittenTable.matches(path),
-                "output: " + name
-                        + " exists already, and is not the table of an earlier run on documents; choose another name, or delete it first");
-        return path;
+        require(!Files.exists(path, LinkOption.NOFOLLOW_LINKS),
+                "output: " + name + " exists already; choose another name");
+        return new TableFile(path, false);
     }
 
     /** Resolves a path that exists. Throws Invalid if it leads out of the folder, also through a link. */

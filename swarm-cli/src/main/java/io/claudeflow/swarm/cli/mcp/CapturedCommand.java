@@ -61,6 +61,7 @@ public record CapturedCommand(Runner runner, CommandContext context, List<String
         return capture(command, offset, captured -> runner.run(captured, words.toArray(String[]::new)));
     }
 
+    /** @param command the one that prints the same output in a terminal */
     Output capture(String command, long offset, Work work) {
         var page = new Page(offset);
         var errors = new ByteArrayOutputStream();

@@ -42,17 +42,20 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
 
         /** @param again the arguments that a further call for the same task has too */
         SwarmTools.Result run(String again, CapturedCommand.Work work) {
-            var output = swarm.capture(tool, arguments.offset(), context -> {
-                var repeated = List.of("task", "wait_seconds", "offset", again);
-                require(task == null || task.startsWith(AssistantLimits.NAME_PREFIX + tool + "-"),
-                        "task: " + task + " was not started by the tool " + tool + "; use the tool result for it");
-                require(task == null
-                        || arguments.json().propertyStream().allMatch(one -> repeated.contains(one.getKey())),
-                        "task follows a job that has begun, so it goes only with " + again
-                                + ", offset and wait_seconds");
-                require(task != null || !arguments.has("offset"), "offset needs task, or the job would run again");
-                return work.run(context);
-            });
+            var output = swarm.capture(tool.equals("fix") ? "task diff TASK" : "task items TASK -o csv",
+                    arguments.offset(), context -> {
+                        var repeated = List.of("task", "wait_seconds", "offset", again);
+                        require(task == null || task.startsWith(AssistantLimits.NAME_PREFIX + tool + "-"),
+                                "task: " + task + " was not started by the tool " + tool
+                                        + "; use the tool result for it");
+                        require(task == null
+                                || arguments.json().propertyStream().allMatch(one -> repeated.contains(one.getKey())),
+                                "task follows a job that has begun, so it goes only with " + again
+                                        + ", offset and wait_seconds");
+                        require(task != null || !arguments.has("offset"),
+                                "offset needs task, or the job would run again");
+                        return work.run(context);
+                    });
             if (output.goesOn() || report == null && task != null && !arguments.has("task")) {
                 var next = arguments.json().deepCopy().retain(again).put("task", task);
                 return SwarmTools.Result.of(output.failed(),
@@ -97,7 +100,7 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
         var call = new Call("extract", arguments);
         return call.run("output", context -> {
             var name = arguments.text("output");
-            var file = new TableFile(name == null ? Path.of(TableFile.STANDARD_OUTPUT) : limits.output(name));
+            var file = name == null ? new TableFile(Path.of(TableFile.STANDARD_OUTPUT)) : limits.output(name);
             var runner = new JobRunner(context, where, model);
             if (call.task == null) {
                 try (var documents = new ExtractDocuments(limits.folder(), context.resolve(file.path()))) {

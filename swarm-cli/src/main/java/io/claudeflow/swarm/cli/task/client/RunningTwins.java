@@ -9,12 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the running tasks that keep their results under the same name as a new one. Ctrl-C ends only the waiting, so the same command again
- * would otherwise pay a second time for the items that have not completed yet.
+ * Finds the running tasks that keep their results under the same name as a new one, or that fix the same folder for the same person. Ctrl-C ends
+ * only the waiting, so the same command again would otherwise pay a second time for what has not completed yet.
  */
 public final class RunningTwins {
     /** A hash of {@code spec.reuse}, which may be too long for a label. */
     private static final String REUSE_LABEL = "swarm.claudeflow.io/reuse";
+    /** A hash of the person and the {@link TaskFolder}. */
+    private static final String FOLDER_LABEL = "swarm.claudeflow.io/folder-digest";
     private static final String SPEC_ANNOTATION = "swarm.claudeflow.io/spec-digest";
     private static final int LABEL_CHARS = 32;
 
@@ -35,15 +37,22 @@ public final class RunningTwins {
     /** Marks a task that is about to be created, and returns a running one that does the same. It warns of one that does only some of it. */
     Optional<KubeObject> of(ObjectNode task, String namespace) {
         var spec = task.path("spec");
-        if (!spec.has("reuse") || spec.has("schedule")) {
+        var annotations = task.withObject("/metadata/annotations");
+        boolean reuses = spec.has("reuse");
+        if (!reuses && !annotations.has(TaskFolder.ANNOTATION) || spec.has("schedule")) {
             return Optional.empty();
         }
-        var label = Sha256.hex(spec.path("reuse").asText()).substring(0, LABEL_CHARS);
+        var key = reuses ? REUSE_LABEL : FOLDER_LABEL;
+        var label = Sha256
+                .hex(reuses
+                        ? spec.path("reuse").asText()
+                        : api.person() + "\n" + annotations.path(TaskFolder.ANNOTATION).asText())
+                .substring(0, LABEL_CHARS);
         var digest = Sha256.hex(spec.toString());
-        task.withObject("/metadata/labels").put(REUSE_LABEL, label);
-        task.withObject("/metadata/annotations").put(SPEC_ANNOTATION, digest);
+        task.withObject("/metadata/labels").put(key, label);
+        annotations.put(SPEC_ANNOTATION, digest);
         var running = api
-                .get(TaskPaths.all(namespace) + KubeApi.query(Map.of("labelSelector", REUSE_LABEL + "=" + label)))
+                .get(TaskPaths.all(namespace) + KubeApi.query(Map.of("labelSelector", key + "=" + label)))
                 .path("items")
                 .valueStream()
                 .map(KubeObject::new)
@@ -57,12 +66,13 @@ public final class RunningTwins {
                         && (name.isEmpty() || name.equals(other.name())))
                 .findFirst();
         found = twin.isPresent();
-        twin.ifPresentOrElse(
-                same -> terminal.say(
-                        "swarmtask/" + same.name() + " is doing the same work already, so no second task is created"),
-                () -> running.forEach(other -> terminal.warn("swarmtask/" + other.name()
-                        + " still runs with the same --reuse, so both may pay for the same items; to stop it: swarm task cancel "
-                        + other.name())));
+        twin.ifPresent(same -> terminal
+                .say("swarmtask/" + same.name() + " is doing the same work already, so no second task is created"));
+        if (reuses && !found) {
+            running.forEach(other -> terminal.warn("swarmtask/" + other.name()
+                    + " still runs with the same --reuse, so both may pay for the same items; to stop it: swarm task cancel "
+                    + other.name()));
+        }
         return twin;
     }
 }

@@ -162,12 +162,12 @@ public final class Tasks {
     }
 
     public KubeObject create(ObjectNode task) {
+        annotations.forEach(task.withObject("/metadata/annotations")::put);
+        task.withObject("/metadata/annotations").put(PersonName.ANNOTATION, api.person());
         var running = twins == null ? Optional.<KubeObject>empty() : twins.of(task, namespace);
         if (running.isPresent()) {
             return annotate(running.get());
         }
-        annotations.forEach(task.withObject("/metadata/annotations")::put);
-        task.withObject("/metadata/annotations").put(PersonName.ANNOTATION, api.person());
         labels.forEach((name, value) -> task.withObject("/metadata/labels").put(name, value));
         var query = KubeApi.query(Map.of("fieldManager", Applier.FIELD_MANAGER, "fieldValidation", "Strict"));
         try {

@@ -6,8 +6,8 @@ import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.TaskFolder;
 import io.claudeflow.swarm.cli.task.repository.PullRequests;
-import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.workspace.files.Changes;
@@ -15,6 +15,7 @@ import io.claudeflow.swarm.workspace.files.PatchWriter;
 import io.claudeflow.swarm.workspace.input.UserRepository;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -72,9 +73,8 @@ public final class TaskDiffCommand implements Callable<Integer> {
                     var changes = new TaskChanges(memory)) {
                 var patch = changes.read(task, step);
                 if (apply) {
-                    new WorkingTree(context.directory()).apply(patch);
-                    context.terminal()
-                            .say("Applied the patch to " + Phrases.counted(patch.paths().size(), "file") + ".");
+                    Optional.ofNullable(resource).ifPresent(own -> TaskFolder.requireSame(own, context.directory()));
+                    new WorkingTree(context.directory()).applyAndSay(patch, context.terminal());
                 } else {
                     print(patch, fromRepository);
                 }

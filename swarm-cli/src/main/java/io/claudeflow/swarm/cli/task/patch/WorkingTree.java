@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.cli.task.patch;
 
+import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.Folder;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +29,18 @@ public final class WorkingTree {
         folder = new Folder(root);
     }
 
+    /** Applies the patch unless the folder has it already, and says which of the two it was. */
+    public void applyAndSay(Changes changes, Terminal terminal) throws IOException {
+        if (differing(changes, changes.after()).isEmpty()) {
+            terminal.say("The files have this patch already.");
+        } else {
+            apply(changes);
+            terminal.say("Applied the patch to " + Phrases.counted(changes.paths().size(), "file") + ".");
+        }
+    }
+
     /** Fails with the names of the files that are no longer as the task has found them. Ctrl-C waits for the last file. */
-    public void apply(Changes changes) throws IOException {
+    void apply(Changes changes) throws IOException {
         var written = new Semaphore(0);
         Runtime.getRuntime().addShutdownHook(new Thread(written::acquireUninterruptibly));
         try {
@@ -59,13 +72,19 @@ public final class WorkingTree {
         staging.remove();
     }
 
-    private void requireUnedited(Changes changes) throws IOException {
-        var edited = new ArrayList<String>();
+    /** The paths of a patch whose files are not in these versions. */
+    private List<String> differing(Changes changes, Map<String, FileVersion> versions) throws IOException {
+        var paths = new ArrayList<String>();
         for (var path : changes.paths()) {
-            if (!FileVersion.same(current(path, changes), changes.before().get(path))) {
-                edited.add(path);
+            if (!FileVersion.same(current(path, changes), versions.get(path))) {
+                paths.add(path);
             }
         }
+        return paths;
+    }
+
+    private void requireUnedited(Changes changes) throws IOException {
+        var edited = differing(changes, changes.before());
         if (!edited.isEmpty()) {
             throw new IOException(InputFiles.some(InputFiles.NAMED, edited) + (edited.size() == 1 ? " has" : " have")
                     + " changed since the task began, or the task did not get " + (edited.size() == 1 ? "it" : "them"));

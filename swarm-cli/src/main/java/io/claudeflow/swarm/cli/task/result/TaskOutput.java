@@ -158,10 +158,15 @@ public final class TaskOutput {
                 ended = wait.await(resource.namespace(), resource.name(), timeout);
             }
         } catch (SwarmException e) {
-            if (file != null && resource != null && e.code().blame() != ErrorCode.Blame.USER) {
-                terminal.say(
-                        "The task is not lost. To get its table later: " + withFile("wait", resource.name(), file)
-                                + api.selection(resource.namespace()));
+            if (resource != null && e.code().blame() != ErrorCode.Blame.USER) {
+                var selection = api.selection(resource.namespace());
+                if (file != null) {
+                    terminal.say("The task is not lost. To get its table later: "
+                            + withFile("wait", resource.name(), file) + selection);
+                } else if (job) {
+                    terminal.say("The task is not lost. To get its patch when it has ended: swarm task diff "
+                            + resource.name() + selection);
+                }
             }
             throw e;
         }

@@ -85,10 +85,10 @@ public final class PromptOptions {
     @Nullable
     JsonNode readSchema(CommandContext context) {
         var read = schemaFile == null ? schema : json(context, schemaFile);
-        require(read == null || given()
-                && Stream.of("type", "properties", "enum", "const", "anyOf", "oneOf", "allOf", "$ref")
-                        .anyMatch(read::has),
-                "--answer needs --prompt, and a JSON Schema such as {\"type\": \"object\", \"required\": [\"amount\"]}");
+        require(read == null || given(), "--answer needs --prompt");
+        require(read == null || Stream.of("type", "properties", "enum", "const", "anyOf", "oneOf", "allOf", "$ref")
+                .anyMatch(read::has),
+                "--answer needs a JSON Schema such as {\"type\": \"object\", \"required\": [\"amount\"]}");
         return read;
     }
 

@@ -25,8 +25,10 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.workspace.input.InputFiles;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -94,9 +96,7 @@ public final class Submission {
         }
         request.repositories.fields(repositories, null, null).writeTo(fields);
         var task = Tasks.manifest(request.draft(text), fields);
-        request.items.explode(null)
-                .annotations()
-                .forEach((key, value) -> task.withObject("/metadata/annotations").put(key, value));
+        annotations(null).forEach((key, value) -> task.withObject("/metadata/annotations").put(key, value));
         return task;
     }
 
@@ -144,7 +144,7 @@ public final class Submission {
         var sources = request.repositories.fields(repositories, secret.orElse(null), parallelism);
         sources.writeTo(original == null ? fields : original.json().withObject("/spec"));
         sources.addSchedule(fields);
-        var annotating = tasks.annotating(request.items.explode(original).annotations());
+        var annotating = tasks.annotating(annotations(original));
         var task = original == null
                 ? annotating.submit(request.draft(text), fields)
                 : annotating.copy(original, request.draft(text), fields.put("clusterRef", swarm.name()));
@@ -154,6 +154,12 @@ public final class Submission {
             output.warnOfUnsandboxedLocalShell(task);
         }
         return new Submitted(swarm, task, !running.found(), output);
+    }
+
+    private Map<String, String> annotations(@Nullable KubeObject original) {
+        var annotations = new HashMap<>(request.annotations);
+        annotations.putAll(request.items.explode(original).annotations());
+        return annotations;
     }
 
     /** Adds the items, the schema and the combining prompt, and returns the step that has the items. */

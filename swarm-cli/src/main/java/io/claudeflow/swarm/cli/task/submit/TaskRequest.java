@@ -27,6 +27,7 @@ public final class TaskRequest {
     public String namePrefix = "prompt-";
     /** Whether the task gets a {@link DefaultBudget} if no budget is given. Otherwise it then has no limit. */
     public boolean alwaysBudgeted;
+    public Map<String, String> annotations = Map.of();
 
     @Mixin
     public PromptOptions model = new PromptOptions();

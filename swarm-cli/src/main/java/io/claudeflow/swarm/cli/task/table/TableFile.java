@@ -10,13 +10,18 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
+import java.util.UUID;
 
-/** A file for the table of a task's items. Its extension chooses the format. */
-public record TableFile(Path path) {
+/**
+ * A file for the table of a task's items. Its extension chooses the format.
+ *
+ * @param replaces whether the table may take the place of an existing file
+ */
+public record TableFile(Path path, boolean replaces) {
     /** With this name, a terminal gets aligned columns, and a pipe gets CSV. */
     public static final String STANDARD_OUTPUT = "-";
 
@@ -30,6 +35,10 @@ public record TableFile(Path path) {
         } else {
             Usage.requireWritable("--output", path);
         }
+    }
+
+    public TableFile(Path path) {
+        this(path, true);
     }
 
     public static boolean isName(String name) {
@@ -50,13 +59,11 @@ public record TableFile(Path path) {
     private void save(OutputTable table, String task, Terminal terminal) {
         try {
             // A link stays a link, and a private file stays private.
-            var target = Files.exists(path) ? path.toRealPath() : path;
-            var partial = target.resolveSibling("." + target.getFileName() + ".partial");
+            var target = replaces && Files.exists(path) ? path.toRealPath() : path;
+            // Nobody can have left a link with this name, and two commands do not share it.
+            var partial = target.resolveSibling("." + UUID.randomUUID() + ".partial");
             try {
-                // A link with this name would lead the table elsewhere.
-                Files.deleteIfExists(partial);
-                try (var out = new BufferedOutputStream(
-                        Files.newOutputStream(partial, StandardOpenOption.CREATE_NEW))) {
+                try (var out = new BufferedOutputStream(Files.newOutputStream(partial))) {
                     if (Files.exists(target)) {
                         Files.setPosixFilePermissions(partial, Files.getPosixFilePermissions(target));
                     }
@@ -64,12 +71,17 @@ public record TableFile(Path path) {
                             .orElseThrow()
                             .write(table, out, terminal::warn);
                 }
-                Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+                if (replaces) {
+                    Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+                } else {
+                    Files.move(partial, path);
+                }
             } finally {
                 Files.deleteIfExists(partial);
             }
         } catch (IOException e) {
-            throw new SwarmException(ErrorCode.INVALID, "--output: " + path + " was not written: " + e.getMessage()
+            throw new SwarmException(ErrorCode.INVALID, "--output: " + path + " was not written: "
+                    + (e instanceof FileAlreadyExistsException ? "it has been created meanwhile" : e.getMessage())
                     + "; the swarm still has the table, so correct that and run: swarm task items " + task
                     + " --output FILE", e);
         }
