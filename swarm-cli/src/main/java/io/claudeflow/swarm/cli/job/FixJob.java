@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -86,7 +85,7 @@ public final class FixJob {
         request.inputs.borrow = borrow;
         request.inputs.named.paths = borrowPaths;
         request.inputs.named.variables = variables;
-        request.repositories.urls = Stream.ofNullable(repository).toList();
+        request.repositories.urls = repository == null ? List.of() : List.of(repository);
         request.repositories.pullRequest = pullRequest;
         request.repositories.tokenVariable = tokenVariable;
         request.repositories.author = author;
