@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,9 +35,12 @@ public final class Feedback {
     private static final int MAX_DIFF_BYTES = 32 << 10;
     private static final String CUT = "\n[The rest is left out, because it is too long.]";
 
-    /** The marks and the folded output of checks in the swarm's part of a description. They would take the room of what people have written. */
+    /** The swarm's part of a description, also if someone has removed the mark at its end. */
+    private static final Pattern OWN_PART = Pattern
+            .compile("(?s)<!-- swarm: begin -->.*?(?:<!-- swarm: end [^>]*-->\\s*|\\z)");
+    /** The marks and the folded output of checks in that part. They would take the room of what people have written. */
     private static final Pattern EVIDENCE = Pattern.compile(
-            "(?s)<!-- swarm: [^>]*-->\\s*|<details><summary>The check [^\n]*\\s+```text\\R.*?\\R```\\s+</details>\\s*");
+            "(?s)<!-- swarm: [^>]*-->\\s*|<details><summary>[^\n]*\\s+```text\\R.*?\\R```\\s+</details>\\s*");
 
     private final Reviews reviews;
     private final Maintainers maintainers;
@@ -128,8 +132,9 @@ public final class Feedback {
             warnings.add(FeedbackWarning.DESCRIPTION_EDITED);
             return "They are left out, because they may have been edited after this work was asked for.";
         }
-        return cut((pull.title() + "\n\n" + EVIDENCE.matcher(pull.description()).replaceAll("")).strip(),
-                MAX_DESCRIPTION_BYTES,
+        var description = OWN_PART.matcher(pull.description())
+                .replaceAll(own -> Matcher.quoteReplacement(EVIDENCE.matcher(own.group()).replaceAll("")));
+        return cut((pull.title() + "\n\n" + description).strip(), MAX_DESCRIPTION_BYTES,
                 FeedbackWarning.DESCRIPTION_CUT);
     }
 

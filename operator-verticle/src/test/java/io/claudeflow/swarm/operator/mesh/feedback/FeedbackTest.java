@@ -102,6 +102,16 @@ class FeedbackTest {
     }
 
     @Test
+    void foldedOutputIsRecognisedByItsPlaceAndNotByItsHeading() {
+        var folded = "<details><summary>%s</summary>\n\n```text\n$1 failed\n```\n\n</details>";
+        var mine = folded.formatted("The check on my laptop");
+        pull.description = "<!-- swarm: begin -->\n\nFixed.\n\n" + folded.formatted("Any words")
+                + "\n\n<!-- swarm: end a-1 -->\n\n" + mine;
+
+        assertEquals("Fixed.\n\n" + mine, text().replaceFirst("(?s).*The title\n\n", ""));
+    }
+
+    @Test
     void theTitleAndTheDescriptionOfAnOutsiderAreLeftOut() {
         pull.author = "stranger";
         assertFalse(text().matches("(?s).*The (title|description).*"), text());
