@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.memory.adapter.codec.FindingJson;
+import io.claudeflow.swarm.memory.entry.Value;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -17,6 +19,15 @@ class AutomaticReviewTest {
                 null);
         var codec = new FindingJson();
         return Objects.requireNonNull(codec.read(codec.write(finding))).confirmedAutomatically();
+    }
+
+    @Test
+    void theStoredFormatIsRead() throws IOException {
+        try (var golden = Objects.requireNonNull(getClass().getResourceAsStream("/golden/finding-1-automatic.json"))) {
+            var finding = new FindingJson().read(new Value("application/json", golden.readAllBytes()));
+
+            assertTrue(Objects.requireNonNull(finding).confirmedAutomatically());
+        }
     }
 
     @Test
