@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param quoted its path from the top, quoted for a shell
  */
 public record IgnoredFolder(Path top, String quoted) {
-    /** Empty unless the current folder is such a one. */
+    /** Empty unless git ignores the current folder. */
     public static Optional<IgnoredFolder> of(CommandContext context) throws InterruptedException {
         var here = new UserRepository(context.directory());
         var top = here.topIfIgnored(context.home());
