@@ -42,29 +42,31 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
 
         /** @param again the arguments that a further call for the same task has too */
         SwarmTools.Result run(String again, CapturedCommand.Work work) {
-            var output = swarm.capture(tool.equals("fix") ? "task diff TASK" : "task items TASK -o csv",
-                    arguments.offset(), context -> {
-                        var repeated = List.of("task", "wait_seconds", "offset", again);
-                        require(task == null || task.startsWith(AssistantLimits.NAME_PREFIX + tool + "-"),
-                                "task: " + task + " was not started by the tool " + tool
-                                        + "; use the tool result for it");
-                        require(task == null
-                                || arguments.json().propertyStream().allMatch(one -> repeated.contains(one.getKey())),
-                                "task follows a job that has begun, so it goes only with " + again
-                                        + ", offset and wait_seconds");
-                        require(task != null || !arguments.has("offset"),
-                                "offset needs task, or the job would run again");
-                        return work.run(context);
-                    });
-            if (output.goesOn() || report == null && task != null && !arguments.has("task")) {
+            var command = tool.equals("fix") ? "task diff TASK" : "task items TASK -o csv";
+            var output = swarm.capture(command, arguments.offset(), context -> {
+                checkArguments(again);
+                return work.run(context);
+            });
+            boolean createdButUnread = report == null && task != null && !arguments.has("task");
+            if (output.goesOn() || createdButUnread) {
+                var state = output.goesOn() ? "The task goes on." : "The task is not lost.";
                 var next = arguments.json().deepCopy().retain(again).put("task", task);
-                return SwarmTools.Result.of(output.failed(),
-                        (output.goesOn() ? "The task goes on." : "The task is not lost.") + " Call " + tool + " with "
-                                + next + ".",
+                return SwarmTools.Result.of(output.failed(), state + " Call " + tool + " with " + next + ".",
                         output.messages());
             }
             return SwarmTools.Result.of(output.failed(), report == null ? "" : report.json().toString(), output.text(),
                     output.messages());
+        }
+
+        private void checkArguments(String again) {
+            if (task == null) {
+                require(!arguments.has("offset"), "offset needs task, or the job would run again");
+                return;
+            }
+            require(task.startsWith(AssistantLimits.NAME_PREFIX + tool + "-"),
+                    "task: " + task + " was not started by the tool " + tool + "; use the tool result for it");
+            require(arguments.json().deepCopy().remove(List.of("task", "wait_seconds", "offset", again)).isEmpty(),
+                    "task follows a job that has begun, so it goes only with " + again + ", offset and wait_seconds");
         }
     }
 
