@@ -8,6 +8,7 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus.AgentCounts;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus.Phase;
+import io.claudeflow.swarm.api.v1alpha1.consensus.WeightsSpec;
 import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
@@ -98,7 +99,7 @@ public final class ClusterStatus {
         LlmCondition.of(cluster.getSpec(), observed, problems, current).ifPresent(facts::add);
         facts.addAll(others);
         facts.addAll(AccessConditions.of(cluster.getSpec(), names));
-        facts.addAll(UnsupportedSection.notAvailable(cluster.getSpec()));
+        learnedWeights().ifPresent(facts::add);
         facts.addAll(observed.volumes().conditions());
         if (!cluster.isMarkedForDeletion()) {
             RaftVoters.fact(cluster, RaftBootstrap.desired(cluster, observed)).ifPresent(facts::add);
@@ -113,6 +114,17 @@ public final class ClusterStatus {
                 .endpoints(endpoints(names))
                 .conditions(Conditions.of(facts, current, generation, now))
                 .build();
+    }
+
+    /** This release does not implement learned weights. A spec that asks for them gets a condition, which does not affect Ready. */
+    private Optional<ConditionState> learnedWeights() {
+        var consensus = cluster.getSpec().consensus();
+        var weights = consensus == null ? null : consensus.weights();
+        if (weights == null || weights.by() != WeightsSpec.By.LEARNED) {
+            return Optional.empty();
+        }
+        return Optional.of(ConditionState.no(ConditionCatalog.CONSENSUS_READY, ConditionCatalog.NOT_AVAILABLE,
+                "spec.consensus.weights.by learned: learned weights are not planned; all ballots weigh the same."));
     }
 
     private Map<String, String> endpoints(ClusterNames names) {
