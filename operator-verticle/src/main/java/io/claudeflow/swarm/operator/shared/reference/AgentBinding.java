@@ -2,9 +2,7 @@ package io.claudeflow.swarm.operator.shared.reference;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.agent.SwarmAgentStatus;
-import io.claudeflow.swarm.operator.shared.condition.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,18 +34,7 @@ public final class AgentBinding implements ClusterBinding<SwarmAgent, SwarmAgent
     }
 
     @Override
-    public boolean ended(SwarmAgent agent) {
-        return false;
-    }
-
-    @Override
     public SwarmAgentStatus waiting(SwarmAgent agent, List<Condition> conditions) {
         return SwarmAgentStatus.builder().phase(SwarmAgentStatus.Phase.PENDING).conditions(conditions).build();
-    }
-
-    @Override
-    public SwarmAgentStatus unbound(SwarmAgent agent, Instant now) {
-        var facts = List.of(ClusterResolution.unresolved(new ClusterResolution.Gone("")));
-        return waiting(agent, Conditions.of(facts, conditions(agent), agent.getMetadata().getGeneration(), now));
     }
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.shared.reference;
 
+import io.claudeflow.swarm.operator.shared.condition.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.time.Instant;
@@ -28,11 +29,17 @@ public interface ClusterBinding<T extends CustomResource<?, S>, S> {
     List<Condition> conditions(T resource);
 
     /** Whether the resource is final, with any cluster or none. */
-    boolean ended(T resource);
+    default boolean ended(T resource) {
+        return false;
+    }
 
     /** Status of a resource that no cluster has taken; the cluster operator writes it. */
     S waiting(T resource, List<Condition> conditions);
 
     /** Status of a resource whose cluster was deleted, without {@code clusterUid}; written as the mesh operator's part. */
-    S unbound(T resource, Instant now);
+    default S unbound(T resource, Instant now) {
+        var facts = List.of(ClusterResolution.unresolved(new ClusterResolution.Gone("")));
+        var generation = resource.getMetadata().getGeneration();
+        return waiting(resource, Conditions.of(facts, conditions(resource), generation, now));
+    }
 }

@@ -2,9 +2,7 @@ package io.claudeflow.swarm.operator.shared.reference;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmMemory;
 import io.claudeflow.swarm.api.v1alpha1.memory.SwarmMemoryStatus;
-import io.claudeflow.swarm.operator.shared.condition.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,18 +34,7 @@ public final class MemoryBinding implements ClusterBinding<SwarmMemory, SwarmMem
     }
 
     @Override
-    public boolean ended(SwarmMemory memory) {
-        return false;
-    }
-
-    @Override
     public SwarmMemoryStatus waiting(SwarmMemory memory, List<Condition> conditions) {
         return SwarmMemoryStatus.builder().conditions(conditions).build();
-    }
-
-    @Override
-    public SwarmMemoryStatus unbound(SwarmMemory memory, Instant now) {
-        var facts = List.of(ClusterResolution.unresolved(new ClusterResolution.Gone("")));
-        return waiting(memory, Conditions.of(facts, conditions(memory), memory.getMetadata().getGeneration(), now));
     }
 }
