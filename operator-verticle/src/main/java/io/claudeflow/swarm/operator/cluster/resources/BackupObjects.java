@@ -11,8 +11,6 @@ import io.claudeflow.swarm.operator.shared.spec.BackupSettings;
 import io.claudeflow.swarm.operator.shared.spec.ResourceRequests;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.List;
 
 /** The backup pod of a swarm, while it makes backups or is still to be restored. Its volume has no owner, and so outlives the swarm. */
@@ -36,24 +34,10 @@ final class BackupObjects {
         var claim = ClusterObjects.claim(cluster, Labels.BACKUP,
                 ClusterObjects.claimed(observed.backup(), settings.size()));
         claim.getMetadata().setOwnerReferences(List.of());
-        return List
-                .of(new StatefulSetBuilder().withMetadata(ClusterObjects.meta(cluster, names.backup(), Labels.BACKUP))
-                        .withNewSpec()
-                        .withServiceName(names.mesh())
-                        .withReplicas(wanted ? 1 : 0)
-                        .withPodManagementPolicy("Parallel")
-                        .withNewSelector()
-                        .withMatchLabels(Labels.selector(names.cluster(), Labels.BACKUP))
-                        .endSelector()
-                        .withNewTemplate()
-                        .withNewMetadata()
-                        .withLabels(Labels.member(names.cluster(), Labels.BACKUP))
-                        .endMetadata()
-                        .withSpec(pod(cluster, names, images, settings))
-                        .endTemplate()
-                        .withVolumeClaimTemplates(claim)
-                        .endSpec()
-                        .build());
+        var pods = ClusterObjects.podTemplate(Labels.member(names.cluster(), Labels.BACKUP),
+                pod(cluster, names, images, settings));
+        return List.of(ClusterObjects.statefulSet(cluster, names.backup(), Labels.BACKUP, names.mesh(), wanted ? 1 : 0,
+                pods, List.of(claim)));
     }
 
     private static PodSpec pod(SwarmCluster cluster, ClusterNames names, Images images, BackupSettings settings) {
@@ -64,7 +48,7 @@ final class BackupObjects {
                 .withEnv(PodParts.member(names, cluster.getMetadata().getUid()))
                 .addToEnv(PodParts.env(OperatorVariables.ROLE, BackupVariables.ROLE),
                         PodParts.env(BackupVariables.DATA, DATA))
-                .addToVolumeMounts(new VolumeMountBuilder().withName("data").withMountPath(DATA).build())
+                .addToVolumeMounts(PodParts.mount("data", DATA))
                 .withResources(ResourceRequests.BACKUP.requirements());
         if (settings.path() != null) {
             container.addToEnv(PodParts.env(BackupVariables.PATH, settings.path()));

@@ -26,9 +26,12 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategyBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
@@ -196,14 +199,35 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
                 .withNewSelector()
                 .withMatchLabels(Labels.selector(swarm, component))
                 .endSelector()
-                .withNewTemplate()
-                .withNewMetadata()
-                .withLabels(Labels.member(swarm, component))
-                .endMetadata()
-                .withSpec(pod)
-                .endTemplate()
+                .withTemplate(podTemplate(Labels.member(swarm, component), pod))
                 .endSpec()
                 .build();
+    }
+
+    /**
+     * A StatefulSet whose pods start in parallel. Otherwise a pod that never gets ready, for example because the path of its model is
+     * wrong, would not be replaced.
+     *
+     * @param service the headless Service that gives the pods their host names
+     */
+    static StatefulSet statefulSet(SwarmCluster cluster, String name, String component, String service, int replicas,
+            PodTemplateSpec pods, List<PersistentVolumeClaim> claims) {
+        return new StatefulSetBuilder().withMetadata(meta(cluster, name, component))
+                .withNewSpec()
+                .withServiceName(service)
+                .withReplicas(replicas)
+                .withPodManagementPolicy("Parallel")
+                .withNewSelector()
+                .withMatchLabels(Labels.selector(cluster.getMetadata().getName(), component))
+                .endSelector()
+                .withTemplate(pods)
+                .withVolumeClaimTemplates(claims)
+                .endSpec()
+                .build();
+    }
+
+    static PodTemplateSpec podTemplate(Map<String, String> labels, PodSpec pod) {
+        return new PodTemplateSpec(new ObjectMetaBuilder().withLabels(labels).build(), pod);
     }
 
     /**
@@ -238,13 +262,16 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
                 .withClusterIP("None")
                 .withPublishNotReadyAddresses(peers ? true : null)
                 .withSelector(Labels.selector(cluster.getMetadata().getName(), component))
-                .addNewPort()
-                .withName(port)
+                .withPorts(servicePort(port, number))
+                .endSpec()
+                .build();
+    }
+
+    static ServicePort servicePort(String name, int number) {
+        return new ServicePortBuilder().withName(name)
                 .withPort(number)
                 .withProtocol("TCP")
                 .withTargetPort(new IntOrString(number))
-                .endPort()
-                .endSpec()
                 .build();
     }
 

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.operator.cluster.resources;
 
+import static io.claudeflow.swarm.operator.cluster.resources.ClusterObjects.servicePort;
+
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.mesh.autoscaler.TemplateCapabilities;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -9,7 +11,6 @@ import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
-import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
 import io.claudeflow.swarm.operator.shared.spec.AgentSpecs;
 import io.claudeflow.swarm.operator.shared.spec.AgentTypeAllocation;
@@ -17,21 +18,13 @@ import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
 import io.claudeflow.swarm.operator.shared.spec.ResourceRequests;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
-import io.fabric8.kubernetes.api.model.ServicePort;
-import io.fabric8.kubernetes.api.model.ServicePortBuilder;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,8 +79,8 @@ public final class HivemindObjects {
                 .withClusterIP("None")
                 .withPublishNotReadyAddresses(true)
                 .addToSelector(Labels.MESH, names.cluster())
-                .withPorts(port("bus", MeshPorts.BUS), port("hazelcast", MeshPorts.HAZELCAST),
-                        port("peer", MeshPorts.PEER), port("raft", MeshPorts.RAFT))
+                .withPorts(servicePort("bus", MeshPorts.BUS), servicePort("hazelcast", MeshPorts.HAZELCAST),
+                        servicePort("peer", MeshPorts.PEER), servicePort("raft", MeshPorts.RAFT))
                 .endSpec()
                 .build();
     }
@@ -102,112 +95,42 @@ public final class HivemindObjects {
                 .withClusterIP("None")
                 .withPublishNotReadyAddresses(true)
                 .withSelector(Labels.selector(names.cluster(), Labels.HIVEMIND))
-                .withPorts(port("gateway", MeshPorts.GATEWAY),
-                        port("metrics", MetricsPort.of(cluster.getSpec()).number()))
-                .addAllToPorts(tcpBridge(cluster) ? List.of(port("tcp-bridge", MeshPorts.TCP_BRIDGE)) : List.of())
+                .withPorts(servicePort("gateway", MeshPorts.GATEWAY),
+                        servicePort("metrics", MetricsPort.of(cluster.getSpec()).number()))
+                .addAllToPorts(
+                        tcpBridge(cluster) ? List.of(servicePort("tcp-bridge", MeshPorts.TCP_BRIDGE)) : List.of())
                 .endSpec()
-                .build();
-    }
-
-    private static ServicePort port(String name, int port) {
-        return new ServicePortBuilder().withName(name)
-                .withPort(port)
-                .withProtocol("TCP")
-                .withTargetPort(new IntOrString(port))
                 .build();
     }
 
     private HasMetadata statefulSet(ObservedResources observed) {
-        var selector = Labels.selector(names.cluster(), Labels.HIVEMIND);
         int replicas = RaftVoters.pods(cluster, observed, group);
-        return new StatefulSetBuilder().withMetadata(meta(names.hivemind(), Labels.HIVEMIND))
-                .withNewSpec()
-                .withServiceName(names.mesh())
-                .withReplicas(replicas)
-                .withPodManagementPolicy("Parallel")
-                .withUpdateStrategy(ClusterObjects.updates(replicas))
-                .withNewSelector()
-                .withMatchLabels(selector)
-                .endSelector()
-                .withNewTemplate()
-                .withNewMetadata()
-                .withLabels(Labels.member(names.cluster(), Labels.HIVEMIND))
-                .endMetadata()
-                .withSpec(pod())
-                .endTemplate()
-                .withVolumeClaimTemplates(claim(observed))
-                .endSpec()
-                .build();
+        var pods = ClusterObjects.podTemplate(Labels.member(names.cluster(), Labels.HIVEMIND), pod());
+        var set = ClusterObjects.statefulSet(cluster, names.hivemind(), Labels.HIVEMIND, names.mesh(), replicas, pods,
+                List.of(claim(observed)));
+        set.getSpec().setUpdateStrategy(ClusterObjects.updates(replicas));
+        return set;
     }
 
     private PodSpec pod() {
-        return new PodSpecBuilder().withServiceAccountName(names.hivemind())
-                .withEnableServiceLinks(false)
-                .withAutomountServiceAccountToken(false)
-                .withTerminationGracePeriodSeconds(30L)
-                .withSecurityContext(PodParts.podSecurity())
+        return PodParts.withoutApiAccess()
+                .withServiceAccountName(names.hivemind())
                 .withAffinity(PodParts.apart(Labels.selector(names.cluster(), Labels.HIVEMIND)))
                 .withContainers(container())
-                .withVolumes(PodParts.scratch())
-                .addNewVolume()
-                .withName("group")
-                .withNewConfigMap()
-                .withName(names.group())
-                .endConfigMap()
-                .endVolume()
-                .addNewVolume()
-                .withName("peer")
-                .withNewSecret()
-                .withSecretName(names.peerSecret())
-                .endSecret()
-                .endVolume()
+                .addToVolumes(PodParts.configMap("group", names.group()), PodParts.secret("peer", names.peerSecret()))
                 .build();
     }
 
     private Container container() {
-        return new ContainerBuilder().withName(Labels.HIVEMIND)
+        return PodParts.service(Labels.HIVEMIND)
                 .withImage(images.hivemind())
                 .withImagePullPolicy(images.pullPolicy())
                 .withEnv(environment())
-                .addNewPort()
-                .withName("gateway")
-                .withContainerPort(MeshPorts.GATEWAY)
-                .withProtocol("TCP")
-                .endPort()
-                .addNewPort()
-                .withName("peer")
-                .withContainerPort(MeshPorts.PEER)
-                .withProtocol("TCP")
-                .endPort()
-                .addNewPort()
-                .withName("raft")
-                .withContainerPort(MeshPorts.RAFT)
-                .withProtocol("TCP")
-                .endPort()
-                .addNewPort()
-                .withName("metrics")
-                .withContainerPort(MeshPorts.MONITORING)
-                .withProtocol("TCP")
-                .endPort()
-                .withVolumeMounts(PodParts.scratchMount())
-                .addNewVolumeMount()
-                .withName(VOLUME)
-                .withMountPath(DATA)
-                .endVolumeMount()
-                .addNewVolumeMount()
-                .withName("group")
-                .withMountPath(GROUP)
-                .withReadOnly(true)
-                .endVolumeMount()
-                .addNewVolumeMount()
-                .withName("peer")
-                .withMountPath(PEER_SECRET)
-                .withReadOnly(true)
-                .endVolumeMount()
-                .withLivenessProbe(PodParts.liveness(MeshPorts.MONITORING))
-                .withReadinessProbe(PodParts.readiness(MeshPorts.MONITORING))
+                .withPorts(PodParts.port("gateway", MeshPorts.GATEWAY), PodParts.port("peer", MeshPorts.PEER),
+                        PodParts.port("raft", MeshPorts.RAFT), PodParts.port("metrics", MeshPorts.MONITORING))
+                .addToVolumeMounts(PodParts.mount(VOLUME, DATA), PodParts.readOnlyMount("group", GROUP),
+                        PodParts.readOnlyMount("peer", PEER_SECRET))
                 .withResources(ResourceRequests.hivemind(cluster.getSpec()).requirements())
-                .withSecurityContext(PodParts.containerSecurity())
                 .build();
     }
 
@@ -268,21 +191,12 @@ public final class HivemindObjects {
 
     /** Owned by the SwarmCluster, so that the volumes are deleted with it and not with the StatefulSet. */
     private PersistentVolumeClaim claim(ObservedResources observed) {
-        boolean retained = retainedAsWritten(observed, retained(cluster));
-        var meta = new ObjectMetaBuilder().withName(VOLUME)
-                .withLabels(Labels.selector(names.cluster(),
-                        Labels.HIVEMIND));
-        if (!retained) {
-            meta.withOwnerReferences(Owner.goesWith(cluster));
+        var volume = ClusterObjects.claimed(observed.hivemind(), size(cluster));
+        var claim = ClusterObjects.claim(cluster, Labels.HIVEMIND, volume);
+        if (retainedAsWritten(observed, retained(cluster))) {
+            claim.getMetadata().setOwnerReferences(List.of());
         }
-        return new PersistentVolumeClaimBuilder().withMetadata(meta.build())
-                .withNewSpec()
-                .withAccessModes("ReadWriteOnce")
-                .withNewResources()
-                .addToRequests("storage", ClusterObjects.claimed(observed.hivemind(), size(cluster)))
-                .endResources()
-                .endSpec()
-                .build();
+        return claim;
     }
 
     /** Name of the PersistentVolumeClaim of a replica. */

@@ -15,8 +15,6 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.List;
 
 /** Objects of a swarm's local language model, which llama.cpp's llama-server runs. If the spec drops it, it is scaled to 0. */
@@ -35,34 +33,18 @@ final class LocalModelObjects {
         }
         // The gateway reads the progress of the download from a pod that is not ready yet.
         var service = ClusterObjects.service(cluster, names.llm(), Labels.LLM, "http", MeshPorts.LLM, true);
-        return List.of(service,
-                new StatefulSetBuilder().withMetadata(ClusterObjects.meta(cluster, names.llm(), Labels.LLM))
-                        .withNewSpec()
-                        .withServiceName(names.llm())
-                        .withReplicas(model.isPresent() ? 1 : 0)
-                        // Otherwise a pod that never gets ready, because its model's path is wrong, would not be replaced.
-                        .withPodManagementPolicy("Parallel")
-                        .withNewSelector()
-                        .withMatchLabels(Labels.selector(names.cluster(), Labels.LLM))
-                        .endSelector()
-                        .withNewTemplate()
-                        .withNewMetadata()
-                        .withLabels(Labels.of(names.cluster(), Labels.LLM, Labels.CLUSTER_OPERATOR))
-                        .endMetadata()
-                        .withSpec(pod(model.orElse(new LanguageModels.Local("", 0)), images,
-                                PodParts.self(names, cluster.getMetadata().getUid())))
-                        .endTemplate()
-                        .withVolumeClaimTemplates(ClusterObjects.claim(cluster, Labels.LLM, VOLUME))
-                        .endSpec()
-                        .build());
+        var pod = pod(model.orElse(new LanguageModels.Local("", 0)), images,
+                PodParts.self(names, cluster.getMetadata().getUid()));
+        var pods = ClusterObjects.podTemplate(Labels.of(names.cluster(), Labels.LLM, Labels.CLUSTER_OPERATOR), pod);
+        return List.of(service, ClusterObjects.statefulSet(cluster, names.llm(), Labels.LLM, names.llm(),
+                model.isPresent() ? 1 : 0, pods, List.of(ClusterObjects.claim(cluster, Labels.LLM, VOLUME))));
     }
 
     private static PodSpec pod(LanguageModels.Local model, Images images, List<EnvVar> self) {
         var common = new ContainerBuilder().withImage(images.llm())
                 .withImagePullPolicy(images.pullPolicy())
                 .withEnv(self)
-                .withVolumeMounts(PodParts.scratchMount(),
-                        new VolumeMountBuilder().withName("data").withMountPath(DATA).build())
+                .withVolumeMounts(PodParts.scratchMount(), PodParts.mount("data", DATA))
                 .withResources(ResourceRequests.NEURAL.requirements())
                 .withSecurityContext(PodParts.containerSecurity())
                 .build();
@@ -79,11 +61,7 @@ final class LocalModelObjects {
                         String.valueOf(MeshPorts.LLM), "--ctx-size",
                         String.valueOf(model.context() * model.slots()), "--parallel", String.valueOf(model.slots()),
                         "--jinja", "--no-webui")
-                .addNewPort()
-                .withName("http")
-                .withContainerPort(MeshPorts.LLM)
-                .withProtocol("TCP")
-                .endPort()
+                .withPorts(PodParts.port("http", MeshPorts.LLM))
                 .withReadinessProbe(
                         PodParts.readiness(MeshPorts.LLM).edit().editHttpGet().withPath("/health").endHttpGet().build())
                 .withResources(ResourceRequests.LLM.requirements())

@@ -7,9 +7,7 @@ import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -54,23 +52,11 @@ public final class MemoryKeys {
     }
 
     List<VolumeMount> mounts() {
-        return sources.stream()
-                .map(source -> new VolumeMountBuilder().withName(source.volume())
-                        .withMountPath(source.folder())
-                        .withReadOnly(true)
-                        .build())
-                .toList();
+        return sources.stream().map(source -> PodParts.readOnlyMount(source.volume(), source.folder())).toList();
     }
 
     /** The Secrets are optional: without one, only encrypted values cannot be written and read, and the memory still starts. */
     List<Volume> volumes() {
-        return sources.stream()
-                .map(source -> new VolumeBuilder().withName(source.volume())
-                        .withNewSecret()
-                        .withSecretName(source.secret())
-                        .withOptional(true)
-                        .endSecret()
-                        .build())
-                .toList();
+        return sources.stream().map(source -> PodParts.optionalSecret(source.volume(), source.secret())).toList();
     }
 }

@@ -21,8 +21,6 @@ import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -115,42 +113,22 @@ public final class MemoryObjects {
         if (volume == null) {
             pod.addToVolumes(new VolumeBuilder().withName("data").withNewEmptyDir().endEmptyDir().build());
         }
-        return new StatefulSetBuilder().withMetadata(ClusterObjects.meta(cluster, names.memory(), Labels.MEMORY))
-                .editMetadata()
-                .addToAnnotations(Labels.COPIES, String.valueOf(copies))
-                .endMetadata()
-                .withNewSpec()
-                .withServiceName(names.memory())
-                .withReplicas(replicas)
-                .withPodManagementPolicy("Parallel")
-                .withUpdateStrategy(ClusterObjects.updates(copies))
-                .withNewSelector()
-                .withMatchLabels(Labels.selector(names.cluster(), Labels.MEMORY))
-                .endSelector()
-                .withNewTemplate()
-                .withNewMetadata()
-                .withLabels(supervised
-                        ? Labels.member(names.cluster(), Labels.MEMORY)
-                        : Labels.of(names.cluster(), Labels.MEMORY, Labels.CLUSTER_OPERATOR))
-                .endMetadata()
-                .withSpec(pod.build())
-                .endTemplate()
-                .withVolumeClaimTemplates(
-                        volume == null ? List.of() : List.of(ClusterObjects.claim(cluster, Labels.MEMORY, volume)))
-                .endSpec()
-                .build();
+        var labels = supervised
+                ? Labels.member(names.cluster(), Labels.MEMORY)
+                : Labels.of(names.cluster(), Labels.MEMORY, Labels.CLUSTER_OPERATOR);
+        var set = ClusterObjects.statefulSet(cluster, names.memory(), Labels.MEMORY, names.memory(), replicas,
+                ClusterObjects.podTemplate(labels, pod.build()),
+                volume == null ? List.of() : List.of(ClusterObjects.claim(cluster, Labels.MEMORY, volume)));
+        set.getMetadata().getAnnotations().put(Labels.COPIES, String.valueOf(copies));
+        set.getSpec().setUpdateStrategy(ClusterObjects.updates(copies));
+        return set;
     }
 
     private PodSpecBuilder pod(String component, Container container) {
         return PodParts.withoutApiAccess()
                 .withAffinity(PodParts.apart(Labels.selector(names.cluster(), component)))
                 .withContainers(container)
-                .addNewVolume()
-                .withName("credentials")
-                .withNewSecret()
-                .withSecretName(names.memory())
-                .endSecret()
-                .endVolume();
+                .addToVolumes(PodParts.secret("credentials", names.memory()));
     }
 
     /** A server that runs under the short name of the same image keeps that name, because a restart may lose its entries. */
@@ -173,11 +151,7 @@ public final class MemoryObjects {
                 .withArgs(server.arguments())
                 .withEnv(PodParts.self(names, cluster.getMetadata().getUid()))
                 .addAllToEnv(server.env())
-                .addNewPort()
-                .withName(server.backend().word())
-                .withContainerPort(server.backend().port())
-                .withProtocol("TCP")
-                .endPort()
+                .withPorts(PodParts.port(server.backend().word(), server.backend().port()))
                 .withVolumeMounts(mounts())
                 .withReadinessProbe(server.ready())
                 .withResources(ResourceRequests.memory(cluster.getSpec())
@@ -188,8 +162,8 @@ public final class MemoryObjects {
 
     /** Mounts of the containers in a memory pod. */
     static List<VolumeMount> mounts() {
-        return List.of(PodParts.scratchMount(), new VolumeMountBuilder().withName("data").withMountPath(DATA).build(),
-                new VolumeMountBuilder().withName("credentials").withMountPath(CREDENTIALS).withReadOnly(true).build());
+        return List.of(PodParts.scratchMount(), PodParts.mount("data", DATA),
+                PodParts.readOnlyMount("credentials", CREDENTIALS));
     }
 
     public static MemoryBackend backend(SwarmClusterSpec cluster, ObservedResources observed) {
@@ -342,11 +316,7 @@ public final class MemoryObjects {
                 .withImage(images.memoryGateway())
                 .withImagePullPolicy(images.pullPolicy())
                 .withEnv(env)
-                .addNewVolumeMount()
-                .withName("credentials")
-                .withMountPath(CREDENTIALS)
-                .withReadOnly(true)
-                .endVolumeMount()
+                .addToVolumeMounts(PodParts.readOnlyMount("credentials", CREDENTIALS))
                 .addAllToVolumeMounts(keys.mounts())
                 .withResources(ResourceRequests.MEMORY_GATEWAY.requirements())
                 .build();

@@ -14,8 +14,6 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.List;
 import java.util.Objects;
 
@@ -49,23 +47,9 @@ final class NeuralObjects {
     }
 
     private HasMetadata statefulSet(int replicas, boolean secured) {
-        return new StatefulSetBuilder().withMetadata(ClusterObjects.meta(cluster, names.neural(), Labels.NEURAL))
-                .withNewSpec()
-                .withServiceName(names.neural())
-                .withReplicas(replicas)
-                .withPodManagementPolicy("Parallel")
-                .withNewSelector()
-                .withMatchLabels(Labels.selector(names.cluster(), Labels.NEURAL))
-                .endSelector()
-                .withNewTemplate()
-                .withNewMetadata()
-                .withLabels(Labels.member(names.cluster(), Labels.NEURAL))
-                .endMetadata()
-                .withSpec(pod(secured))
-                .endTemplate()
-                .withVolumeClaimTemplates(ClusterObjects.claim(cluster, Labels.NEURAL, VOLUME))
-                .endSpec()
-                .build();
+        var pods = ClusterObjects.podTemplate(Labels.member(names.cluster(), Labels.NEURAL), pod(secured));
+        return ClusterObjects.statefulSet(cluster, names.neural(), Labels.NEURAL, names.neural(), replicas, pods,
+                List.of(ClusterObjects.claim(cluster, Labels.NEURAL, VOLUME)));
     }
 
     private PodSpec pod(boolean secured) {
@@ -73,7 +57,7 @@ final class NeuralObjects {
                 .withImage(images.neural())
                 .withImagePullPolicy(images.pullPolicy())
                 .withEnv(environment())
-                .addToVolumeMounts(new VolumeMountBuilder().withName("data").withMountPath(DATA).build())
+                .addToVolumeMounts(PodParts.mount("data", DATA))
                 .withResources(ResourceRequests.NEURAL.requirements());
         var pod = PodParts.withoutApiAccess()
                 .withAffinity(PodParts.apart(Labels.selector(names.cluster(), Labels.NEURAL)));

@@ -147,11 +147,7 @@ final class TaskJob {
         env.addAll(shared);
         return new ContainerBuilder(container).withEnv(env)
                 .addAllToVolumeMounts(AgentPodParts.mounts(AgentPodParts.JOB_WORKSPACE))
-                .addNewPort()
-                .withName("metrics")
-                .withContainerPort(MeshPorts.MONITORING)
-                .withProtocol("TCP")
-                .endPort()
+                .addToPorts(PodParts.port("metrics", MeshPorts.MONITORING))
                 .build();
     }
 

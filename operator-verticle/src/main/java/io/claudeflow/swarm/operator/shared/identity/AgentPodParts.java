@@ -17,7 +17,6 @@ import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -75,8 +74,8 @@ public final class AgentPodParts {
 
     public static List<VolumeMount> mounts(String workspace) {
         return List.of(PodParts.scratchMount(),
-                new VolumeMountBuilder().withName(TOKEN).withMountPath(TOKEN_FOLDER).withReadOnly(true).build(),
-                new VolumeMountBuilder().withName("workspace").withMountPath(workspace).build());
+                PodParts.readOnlyMount(TOKEN, TOKEN_FOLDER),
+                PodParts.mount("workspace", workspace));
     }
 
     /** @param workspace size limit of the workspace, null: none */
@@ -98,19 +97,10 @@ public final class AgentPodParts {
 
     /** Mounts the swarm's CA certificates into the first container, so that the agent trusts them. */
     public static PodSpec trusting(PodSpec pod, ClusterNames names) {
-        return new PodSpecBuilder(pod).addNewVolume()
-                .withName(AUTHORITIES)
-                .withNewConfigMap()
-                .withName(names.authorities())
-                .endConfigMap()
-                .endVolume()
+        return new PodSpecBuilder(pod).addToVolumes(PodParts.configMap(AUTHORITIES, names.authorities()))
                 .editFirstContainer()
                 .addToEnv(PodParts.env(AgentVariables.AUTHORITIES, AUTHORITIES_FOLDER + "/ca.crt"))
-                .addNewVolumeMount()
-                .withName(AUTHORITIES)
-                .withMountPath(AUTHORITIES_FOLDER)
-                .withReadOnly(true)
-                .endVolumeMount()
+                .addToVolumeMounts(PodParts.readOnlyMount(AUTHORITIES, AUTHORITIES_FOLDER))
                 .endContainer()
                 .build();
     }
@@ -127,12 +117,11 @@ public final class AgentPodParts {
 
     /** Lets the first container run the agent although its image lacks it. An init container copies it to a volume; see k8s/images/inject. */
     public static PodSpec injecting(PodSpec pod, Images images) {
-        var mount = new VolumeMountBuilder().withName(INJECTED).withMountPath(INJECTED_FOLDER);
         var copy = new ContainerBuilder().withName("inject-agent")
                 .withImage(images.agent())
                 .withImagePullPolicy(images.pullPolicy())
                 .withCommand("/app/inject", "copy", INJECTED_FOLDER)
-                .withVolumeMounts(mount.build())
+                .withVolumeMounts(PodParts.mount(INJECTED, INJECTED_FOLDER))
                 .withResources(requirements(null))
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
                 .withSecurityContext(PodParts.containerSecurity())
@@ -141,7 +130,7 @@ public final class AgentPodParts {
                 .addToVolumes(new VolumeBuilder().withName(INJECTED).withNewEmptyDir().endEmptyDir().build())
                 .editFirstContainer()
                 .withCommand(INJECTED_FOLDER + "/busybox", "sh", INJECTED_FOLDER + "/inject", "start", INJECTED_FOLDER)
-                .addToVolumeMounts(mount.withReadOnly(true).build())
+                .addToVolumeMounts(PodParts.readOnlyMount(INJECTED, INJECTED_FOLDER))
                 .withSecurityContext(PodParts.foreignSecurity())
                 .endContainer()
                 .build();

@@ -6,7 +6,6 @@ import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
-import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -81,6 +80,6 @@ public record MetricsPort(int number) {
     }
 
     private ContainerPort port() {
-        return new ContainerPortBuilder().withName(NAME).withContainerPort(number).withProtocol("TCP").build();
+        return PodParts.port(NAME, number);
     }
 }

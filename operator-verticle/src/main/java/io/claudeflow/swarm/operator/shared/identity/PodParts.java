@@ -118,7 +118,7 @@ public final class PodParts {
                 .withSecurityContext(containerSecurity());
     }
 
-    private static ContainerPort port(String name, int number) {
+    public static ContainerPort port(String name, int number) {
         return new ContainerPortBuilder().withName(name).withContainerPort(number).withProtocol("TCP").build();
     }
 
@@ -134,14 +134,28 @@ public final class PodParts {
     /** Mounts a user's Secret. It is optional, so that the pod starts without it and can say that it is missing. */
     public static void mountOptional(String secret, String volume, String path, PodSpecBuilder pod,
             ContainerBuilder container) {
-        pod.addToVolumes(new VolumeBuilder().withName(volume)
-                .withNewSecret()
-                .withSecretName(secret)
-                .withOptional(true)
-                .endSecret()
-                .build());
-        container.addToVolumeMounts(
-                new VolumeMountBuilder().withName(volume).withMountPath(path).withReadOnly(true).build());
+        pod.addToVolumes(optionalSecret(volume, secret));
+        container.addToVolumeMounts(readOnlyMount(volume, path));
+    }
+
+    public static Volume secret(String volume, String secret) {
+        return new VolumeBuilder().withName(volume).withNewSecret().withSecretName(secret).endSecret().build();
+    }
+
+    public static Volume optionalSecret(String volume, String secret) {
+        return secret(volume, secret).edit().editSecret().withOptional(true).endSecret().build();
+    }
+
+    public static Volume configMap(String volume, String configMap) {
+        return new VolumeBuilder().withName(volume).withNewConfigMap().withName(configMap).endConfigMap().build();
+    }
+
+    public static VolumeMount mount(String volume, String path) {
+        return new VolumeMountBuilder().withName(volume).withMountPath(path).build();
+    }
+
+    public static VolumeMount readOnlyMount(String volume, String path) {
+        return mount(volume, path).edit().withReadOnly(true).build();
     }
 
     /** Prefers different nodes and zones for these pods. */
@@ -168,7 +182,7 @@ public final class PodParts {
 
     /** A writable folder for temporary files, which are deleted with the pod. */
     public static VolumeMount scratchMount() {
-        return new VolumeMountBuilder().withName(SCRATCH).withMountPath("/tmp").build();
+        return mount(SCRATCH, "/tmp");
     }
 
     /** Not root, with the runtime's default seccomp profile. */

@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +59,7 @@ final class OutboundAccess {
                             .endConfigMap()
                             .build());
             containers.forEach(container -> container.getVolumeMounts()
-                    .add(new VolumeMountBuilder().withName(VOLUME).withMountPath(FOLDER).withReadOnly(true).build()));
+                    .add(PodParts.readOnlyMount(VOLUME, FOLDER)));
             variables.add(PodParts.env(Outbound.TRUSTED_CA, FOLDER + "/" + FILE));
         }
         return variables;
