@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -168,13 +167,7 @@ final class DeploymentController implements Controller {
                 .toList();
         int excess = idle.size() - (limit == null ? 10 : limit);
         for (var set : idle.subList(0, Math.max(0, excess))) {
-            try {
-                var _ = client.apps().replicaSets().resource(set).delete();
-            } catch (KubernetesClientException e) {
-                if (e.getCode() != 404) {
-                    throw e;
-                }
-            }
+            ApiWrites.unlessGone(() -> client.apps().replicaSets().resource(set).delete());
         }
     }
 

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.local.controllers;
 
 import io.claudeflow.swarm.local.events.EventRecorder;
 import io.claudeflow.swarm.local.watch.Informers;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -9,7 +10,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Map;
 
 /** Reconciles Jobs: runs pods until enough have succeeded or too many have failed. {@link JobDecision} plans each step. */
 final class JobController implements Controller {
@@ -114,15 +114,8 @@ final class JobController implements Controller {
             queue.addAfter(key, Duration.between(now, expiry));
             return;
         }
-        try {
-            client.raw("/apis/batch/v1/namespaces/" + key.namespace() + "/jobs/" + key.name(), "DELETE",
-                    Map.of("apiVersion", "v1", "kind", "DeleteOptions", "propagationPolicy", "Foreground",
-                            "preconditions", Map.of("uid", job.getMetadata().getUid())));
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != 404 && e.getCode() != 409) {
-                throw e;
-            }
-        }
+        ApiWrites.delete(client, "/apis/batch/v1/namespaces/" + key.namespace() + "/jobs/" + key.name(),
+                job.getMetadata().getUid(), DeletionPropagation.FOREGROUND);
     }
 
     @Override

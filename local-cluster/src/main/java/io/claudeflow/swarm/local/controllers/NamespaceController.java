@@ -2,6 +2,7 @@ package io.claudeflow.swarm.local.controllers;
 
 import io.claudeflow.swarm.kit.retry.Backoff;
 import io.claudeflow.swarm.local.watch.Informers;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceConditionBuilder;
@@ -106,15 +107,8 @@ final class NamespaceController implements Controller {
 
     private void delete(ResourceKind kind, GenericKubernetesResource object) {
         var meta = object.getMetadata();
-        var options = Map.of("apiVersion", "v1", "kind", "DeleteOptions", "propagationPolicy", "Background",
-                "preconditions", Map.of("uid", meta.getUid()));
-        try {
-            client.raw(kind.path(meta.getNamespace(), meta.getName()), "DELETE", options);
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != 404 && e.getCode() != 409) {
-                throw e;
-            }
-        }
+        ApiWrites.delete(client, kind.path(meta.getNamespace(), meta.getName()), meta.getUid(),
+                DeletionPropagation.BACKGROUND);
     }
 
     private void finish(Namespace namespace) {
@@ -125,13 +119,8 @@ final class NamespaceController implements Controller {
                                 .stream()
                                 .filter(finalizer -> !FINALIZER.equals(finalizer))
                                 .toList());
-        try {
-            client.raw("/api/v1/namespaces/" + namespace.getMetadata().getName() + "/finalize", "PUT", namespace);
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != 404) {
-                throw e;
-            }
-        }
+        var path = "/api/v1/namespaces/" + namespace.getMetadata().getName() + "/finalize";
+        ApiWrites.unlessGone(() -> client.raw(path, "PUT", namespace));
     }
 
     private void tell(Namespace namespace, Map<ResourceKind, List<GenericKubernetesResource>> remaining) {

@@ -18,8 +18,8 @@ final class NodeFit {
 
     /** Why the pod cannot run on the node, worded to follow the node's name; empty when it can. */
     static Optional<String> misfit(PodSpec spec, Node node) {
-        Map<String, String> labels = orEmpty(node.getMetadata().getLabels());
-        for (var wanted : orEmpty(spec.getNodeSelector()).entrySet()) {
+        Map<String, String> labels = PodTemplates.orEmpty(node.getMetadata().getLabels());
+        for (var wanted : PodTemplates.orEmpty(spec.getNodeSelector()).entrySet()) {
             if (!wanted.getValue().equals(labels.get(wanted.getKey()))) {
                 return Optional.of("has no label " + wanted.getKey() + "=" + wanted.getValue());
             }
@@ -37,8 +37,8 @@ final class NodeFit {
         var allocatable = node.getStatus().getAllocatable();
         for (var container : spec.getContainers()) {
             var limits = container.getResources() == null ? null : container.getResources().getLimits();
-            for (var name : orEmpty(limits).keySet()) {
-                if (name.contains("/") && !orEmpty(allocatable).containsKey(name)) {
+            for (var name : PodTemplates.orEmpty(limits).keySet()) {
+                if (name.contains("/") && !PodTemplates.orEmpty(allocatable).containsKey(name)) {
                     return Optional.of("has no " + name);
                 }
             }
@@ -64,9 +64,5 @@ final class NodeFit {
             case "Lt" -> value != null && Long.parseLong(value) < Long.parseLong(values.getFirst());
             default -> false;
         };
-    }
-
-    private static <V> Map<String, V> orEmpty(@Nullable Map<String, V> map) {
-        return map == null ? Map.of() : map;
     }
 }

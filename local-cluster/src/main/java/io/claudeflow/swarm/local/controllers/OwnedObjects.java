@@ -4,9 +4,7 @@ import io.claudeflow.swarm.local.controllers.OwnerGraph.Item;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,16 +26,7 @@ final class OwnedObjects {
 
     /** Deletes the object if it still has that UID. */
     void delete(Item item, DeletionPropagation propagation) {
-        var options = Map.of("apiVersion", "v1", "kind", "DeleteOptions", "propagationPolicy", propagation.toString(),
-                "preconditions", Map.of("uid", item.uid()));
-        try {
-            client.raw(item.kind().path(item.namespace(), item.name()), "DELETE", options);
-        } catch (KubernetesClientException e) {
-            // 409: another object now has that name.
-            if (e.getCode() != 404 && e.getCode() != 409) {
-                throw e;
-            }
-        }
+        ApiWrites.delete(client, item.kind().path(item.namespace(), item.name()), item.uid(), propagation);
     }
 
     /** Removes owner references from the object. */
@@ -69,13 +58,7 @@ final class OwnedObjects {
         if (object == null || !object.getMetadata().getUid().equals(item.uid()) || !edit.apply(object)) {
             return;
         }
-        try {
-            client.raw(item.kind().path(item.namespace(), item.name()), "PUT", object);
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != 404) {
-                throw e;
-            }
-        }
+        ApiWrites.unlessGone(() -> client.raw(item.kind().path(item.namespace(), item.name()), "PUT", object));
     }
 
     private Resource<GenericKubernetesResource> resource(ResourceKind kind, String namespace, String name) {

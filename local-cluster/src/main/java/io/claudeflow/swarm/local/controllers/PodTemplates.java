@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
+import io.claudeflow.swarm.kit.text.Sha256;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
@@ -12,8 +13,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,14 +38,13 @@ final class PodTemplates {
                     && metadata.get("labels") instanceof Map<?, ?> labels) {
                 labels.remove(HASH_LABEL);
             }
-            var digest = MessageDigest.getInstance("SHA-256")
-                    .digest(CANONICAL.writeValueAsString(tree).getBytes(StandardCharsets.UTF_8));
+            var digest = Sha256.digest().digest(CANONICAL.writeValueAsString(tree).getBytes(StandardCharsets.UTF_8));
             var text = new StringBuilder();
             for (int i = 0; i < 10; i++) {
                 text.append(ALPHABET.charAt((digest[i] & 0xff) % ALPHABET.length()));
             }
             return text.toString();
-        } catch (JsonProcessingException | NoSuchAlgorithmException e) {
+        } catch (JsonProcessingException e) {
             throw new IllegalStateException("template cannot be hashed", e);
         }
     }
@@ -77,12 +75,14 @@ final class PodTemplates {
     }
 
     static OwnerReference controllerReference(HasMetadata owner) {
+        return reference(owner).edit().withController(true).withBlockOwnerDeletion(true).build();
+    }
+
+    static OwnerReference reference(HasMetadata owner) {
         return new OwnerReferenceBuilder().withApiVersion(owner.getApiVersion())
                 .withKind(owner.getKind())
                 .withName(owner.getMetadata().getName())
                 .withUid(owner.getMetadata().getUid())
-                .withController(true)
-                .withBlockOwnerDeletion(true)
                 .build();
     }
 
@@ -117,7 +117,7 @@ final class PodTemplates {
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }
 
-    static Map<String, String> orEmpty(@Nullable Map<String, String> map) {
+    static <V> Map<String, V> orEmpty(@Nullable Map<String, V> map) {
         return map == null ? Map.of() : map;
     }
 }

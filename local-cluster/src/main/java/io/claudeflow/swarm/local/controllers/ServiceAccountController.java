@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -49,7 +48,7 @@ final class ServiceAccountController implements Controller {
             return;
         }
         if (client.serviceAccounts().inNamespace(name).withName(ACCOUNT).get() == null) {
-            unlessThere(() -> client.serviceAccounts()
+            ApiWrites.unlessThere(() -> client.serviceAccounts()
                     .inNamespace(name)
                     .resource(new ServiceAccountBuilder().withNewMetadata().withName(ACCOUNT).endMetadata().build())
                     .create());
@@ -58,20 +57,10 @@ final class ServiceAccountController implements Controller {
         var present = client.configMaps().inNamespace(name).withName(ROOT_CA).get();
         if (present == null) {
             var map = new ConfigMapBuilder().withNewMetadata().withName(ROOT_CA).endMetadata().withData(wanted).build();
-            unlessThere(() -> client.configMaps().inNamespace(name).resource(map).create());
+            ApiWrites.unlessThere(() -> client.configMaps().inNamespace(name).resource(map).create());
         } else if (!wanted.equals(present.getData())) {
             present.setData(wanted);
             client.configMaps().inNamespace(name).resource(present).update();
-        }
-    }
-
-    private static void unlessThere(Runnable creation) {
-        try {
-            creation.run();
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != 409) {
-                throw e;
-            }
         }
     }
 

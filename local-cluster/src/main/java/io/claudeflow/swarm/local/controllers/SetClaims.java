@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.local.controllers;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -9,7 +8,6 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.cache.Store;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +44,7 @@ final class SetClaims {
             labels.putAll(PodTemplates.orEmpty(set.getSpec().getSelector().getMatchLabels()));
             var owners = new ArrayList<OwnerReference>(template.getMetadata().getOwnerReferences());
             if (deletedWithSet(set)) {
-                owners.add(reference(set));
+                owners.add(PodTemplates.reference(set));
             }
             var claim = new PersistentVolumeClaimBuilder().withNewMetadata()
                     .withName(name(set, template, ordinal))
@@ -57,13 +55,7 @@ final class SetClaims {
                     .endMetadata()
                     .withSpec(template.getSpec())
                     .build();
-            try {
-                client.persistentVolumeClaims().resource(claim).create();
-            } catch (KubernetesClientException e) {
-                if (e.getCode() != 409) {
-                    throw e;
-                }
-            }
+            ApiWrites.unlessThere(() -> client.persistentVolumeClaims().resource(claim).create());
         }
     }
 
@@ -114,7 +106,7 @@ final class SetClaims {
         if (owned) {
             owners.removeIf(owner -> owner.getUid().equals(set.getMetadata().getUid()));
         } else {
-            owners.add(reference(set));
+            owners.add(PodTemplates.reference(set));
         }
         claim.getMetadata().setOwnerReferences(owners);
         client.persistentVolumeClaims().resource(claim).update();
@@ -132,12 +124,7 @@ final class SetClaims {
                     .withName(template.getMetadata().getName() + "-" + pod.getMetadata().getName())
                     .get();
             if (claim != null) {
-                claim.getMetadata()
-                        .setOwnerReferences(List.of(new OwnerReferenceBuilder().withApiVersion("v1")
-                                .withKind("Pod")
-                                .withName(pod.getMetadata().getName())
-                                .withUid(pod.getMetadata().getUid())
-                                .build()));
+                claim.getMetadata().setOwnerReferences(List.of(PodTemplates.reference(pod)));
                 client.persistentVolumeClaims().resource(claim).update();
             }
         }
@@ -146,14 +133,6 @@ final class SetClaims {
     private static boolean deletedWithSet(StatefulSet set) {
         var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
         return policy != null && "Delete".equals(policy.getWhenDeleted());
-    }
-
-    private static OwnerReference reference(StatefulSet set) {
-        return new OwnerReferenceBuilder().withApiVersion(set.getApiVersion())
-                .withKind(set.getKind())
-                .withName(set.getMetadata().getName())
-                .withUid(set.getMetadata().getUid())
-                .build();
     }
 
     private static String name(StatefulSet set, PersistentVolumeClaim template, int ordinal) {

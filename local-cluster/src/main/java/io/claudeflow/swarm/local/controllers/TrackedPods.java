@@ -4,7 +4,6 @@ import io.claudeflow.swarm.local.watch.Informers;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
@@ -49,16 +48,10 @@ final class TrackedPods implements AutoCloseable {
         var patch = "[{\"op\":\"test\",\"path\":\"/metadata/uid\",\"value\":\"" + meta.getUid() + "\"},"
                 + "{\"op\":\"test\"," + place + ",\"value\":\"" + JobPods.FINALIZER + "\"},"
                 + "{\"op\":\"remove\"," + place + "}]";
-        try {
-            client.pods()
-                    .inNamespace(meta.getNamespace())
-                    .withName(meta.getName())
-                    .patch(PatchContext.of(PatchType.JSON), patch);
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != 404) {
-                throw e;
-            }
-        }
+        ApiWrites.unlessGone(() -> client.pods()
+                .inNamespace(meta.getNamespace())
+                .withName(meta.getName())
+                .patch(PatchContext.of(PatchType.JSON), patch));
     }
 
     private void reconcile(NamespacedName key) {

@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,8 +96,7 @@ final class VolumeController implements Controller {
                 .list()
                 .getItems()
                 .stream()
-                .filter(pod -> !"Succeeded".equals(pod.getStatus().getPhase())
-                        && !"Failed".equals(pod.getStatus().getPhase()))
+                .filter(pod -> !PodTemplates.ended(pod))
                 .flatMap(pod -> pod.getSpec().getVolumes().stream())
                 .map(Volume::getPersistentVolumeClaim)
                 .anyMatch(source -> source != null && name.equals(source.getClaimName()));
@@ -127,16 +125,12 @@ final class VolumeController implements Controller {
                 .endClaimRef()
                 .endSpec()
                 .build();
-        try {
+        ApiWrites.unlessThere(() -> {
             client.persistentVolumes().resource(volume).create();
             events.normal(claim, "ProvisioningSucceeded",
                     "Successfully provisioned volume " + name + ", a local directory"
                             + className(claim.getSpec().getStorageClassName()));
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != 409) {
-                throw e;
-            }
-        }
+        });
         claim.getSpec().setVolumeName(name);
         bound(client.persistentVolumeClaims().resource(claim).update());
     }
