@@ -6,6 +6,7 @@ import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -41,10 +42,7 @@ public final class BackupDeleteCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         for (var id : ids) {
-            if (!ID.matcher(id).matches()) {
-                throw new SwarmException(ErrorCode.INVALID,
-                        "'" + id + "' is not the id of a backup; see: swarm backup list");
-            }
+            Usage.require(ID.matcher(id).matches(), "'" + id + "' is not the id of a backup; see: swarm backup list");
         }
         try (var api = where.api(context)) {
             var requests = BackupRequests.of(api, where.cluster(api));

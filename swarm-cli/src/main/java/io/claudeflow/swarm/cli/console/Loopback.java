@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.console;
 
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.Servers;
@@ -30,9 +31,7 @@ final class Loopback {
 
     /** Completes with its URL. With port 0, it takes any free one. */
     Future<String> listen(Router router, int port, String name) {
-        if (port < 0 || port > HIGHEST_PORT) {
-            throw new SwarmException(ErrorCode.INVALID, "--port has to be from 1 to " + HIGHEST_PORT);
-        }
+        Usage.require(port >= 0 && port <= HIGHEST_PORT, "--port has to be from 1 to " + HIGHEST_PORT);
         var server = vertx.createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false));
         return Servers.listen(server.requestHandler(router), ADDRESS, port, name)
                 .map(listening -> "http://" + ADDRESS + ":" + listening.actualPort());

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
@@ -50,9 +51,7 @@ public final class DecisionRecountCommand implements Callable<Integer> {
     }
 
     private JsonNode ballots() throws InterruptedException {
-        if ((id == null) == (file == null)) {
-            throw new SwarmException(ErrorCode.INVALID, "name a decision's id, or a file with -f");
-        }
+        Usage.require((id == null) != (file == null), "name a decision's id, or a file with -f");
         if (file != null) {
             var path = context.resolve(file);
             try {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.llm;
 
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.net.URI;
@@ -40,13 +41,11 @@ public record ModelChoice(@Nullable String endpoint, @Nullable String model, @Nu
      */
     public static ModelChoice of(String name, @Nullable String endpoint, @Nullable String keyVariable,
             Map<String, String> variables) {
-        if (keyVariable != null && !keyVariable.matches("[A-Z_][A-Z0-9_]*")) {
-            throw invalid("--key-env takes the name of a variable in capitals, such as MY_KEY, and not the key itself");
-        }
+        Usage.require(keyVariable == null || keyVariable.matches("[A-Z_][A-Z0-9_]*"),
+                "--key-env takes the name of a variable in capitals, such as MY_KEY, and not the key itself");
         if (endpoint != null) {
-            if (!endpoint.matches("https?://[^/?@\\s]+([/?]\\S*)?")) {
-                throw invalid("--endpoint has to be a URL without a password, such as http://127.0.0.1:8000/v1");
-            }
+            Usage.require(endpoint.matches("https?://[^/?@\\s]+([/?]\\S*)?"),
+                    "--endpoint has to be a URL without a password, such as http://127.0.0.1:8000/v1");
             return new ModelChoice(endpoint, name, null, null, keyVariable);
         }
         var parts = name.split("/", 2);

@@ -1,8 +1,7 @@
 package io.claudeflow.swarm.cli.llm;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.cli.process.Usage;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -19,17 +18,14 @@ final class ModelHeaders {
     public static void apply(List<String> options, ObjectNode llm) {
         for (var option : options) {
             var header = HEADER.matcher(option);
-            if (!header.matches()) {
-                throw invalid("takes NAME=VALUE in ASCII, such as anthropic-workspace-id=wrkspc_01");
-            }
+            Usage.require(header.matches(),
+                    "--header takes NAME=VALUE in ASCII, such as anthropic-workspace-id=wrkspc_01");
             var name = header.group(1);
             var value = header.group(2).strip();
-            if (!llm.hasNonNull("endpoint")) {
-                throw invalid("does not apply to the local model; leave the option out");
-            }
-            if (!value.isEmpty() && KEY_HEADER.matcher(name).matches()) {
-                throw invalid(name + " would show the key to all who can read the SwarmCluster; use --key-env");
-            }
+            Usage.require(llm.hasNonNull("endpoint"),
+                    "--header does not apply to the local model; leave the option out");
+            Usage.require(value.isEmpty() || !KEY_HEADER.matcher(name).matches(),
+                    "--header " + name + " would show the key to all who can read the SwarmCluster; use --key-env");
             var headers = llm.withObjectProperty("headers");
             headers.remove(headers.propertyStream().map(Map.Entry::getKey).filter(name::equalsIgnoreCase).toList());
             if (!value.isEmpty()) {
@@ -38,9 +34,5 @@ final class ModelHeaders {
                 llm.remove("headers");
             }
         }
-    }
-
-    private static SwarmException invalid(String problem) {
-        return new SwarmException(ErrorCode.INVALID, "--header " + problem);
     }
 }

@@ -8,10 +8,9 @@ import io.claudeflow.swarm.cli.adapter.kube.Applier;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.client.TaskPaths;
 import io.claudeflow.swarm.cli.terminal.Phrases;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Objects;
@@ -54,10 +53,9 @@ public record ModelSetting(KubeApi api) {
         }
         cluster.json().at("/spec/agentTemplate/types").forEachEntry((type, agent) -> {
             var own = agent.path("llm");
-            if (!own.has("endpoint") && Stream.of("secretRef", "headers", "model").anyMatch(own::has)) {
-                throw new SwarmException(ErrorCode.INVALID, "spec.agentTemplate.types." + type
-                        + ".llm has a key, headers or a model for another provider than that of swarm llm use; give it that provider's endpoint, or remove it");
-            }
+            Usage.require(own.has("endpoint") || Stream.of("secretRef", "headers", "model").noneMatch(own::has),
+                    "spec.agentTemplate.types." + type
+                            + ".llm has a key, headers or a model for another provider than that of swarm llm use; give it that provider's endpoint, or remove it");
         });
         return llm.retain("instructions", "prices");
     }

@@ -1,9 +1,8 @@
 package io.claudeflow.swarm.cli.local;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.terminal.Phrases;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +25,8 @@ public record DataDirectory(Path path, String option) {
             return new DataDirectory(context.resolve(directory), " --data-dir " + Phrases.quoted(directory.toString()));
         }
         var chosen = name == null ? DEFAULT_NAME : name;
-        if (!NAME.matcher(chosen).matches()) {
-            throw new SwarmException(ErrorCode.INVALID, "--swarm '" + chosen
-                    + "' is not allowed: use at most 40 lower-case letters, digits and hyphens, for example 'local'");
-        }
+        Usage.require(NAME.matcher(chosen).matches(), "--swarm '" + chosen
+                + "' is not allowed: use at most 40 lower-case letters, digits and hyphens, for example 'local'");
         var state = context.variable("XDG_STATE_HOME");
         var base = state != null && Path.of(state).isAbsolute()
                 ? Path.of(state)

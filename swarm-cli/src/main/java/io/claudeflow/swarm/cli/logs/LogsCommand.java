@@ -6,12 +6,11 @@ import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.resource.ResourceWords;
 import io.claudeflow.swarm.cli.task.client.Clusters;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.TaskPaths;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -53,10 +52,8 @@ public final class LogsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var named = what;
-        if ((named == null) == (selector == null)) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "name either a pod (swarm logs POD), its workload (swarm logs deployment/NAME), or -l LABELS");
-        }
+        Usage.require((named == null) != (selector == null),
+                "name either a pod (swarm logs POD), its workload (swarm logs deployment/NAME), or -l LABELS");
         var request = new LogRequest(follow, tail, since, null, previous, timestamps, container);
         try (var api = where.server.open(context)) {
             var namespace = where.of(api);

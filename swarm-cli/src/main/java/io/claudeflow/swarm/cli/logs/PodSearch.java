@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.logs;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.resource.ResourceWords;
 import io.claudeflow.swarm.cli.resource.Selection;
 import io.claudeflow.swarm.cli.service.Endpoints;
@@ -56,11 +57,9 @@ final class PodSearch {
 
     private static String selector(JsonNode selector, String kind) {
         var labels = selector.has("matchLabels") ? selector.path("matchLabels") : selector;
-        if (!labels.isObject() || labels.isEmpty()) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    kind + " has no pods; name a pod, a Deployment, a StatefulSet, a "
-                            + "Service, a SwarmAgent, a SwarmCluster or a SwarmTask");
-        }
+        Usage.require(labels.isObject() && !labels.isEmpty(),
+                kind + " has no pods; name a pod, a Deployment, a StatefulSet, a "
+                        + "Service, a SwarmAgent, a SwarmCluster or a SwarmTask");
         return labels.properties()
                 .stream()
                 .map(label -> label.getKey() + "=" + label.getValue().asText())

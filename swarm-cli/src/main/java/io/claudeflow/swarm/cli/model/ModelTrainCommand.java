@@ -6,10 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.service.NeuralClient;
 import io.claudeflow.swarm.documents.table.CsvTable;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -66,10 +65,8 @@ public final class ModelTrainCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var request = request();
-        if (Stream.of(pause, resume, !request.isEmpty()).filter(given -> given).count() > 1) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "use --pause or --resume alone, without training data or training options");
-        }
+        Usage.require(Stream.of(pause, resume, !request.isEmpty()).filter(given -> given).count() <= 1,
+                "use --pause or --resume alone, without training data or training options");
         try (var neural = where.neural(context)) {
             if (pause || resume) {
                 return follow(neural, neural.control(model, pause ? "pause" : "resume"));
@@ -104,9 +101,7 @@ public final class ModelTrainCommand implements Callable<Integer> {
 
     private int follow(NeuralClient neural, JsonNode first) throws InterruptedException {
         var training = first.path("training");
-        if (training.isMissingNode()) {
-            throw new SwarmException(ErrorCode.INVALID, model + " is not being trained; give a FILE or --metric");
-        }
+        Usage.require(!training.isMissingNode(), model + " is not being trained; give a FILE or --metric");
         var said = "";
         while (training.path("state").asText().equals("Running")) {
             var progress = ModelPrinter.training(training);

@@ -49,9 +49,7 @@ public record CommandContext(Terminal terminal, Map<String, String> variables, P
     public byte[] read(String file, int most) {
         try (var in = file.equals("-") ? System.in : Files.newInputStream(resolve(Path.of(file)))) {
             var bytes = in.readNBytes(most);
-            if (bytes.length == most && in.read() >= 0) {
-                throw new SwarmException(ErrorCode.INVALID, file + " has more than " + (most >> 20) + " MiB");
-            }
+            Usage.require(bytes.length < most || in.read() < 0, file + " has more than " + (most >> 20) + " MiB");
             return bytes;
         } catch (IOException e) {
             throw new SwarmException(ErrorCode.INVALID, file + " cannot be read: "

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.client.Clusters;
 import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.input.InputOptions;
@@ -41,9 +42,8 @@ public final class ApplyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var manifests = new ManifestReader(context::resolve).read(files);
-        if (inputs.given() && manifests.stream().noneMatch(manifest -> manifest.kind().equals("SwarmTask"))) {
-            throw new SwarmException(ErrorCode.INVALID, "--input is for SwarmTasks, and the files have none");
-        }
+        Usage.require(!inputs.given() || manifests.stream().anyMatch(manifest -> manifest.kind().equals("SwarmTask")),
+                "--input is for SwarmTasks, and the files have none");
         int exit = ExitCode.OK;
         try (var api = where.server.open(context)) {
             var applier = new Applier(api);

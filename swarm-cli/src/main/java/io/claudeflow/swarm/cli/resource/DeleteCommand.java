@@ -8,6 +8,7 @@ import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -50,10 +51,8 @@ public final class DeleteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (words.isEmpty() == files.isEmpty()) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "name what to delete: either type/name (swarm delete swarmtask/word-count) or -f FILE");
-        }
+        Usage.require(words.isEmpty() != files.isEmpty(),
+                "name what to delete: either type/name (swarm delete swarmtask/word-count) or -f FILE");
         try (var api = where.server.open(context)) {
             int exit = ExitCode.OK;
             var deleted = new ArrayList<Deletion>();
@@ -87,10 +86,8 @@ public final class DeleteCommand implements Callable<Integer> {
                 deletions.add(new Deletion(target.type(), where.of(api), name));
                 continue;
             }
-            if (!all && selector == null) {
-                throw new SwarmException(ErrorCode.INVALID, "name which " + target.type().plural()
-                        + " to delete, or say --all or -l LABELS");
-            }
+            Usage.require(all || selector != null, "name which " + target.type().plural()
+                    + " to delete, or say --all or -l LABELS");
             for (var item : new PagedList(api, selection.path(target), selection.query(target)).outlines()
                     .path("items")) {
                 deletions.add(new Deletion(target.type(), where.of(api), new KubeObject(item).name()));

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.resource;
 
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.cli.process.Usage;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +18,7 @@ public final class ResourceWords {
 
     /** Parses the words; throws an exception with an explanation if they are wrong. */
     public static List<Named> parse(List<String> words) {
-        if (words.isEmpty()) {
-            throw wrong("name what you mean: a type (swarmclusters), types (swc,swa), or type/name");
-        }
+        Usage.require(!words.isEmpty(), "name what you mean: a type (swarmclusters), types (swc,swa), or type/name");
         var named = new ArrayList<Named>();
         if (words.getFirst().contains("/")) {
             for (var word : words) {
@@ -30,19 +27,16 @@ public final class ResourceWords {
             return named;
         }
         var types = List.of(words.getFirst().split(",", -1));
-        if (types.contains("")) {
-            throw wrong("'" + words.getFirst() + "' has an empty type; separate types by one comma: swc,swa");
-        }
+        Usage.require(!types.contains(""),
+                "'" + words.getFirst() + "' has an empty type; separate types by one comma: swc,swa");
         var names = words.subList(1, words.size());
         for (var type : types) {
             if (names.isEmpty()) {
                 named.add(new Named(type, null));
             }
             for (var name : names) {
-                if (name.contains("/")) {
-                    throw wrong(
-                            "'" + name + "' is type/name, but the type was named before; use one form or the other");
-                }
+                Usage.require(!name.contains("/"),
+                        "'" + name + "' is type/name, but the type was named before; use one form or the other");
                 named.add(new Named(type, name));
             }
         }
@@ -52,21 +46,15 @@ public final class ResourceWords {
     /** Parses the name of one object: {@code type/name} or {@code type name}. */
     public static Named one(List<String> words) {
         var named = parse(words);
-        if (named.size() != 1 || named.getFirst().name() == null) {
-            throw wrong("name exactly one object, for example swarmcluster/research-swarm");
-        }
+        Usage.require(named.size() == 1 && named.getFirst().name() != null,
+                "name exactly one object, for example swarmcluster/research-swarm");
         return named.getFirst();
     }
 
     private static Named pair(String word) {
         var parts = word.split("/", -1);
-        if (parts.length != 2 || parts[0].isEmpty() || parts[1].isEmpty() || parts[0].contains(",")) {
-            throw wrong("'" + word + "' is not type/name, for example swarmcluster/research-swarm");
-        }
+        Usage.require(parts.length == 2 && !parts[0].isEmpty() && !parts[1].isEmpty() && !parts[0].contains(","),
+                "'" + word + "' is not type/name, for example swarmcluster/research-swarm");
         return new Named(parts[0], parts[1]);
-    }
-
-    private static SwarmException wrong(String sentence) {
-        return new SwarmException(ErrorCode.INVALID, sentence);
     }
 }

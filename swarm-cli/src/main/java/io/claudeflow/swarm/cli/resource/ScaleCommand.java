@@ -4,8 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.cli.process.Usage;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -32,16 +31,12 @@ public final class ScaleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (replicas < 0) {
-            throw new SwarmException(ErrorCode.INVALID, "--replicas " + replicas + " is not allowed: use 0 or more");
-        }
+        Usage.require(replicas >= 0, "--replicas " + replicas + " is not allowed: use 0 or more");
         ResourceWords.one(words);
         try (var api = where.server.open(context)) {
             var target = Selection.of(api, words, where.of(api), null).targets().getFirst();
-            if (!target.type().subresources().contains("scale")) {
-                throw new SwarmException(ErrorCode.INVALID, target.type().plural()
-                        + " cannot be scaled; swarmclusters, deployments and statefulsets can");
-            }
+            Usage.require(target.type().subresources().contains("scale"), target.type().plural()
+                    + " cannot be scaled; swarmclusters, deployments and statefulsets can");
             var body = JsonNodeFactory.instance.objectNode();
             body.putObject("spec").put("replicas", replicas);
             var name = String.valueOf(target.name());

@@ -6,8 +6,8 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeWatch;
 import io.claudeflow.swarm.cli.adapter.kube.Table;
 import io.claudeflow.swarm.cli.adapter.yaml.Documents;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.terminal.Terminal;
-import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.ArrayList;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -115,9 +115,7 @@ public final class WatchPrinter {
     }
 
     private KubeWatch.Listener objects(Selection.Target target, Output output, BlockingQueue<Runnable> queue) {
-        if (output == Output.NAME) {
-            throw new SwarmException(ErrorCode.INVALID, "-o name does not go with -w; use -o json, yaml or wide");
-        }
+        Usage.require(output != Output.NAME, "-o name does not go with -w; use -o json, yaml or wide");
         return new KubeWatch.Listener() {
             @Override
             public boolean list(JsonNode list) {

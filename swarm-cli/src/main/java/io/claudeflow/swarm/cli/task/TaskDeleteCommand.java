@@ -4,11 +4,10 @@ import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.status.Overview;
 import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -63,10 +62,9 @@ public final class TaskDeleteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (names.isEmpty() ? phases.isEmpty() && olderThan == null && selector.isEmpty() : !selector.isEmpty()) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "either name the tasks, or choose them with --selector, --phase or --older-than");
-        }
+        Usage.require(
+                names.isEmpty() ? !phases.isEmpty() || olderThan != null || !selector.isEmpty() : selector.isEmpty(),
+                "either name the tasks, or choose them with --selector, --phase or --older-than");
         try (var api = where.server.open(context)) {
             var tasks = new Tasks(api, where.of(api));
             var candidates = names.isEmpty()

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.cli.options.PersonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.resource.ListPrinter;
 import io.claudeflow.swarm.cli.resource.Output;
 import io.claudeflow.swarm.cli.resource.OutputConverter;
@@ -16,8 +17,6 @@ import io.claudeflow.swarm.cli.status.Overview;
 import io.claudeflow.swarm.cli.task.history.History;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
 import io.claudeflow.swarm.cli.terminal.Phrases;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -67,14 +66,10 @@ public final class TaskListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (phase != null && !PHASES.contains(Phrases.capitalized(phase))) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "--phase " + phase + " is none of " + String.join(", ", PHASES));
-        }
-        if (watch && (since != null || phase != null || by.name != null)) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "--watch does not go with --by, --since and --phase; use: swarm events -f --type task");
-        }
+        Usage.require(phase == null || PHASES.contains(Phrases.capitalized(phase)),
+                "--phase " + phase + " is none of " + String.join(", ", PHASES));
+        Usage.require(!watch || since == null && phase == null && by.name == null,
+                "--watch does not go with --by, --since and --phase; use: swarm events -f --type task");
         var now = Instant.now();
         try (var api = where.server.open(context)) {
             var person = by.of(api);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.TaskDraft;
@@ -39,9 +40,7 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
     /** Retries a task that is no SwarmTask. */
     public void send(HivemindClient hivemind, NamedTask task) throws InterruptedException {
         var status = hivemind.get(task.path());
-        if (!status.has("finishedAt")) {
-            throw new SwarmException(ErrorCode.INVALID, task.name() + " has not ended");
-        }
+        Usage.require(status.has("finishedAt"), task.name() + " has not ended");
         var body = JsonNodeFactory.instance.objectNode().put("all", all);
         parameters.forEach(body.putObject("parameters")::put);
         items.forEach(item -> body.withArrayProperty("items").add(item));
@@ -70,9 +69,7 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
         if (manifest != null || !corrections.isEmpty() || !items.isEmpty()) {
             Templates.refuse(task);
         }
-        if (TaskEnd.of(task).isEmpty()) {
-            throw new SwarmException(ErrorCode.INVALID, "swarmtask/" + task.name() + " has not ended");
-        }
+        Usage.require(TaskEnd.of(task).isPresent(), "swarmtask/" + task.name() + " has not ended");
         var tasks = new Tasks(api, task.namespace());
         var copy = manifest == null && corrections.isEmpty() ? null : tasks.create(correctedCopy(task));
         boolean pending = false;
@@ -133,10 +130,8 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
             patch.withObjectProperty("spec").set("budget", budget);
         }
         var now = new KubeObject(api.send("PATCH", path, Tasks.MERGE_PATCH, patch));
-        if (!items.isEmpty() && !now.json().at("/spec/rerun").has("items")) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "--item: the swarm is of an older release, and retries only the steps that have failed; upgrade it");
-        }
+        Usage.require(items.isEmpty() || now.json().at("/spec/rerun").has("items"),
+                "--item: the swarm is of an older release, and retries only the steps that have failed; upgrade it");
         for (int polls = 0; now.number("status.rerun", 0) < number; polls++) {
             if (polls == MAX_POLLS) {
                 throw new SwarmException(ErrorCode.INDETERMINATE,

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.task.repository.PullRequests;
@@ -168,10 +169,7 @@ public final class TaskRetryCommand implements Callable<Integer> {
                         .stream()
                         .filter(key -> key.equals(TaskScripts.TASK) || key.startsWith(TaskScripts.SUBTASK))
                         .toList();
-        if (keys.size() != 1) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    task.name() + " has several scripts, so -f needs its corrected manifest");
-        }
+        Usage.require(keys.size() == 1, task.name() + " has several scripts, so -f needs its corrected manifest");
         return keys.getFirst();
     }
 }

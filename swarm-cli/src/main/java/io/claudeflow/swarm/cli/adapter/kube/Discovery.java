@@ -1,8 +1,7 @@
 package io.claudeflow.swarm.cli.adapter.kube;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.cli.process.Usage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -70,10 +69,8 @@ public final class Discovery {
                 many.add(type);
             }
         }
-        if (many.isEmpty()) {
-            throw new SwarmException(ErrorCode.INVALID, "the API server has no resource type '" + word
-                    + "'; swarm has swarmclusters (swc), swarmagents (swa), swarmtasks (swt), swarmmemories (swm)");
-        }
+        Usage.require(!many.isEmpty(), "the API server has no resource type '" + word
+                + "'; swarm has swarmclusters (swc), swarmagents (swa), swarmtasks (swt), swarmmemories (swm)");
         return many;
     }
 

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.task.client;
 
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Progress;
@@ -60,10 +61,8 @@ public final class ArtifactDownload {
     /** All artifacts of the task as one zip file in memory. Of several files with one path, it has the last. */
     public static byte[] zip(MemoryClient memory, NamedTask task) throws IOException, InterruptedException {
         var archives = archives(memory, task, DataPiece.Kind.ARTIFACTS);
-        if (archives.stream().mapToLong(StoredArchive::bytes).sum() > MAX_ZIP_BYTES) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "the artifacts have more than 64 MiB; use: swarm task download " + task.name());
-        }
+        Usage.require(archives.stream().mapToLong(StoredArchive::bytes).sum() <= MAX_ZIP_BYTES,
+                "the artifacts have more than 64 MiB; use: swarm task download " + task.name());
         var bytes = new ByteArrayOutputStream();
         var latest = new LatestArtifacts();
         try (var zip = new ZipOutputStream(bytes)) {

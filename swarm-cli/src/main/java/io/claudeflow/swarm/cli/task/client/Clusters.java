@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.task.client;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
@@ -57,11 +58,8 @@ public final class Clusters {
         if (preferred.size() == 1) {
             return preferred.getFirst();
         }
-        if (clusters.size() > 1) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "namespace " + namespace + " has several SwarmClusters (" + names
-                            + "); say which one with --cluster");
-        }
+        Usage.require(clusters.size() <= 1, "namespace " + namespace + " has several SwarmClusters (" + names
+                + "); say which one with --cluster");
         return clusters.getFirst();
     }
 }

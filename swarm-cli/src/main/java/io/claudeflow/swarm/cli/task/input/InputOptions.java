@@ -6,6 +6,7 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Progress;
 import io.claudeflow.swarm.cli.terminal.Terminal;
@@ -74,14 +75,10 @@ public final class InputOptions {
             CommandContext context)
             throws InterruptedException {
         var local = target.localSwarm();
-        if (Boolean.TRUE.equals(borrow) && local.isEmpty()) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "--borrow needs a local swarm; on a cluster, install dependencies with --setup");
-        }
-        if (named.given() && local.isEmpty()) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "--borrow-path and --env need a local swarm; on a cluster, add files with --input, and variables from a Secret with spec.environment");
-        }
+        Usage.require(local.isPresent() || !Boolean.TRUE.equals(borrow),
+                "--borrow needs a local swarm; on a cluster, install dependencies with --setup");
+        Usage.require(local.isPresent() || !named.given(),
+                "--borrow-path and --env need a local swarm; on a cluster, add files with --input, and variables from a Secret with spec.environment");
         boolean items = spec.path("subtasks")
                 .valueStream()
                 .anyMatch(subtask -> subtask.has("items") || subtask.has("itemsFrom"));

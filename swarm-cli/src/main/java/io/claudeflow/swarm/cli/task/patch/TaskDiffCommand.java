@@ -56,10 +56,8 @@ public final class TaskDiffCommand implements Callable<Integer> {
                 throw new SwarmException(ErrorCode.NOT_FOUND,
                         name + " has no inputs, so its changes were not kept; submit it with --input");
             }
-            if (step == null && !phase(api, task).equals("Completed")) {
-                throw new SwarmException(ErrorCode.INVALID,
-                        name + " has not completed; --step prints the changes of a subtask or a candidate that has");
-            }
+            Usage.require(step != null || phase(api, task).equals("Completed"),
+                    name + " has not completed; --step prints the changes of a subtask or a candidate that has");
             var ignored = IgnoredFolder.of(context).filter(folder -> resource != null && folder.isEnteredBy(resource));
             if (ignored.isPresent()) {
                 throw new SwarmException(ErrorCode.INVALID, name

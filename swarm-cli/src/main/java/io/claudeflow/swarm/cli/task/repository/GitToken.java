@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.task.repository;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -25,9 +26,7 @@ public final class GitToken {
     private final String value;
 
     private GitToken(String origin, String variable, String value) {
-        if (!value.matches("[!-~]+")) {
-            throw new SwarmException(ErrorCode.INVALID, variable + " must hold a token, which is one word");
-        }
+        Usage.require(value.matches("[!-~]+"), variable + " must hold a token, which is one word");
         this.origin = origin;
         this.variable = variable;
         this.value = value;

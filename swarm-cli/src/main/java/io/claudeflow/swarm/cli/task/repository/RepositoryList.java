@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.task.repository;
 
 import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesSpec;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -29,17 +30,14 @@ public final class RepositoryList {
         if (byIdentity.putIfAbsent(url.identity(), url) != null) {
             duplicates.add(url.text());
         }
-        if (byIdentity.size() > RepositoriesSpec.MAX_URLS) {
-            throw new SwarmException(ErrorCode.INVALID, source + ": a task takes at most " + RepositoriesSpec.MAX_URLS
-                    + " repositories; split the list");
-        }
+        Usage.require(byIdentity.size() <= RepositoriesSpec.MAX_URLS,
+                source + ": a task takes at most " + RepositoriesSpec.MAX_URLS
+                        + " repositories; split the list");
     }
 
     private static RepositoryUrl parse(String text, String source) {
-        if (text.length() > MAX_LENGTH) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    source + ": an address may have " + MAX_LENGTH + " characters, and this one has " + text.length());
-        }
+        Usage.require(text.length() <= MAX_LENGTH,
+                source + ": an address may have " + MAX_LENGTH + " characters, and this one has " + text.length());
         try {
             return RepositoryUrl.parse(text);
         } catch (ForgeException e) {
@@ -53,9 +51,8 @@ public final class RepositoryList {
                 .lines()
                 .map(line -> line.replaceFirst("(?s)(^|\\s)#.*", "").strip())
                 .toList();
-        if (lines.stream().allMatch(String::isEmpty)) {
-            throw new SwarmException(ErrorCode.INVALID, name + " names no repository; write one address on each line");
-        }
+        Usage.require(!lines.stream().allMatch(String::isEmpty),
+                name + " names no repository; write one address on each line");
         for (int at = 0; at < lines.size(); at++) {
             if (!lines.get(at).isEmpty()) {
                 add(lines.get(at), name + ", line " + (at + 1));

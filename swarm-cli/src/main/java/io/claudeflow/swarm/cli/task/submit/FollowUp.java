@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.task.submit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.client.LedgerTask;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.TaskDraft;
@@ -54,14 +55,10 @@ public record FollowUp(Uploader uploader) {
                     "only a SwarmTask with one prompt and no subtasks can be continued");
         }
         Templates.refuse(resource);
-        if (PullRequests.isUndelivered(resource)) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    task.name() + " has not delivered its patch; see: swarm task wait " + task.name());
-        }
-        if (!resource.text("status.phase").equals("Completed")) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    task.name() + " has not completed; a conversation that has failed goes on with: swarm task retry");
-        }
+        Usage.require(!PullRequests.isUndelivered(resource),
+                task.name() + " has not delivered its patch; see: swarm task wait " + task.name());
+        Usage.require(resource.text("status.phase").equals("Completed"),
+                task.name() + " has not completed; a conversation that has failed goes on with: swarm task retry");
         var spec = Tasks.reusableSpec(resource).remove(List.of("task"));
         boolean onBranch = PullRequests.continueOnBranch(spec, resource);
         if (!onBranch) {

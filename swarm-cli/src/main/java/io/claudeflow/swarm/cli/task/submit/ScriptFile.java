@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.task.submit;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -32,10 +33,8 @@ public final class ScriptFile {
 
     /** Adds a first line for the program that the file's name implies. */
     public static String script(String file, String script) {
-        if (isManifest(script)) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    file + " is a manifest and not a script; use: swarm apply -f " + Phrases.quoted(file));
-        }
+        Usage.require(!isManifest(script),
+                file + " is a manifest and not a script; use: swarm apply -f " + Phrases.quoted(file));
         var program = script.contains("# /// script") && file.endsWith(".py")
                 ? "-S uv run --script"
                 : PROGRAMS.get(file.substring(file.lastIndexOf('.') + 1));
@@ -48,10 +47,8 @@ public final class ScriptFile {
                 return text("standard input", System.in.readNBytes(MAX_SCRIPT + 1));
             }
             var path = context.resolve(Path.of(file));
-            if (!Files.isRegularFile(path)) {
-                throw new SwarmException(ErrorCode.INVALID, file + " is not a file (looked for " + path
-                        + "); name a script file, or put -- before a command");
-            }
+            Usage.require(Files.isRegularFile(path), file + " is not a file (looked for " + path
+                    + "); name a script file, or put -- before a command");
             try (var saved = Files.newInputStream(path)) {
                 return text(file, saved.readNBytes(MAX_SCRIPT + 1));
             }
@@ -74,10 +71,8 @@ public final class ScriptFile {
     }
 
     private static String text(String file, byte[] saved, String advice) {
-        if (saved.length > MAX_SCRIPT) {
-            throw new SwarmException(ErrorCode.INVALID, file + " is larger than " + (MAX_SCRIPT >> 10)
-                    + " KiB, the most that a task may hold; " + advice);
-        }
+        Usage.require(saved.length <= MAX_SCRIPT, file + " is larger than " + (MAX_SCRIPT >> 10)
+                + " KiB, the most that a task may hold; " + advice);
         try {
             return TextDecoder.plain(TextDecoder.read(saved));
         } catch (SwarmException e) {

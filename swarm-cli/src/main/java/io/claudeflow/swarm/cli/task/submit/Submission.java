@@ -21,8 +21,6 @@ import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.cli.task.table.ItemList;
 import io.claudeflow.swarm.cli.task.table.ItemOptions;
 import io.claudeflow.swarm.cli.task.table.Sample;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.workspace.input.InputFiles;
 import java.util.HashMap;
@@ -181,10 +179,8 @@ public final class Submission {
     }
 
     private static ObjectNode onlySubtask(JsonNode task) {
-        if (task.path("subtasks").size() != 1) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "--from replaces the items of a task with one subtask; otherwise edit its manifest");
-        }
+        Usage.require(task.path("subtasks").size() == 1,
+                "--from replaces the items of a task with one subtask; otherwise edit its manifest");
         return (ObjectNode) task.at("/subtasks/0");
     }
 

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.http.Json;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.documents.table.InputTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -30,11 +31,9 @@ public record ItemList(List<String> names, NavigableMap<String, FileVersion> dat
 
     /** Throws Invalid if there are too many. */
     public static ItemList of(List<String> texts) {
-        if (texts.size() > MAX_ITEMS) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "there are " + texts.size() + " items, and a task takes at most " + MAX_ITEMS
-                            + "; split them, or use map in Python, which takes any number");
-        }
+        Usage.require(texts.size() <= MAX_ITEMS,
+                "there are " + texts.size() + " items, and a task takes at most " + MAX_ITEMS
+                        + "; split them, or use map in Python, which takes any number");
         return fit(texts) ? new ItemList(texts, new TreeMap<>(), false) : numbered(texts);
     }
 

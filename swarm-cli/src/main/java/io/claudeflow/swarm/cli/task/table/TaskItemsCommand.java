@@ -7,6 +7,7 @@ import io.claudeflow.swarm.cli.adapter.yaml.Documents;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.terminal.Phrases;
@@ -76,20 +77,14 @@ public final class TaskItemsCommand implements Callable<Integer> {
                         .findFirst()
                         .orElseThrow(() -> new SwarmException(ErrorCode.INVALID, "--output is '" + target
                                 + "', but has to be table, wide, json, csv, or a .csv, .xlsx or .jsonl file"));
-        if (explode != null && output != Format.csv) {
-            throw new SwarmException(ErrorCode.INVALID, "--explode needs -o csv, or a .csv, .xlsx or .jsonl file");
-        }
+        Usage.require(explode == null || output == Format.csv,
+                "--explode needs -o csv, or a .csv, .xlsx or .jsonl file");
         try (var api = where.api(context)) {
             var task = where.named(api, name);
             var resource = task.resource();
             if (resource != null && Templates.hasRepositories(resource)) {
-                if (explode != null) {
-                    throw new SwarmException(ErrorCode.INVALID, "--explode is for items, and not for repositories");
-                }
-                if (file != null) {
-                    throw new SwarmException(ErrorCode.INVALID,
-                            "--output FILE is for items; for repositories use: -o csv > FILE");
-                }
+                Usage.require(explode == null, "--explode is for items, and not for repositories");
+                Usage.require(file == null, "--output FILE is for items; for repositories use: -o csv > FILE");
                 printRepositories(api, task, resource);
                 return ExitCode.OK;
             }

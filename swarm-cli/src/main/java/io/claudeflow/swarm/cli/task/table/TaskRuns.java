@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.task.table;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
@@ -65,18 +66,14 @@ public final class TaskRuns {
 
     /** The items that have not completed. Throws Invalid if there are none. */
     static List<String> unfinishedItems(KubeApi api, NamedTask task) throws InterruptedException {
-        if (Templates.hasRepositories(task.resource())) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "--failed is for items; to repeat the repositories that have failed: swarm task retry "
-                            + task.name());
-        }
+        Usage.require(!Templates.hasRepositories(task.resource()),
+                "--failed is for items; to repeat the repositories that have failed: swarm task retry "
+                        + task.name());
         var items = runs(api, task, Map.of()).stream()
                 .filter(run -> run.has("item") && !run.path("phase").asText().equals("Completed"))
                 .map(run -> run.path("item").asText())
                 .toList();
-        if (items.isEmpty()) {
-            throw new SwarmException(ErrorCode.INVALID, "--failed: no item of " + task.name() + " has failed");
-        }
+        Usage.require(!items.isEmpty(), "--failed: no item of " + task.name() + " has failed");
         return items;
     }
 }
