@@ -25,7 +25,7 @@ record BackupRequests(KubeApi api, String path) {
     void annotate(String name, @Nullable String value) {
         var patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").putObject("annotations").put(name, value);
-        api.send("PATCH", path, "application/merge-patch+json", patch);
+        api.patch(path, patch);
     }
 
     KubeObject cluster() {

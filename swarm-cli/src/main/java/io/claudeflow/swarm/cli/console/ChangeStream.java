@@ -106,7 +106,7 @@ final class ChangeStream {
                 @Override
                 public boolean list(JsonNode list) {
                     return send(new Changed(source, true,
-                            list.path("items").valueStream().map(KubeObject::new).filter(shown).map(item).toList(),
+                            KubeObject.itemsOf(list).stream().filter(shown).map(item).toList(),
                             List.of()));
                 }
 

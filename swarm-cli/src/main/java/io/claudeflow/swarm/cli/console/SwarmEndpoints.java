@@ -124,6 +124,6 @@ final class SwarmEndpoints {
     }
 
     private Stream<KubeObject> objects(String path) {
-        return swarm.api().get(path).path("items").valueStream().map(KubeObject::new);
+        return swarm.api().list(path).stream();
     }
 }

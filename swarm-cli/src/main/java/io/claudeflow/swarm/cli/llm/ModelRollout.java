@@ -20,7 +20,6 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -79,10 +78,8 @@ public record ModelRollout(KubeApi api, String namespace, String name) {
             return Optional.of("Waiting for the model gateway…");
         }
         var pods = pods("agent").stream().collect(Collectors.toMap(KubeObject::name, pod -> pod));
-        boolean agentsDone = api.get(TaskPaths.collection(namespace, "swarmagents"))
-                .path("items")
-                .valueStream()
-                .map(KubeObject::new)
+        boolean agentsDone = api.list(TaskPaths.collection(namespace, "swarmagents"))
+                .stream()
                 .filter(agent -> agent.text("status.clusterUid").equals(cluster.uid()))
                 .allMatch(agent -> models
                         .environment(Json.MAPPER.convertValue(agent.json().path("spec"), SwarmAgentSpec.class))
@@ -109,13 +106,8 @@ public record ModelRollout(KubeApi api, String namespace, String name) {
     }
 
     private List<KubeObject> pods(String component) {
-        return api
-                .get("api/v1/namespaces/" + namespace + "/pods"
-                        + KubeApi.query(Map.of("labelSelector",
-                                "swarm.claudeflow.io/cluster=" + name + ",component=" + component)))
-                .path("items")
-                .valueStream()
-                .map(KubeObject::new)
+        return api.pods(namespace, "swarm.claudeflow.io/cluster=" + name + ",component=" + component)
+                .stream()
                 .filter(pod -> pod.text("metadata.deletionTimestamp").isEmpty())
                 .toList();
     }

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 public record ModelSetting(KubeApi api) {
     private static final String CHOSEN = "swarm.claudeflow.io/llm-chosen";
     private static final String LLM = "/spec/agentTemplate/llm";
-    private static final String MERGE_PATCH = "application/merge-patch+json";
     private static final String FIELD_MANAGER = "?fieldManager=swarm-llm";
 
     public static boolean exists(KubeObject cluster) {
@@ -86,8 +85,7 @@ public record ModelSetting(KubeApi api) {
         var patch = JsonNodeFactory.instance.objectNode();
         patch.withObject("/metadata/annotations").put(CHOSEN, chosen ? "true" : null);
         patch.withObject("/spec/agentTemplate").set("llm", replacing(cluster.json().at(LLM), llm));
-        api.send("PATCH", TaskPaths.clusters(cluster.namespace()) + "/" + cluster.name() + FIELD_MANAGER, MERGE_PATCH,
-                patch);
+        api.patch(TaskPaths.clusters(cluster.namespace()) + "/" + cluster.name() + FIELD_MANAGER, patch);
     }
 
     private static JsonNode replacing(JsonNode old, JsonNode wanted) {

@@ -9,9 +9,7 @@ import io.claudeflow.swarm.cli.resource.Selection;
 import io.claudeflow.swarm.cli.service.Endpoints;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Finds pods by name, by their owner or by labels. */
@@ -28,16 +26,13 @@ final class PodSearch {
 
     /** Names of the pods with these labels, sorted. */
     public List<String> labelled(String selector) {
-        var pods = new ArrayList<String>();
-        var list = api
-                .get("api/v1/namespaces/" + namespace + "/pods" + KubeApi.query(Map.of("labelSelector", selector)));
-        list.path("items").forEach(pod -> pods.add(new KubeObject(pod).name()));
+        var pods = api.pods(namespace, selector);
         if (pods.isEmpty()) {
             throw new SwarmException(ErrorCode.NOT_FOUND,
                     "no pod in namespace " + namespace + " has the labels " + selector
                             + "; 'swarm get pods' lists them");
         }
-        return pods.stream().sorted().toList();
+        return pods.stream().map(KubeObject::name).sorted().toList();
     }
 
     /** Pods of an object: the pod itself, those of a SwarmAgent or SwarmCluster, or those that a workload selects. */

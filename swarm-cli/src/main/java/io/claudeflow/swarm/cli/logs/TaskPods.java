@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a SwarmTask's output from the logs of its pods, which have it at once, but only while they exist. */
@@ -60,7 +59,7 @@ final class TaskPods {
             timed.sort(Comparator.comparing(TaskLines.Timed::at));
             timed.forEach(one -> add(attempt(one.agent(), one.line()), one.line().text()));
             if (task.texts("status.assignedAgents").isEmpty() && !task.text("status.jobName").isEmpty()) {
-                pods(ANNOTATION + "task=" + task.ledgerUid()).forEach(this::readJobWithoutAgent);
+                api.pods(task.namespace(), ANNOTATION + "task=" + task.ledgerUid()).forEach(this::readJobWithoutAgent);
             }
         }
         return found;
@@ -122,17 +121,8 @@ final class TaskPods {
     private Set<String> agents() {
         var agents = new TreeSet<>(task.texts("status.assignedAgents"));
         if (task.number("status.attempts", 0) > 1) {
-            pods("component=agent").forEach(pod -> agents.add(pod.name()));
+            api.pods(task.namespace(), "component=agent").forEach(pod -> agents.add(pod.name()));
         }
         return agents;
-    }
-
-    private Stream<KubeObject> pods(String selector) {
-        return api
-                .get("api/v1/namespaces/" + task.namespace() + "/pods"
-                        + KubeApi.query(Map.of("labelSelector", selector)))
-                .path("items")
-                .valueStream()
-                .map(KubeObject::new);
     }
 }

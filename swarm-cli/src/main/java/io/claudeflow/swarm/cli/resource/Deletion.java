@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.resource;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.kube.ResourceType;
@@ -33,19 +32,8 @@ final class Deletion {
 
     /** Requests the deletion; false if there is no such object. */
     public boolean start(KubeApi api) {
-        try {
-            uid = new KubeObject(api.get(path)).uid();
-            var options = JsonNodeFactory.instance.objectNode();
-            options.put("apiVersion", "v1").put("kind", "DeleteOptions").put("propagationPolicy", "Background");
-            options.putObject("preconditions").put("uid", uid);
-            api.send("DELETE", path, null, options);
-            return true;
-        } catch (SwarmException e) {
-            if (e.code().equals(ErrorCode.NOT_FOUND)) {
-                return false;
-            }
-            throw e;
-        }
+        uid = api.find(path).map(KubeObject::uid).orElse(null);
+        return uid != null && api.delete(path, uid);
     }
 
     /** Blocks until all are gone; after {@code limit} it fails, naming the remaining objects and their finalizers. */
@@ -74,14 +62,7 @@ final class Deletion {
     }
 
     private boolean present(KubeApi api) {
-        try {
-            return new KubeObject(api.get(path)).uid().equals(uid);
-        } catch (SwarmException e) {
-            if (e.code().equals(ErrorCode.NOT_FOUND)) {
-                return false;
-            }
-            throw e;
-        }
+        return api.find(path).filter(object -> object.uid().equals(uid)).isPresent();
     }
 
     private String holder(KubeApi api) {

@@ -80,9 +80,8 @@ final class Description {
 
     private void events(KubeObject object) {
         var namespace = object.namespace().isEmpty() ? "default" : object.namespace();
-        var events = new ArrayList<KubeObject>();
-        api.get("api/v1/namespaces/" + namespace + "/events" + KubeApi.query(Map.of("fieldSelector",
-                "involvedObject.uid=" + object.uid()))).path("items").forEach(item -> events.add(new KubeObject(item)));
+        var events = api.list("api/v1/namespaces/" + namespace + "/events"
+                + KubeApi.query(Map.of("fieldSelector", "involvedObject.uid=" + object.uid())));
         head("Events");
         if (events.isEmpty()) {
             terminal.line("  none");

@@ -15,8 +15,6 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm scale}. */
 @Command(name = "scale", description = "Set the number of agents of a SwarmCluster, or the number of pods of a Deployment or StatefulSet.")
 public final class ScaleCommand implements Callable<Integer> {
-    private static final String MERGE_PATCH = "application/merge-patch+json";
-
     private final CommandContext context;
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
@@ -40,7 +38,7 @@ public final class ScaleCommand implements Callable<Integer> {
             var body = JsonNodeFactory.instance.objectNode();
             body.putObject("spec").put("replicas", replicas);
             var name = String.valueOf(target.name());
-            api.send("PATCH", target.type().path(where.of(api), name) + "/scale", MERGE_PATCH, body);
+            api.patch(target.type().path(where.of(api), name) + "/scale", body);
             context.terminal().line(target.type().qualifiedSingular() + "/" + name + " scaled");
             return ExitCode.OK;
         }

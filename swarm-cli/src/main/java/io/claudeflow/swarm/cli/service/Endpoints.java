@@ -5,7 +5,6 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -110,13 +109,6 @@ public final class Endpoints {
     }
 
     private List<KubeObject> pods(KubeObject cluster, String component) {
-        var pods = new ArrayList<KubeObject>();
-        var query = KubeApi.query(Map.of("labelSelector",
-                "component=" + component + "," + CLUSTER_LABEL + "=" + cluster.name()));
-        api.get("api/v1/namespaces/" + cluster.namespace() + "/pods" + query)
-                .path("items")
-                .forEach(pod -> pods.add(new KubeObject(pod)));
-
-        return pods;
+        return api.pods(cluster.namespace(), "component=" + component + "," + CLUSTER_LABEL + "=" + cluster.name());
     }
 }

@@ -59,12 +59,8 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
 
     public static List<KubeObject> list(KubeApi api, @Nullable String namespace, String plural,
             Map<String, String> query) {
-        var objects = new ArrayList<KubeObject>();
-        new PagedList(api, ROOT + (namespace == null ? "" : "namespaces/" + namespace + "/") + plural, query)
-                .outlines()
-                .path("items")
-                .forEach(item -> objects.add(new KubeObject(item)));
-        return objects;
+        var path = ROOT + (namespace == null ? "" : "namespaces/" + namespace + "/") + plural;
+        return KubeObject.itemsOf(new PagedList(api, path, query).outlines());
     }
 
     /** Prints the screen, with the tasks of all submitters. */

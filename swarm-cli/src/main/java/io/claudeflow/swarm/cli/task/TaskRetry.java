@@ -109,7 +109,7 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
         if (api.get(path).at("/spec/rerun").has(field)) {
             var patch = JsonNodeFactory.instance.objectNode();
             patch.withObject("/spec/rerun").putNull(field);
-            api.send("PATCH", path, Tasks.MERGE_PATCH, patch);
+            api.patch(path, patch);
         }
     }
 
@@ -129,7 +129,7 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
         if (!budget.isEmpty()) {
             patch.withObjectProperty("spec").set("budget", budget);
         }
-        var now = new KubeObject(api.send("PATCH", path, Tasks.MERGE_PATCH, patch));
+        var now = api.patch(path, patch);
         Usage.require(items.isEmpty() || now.json().at("/spec/rerun").has("items"),
                 "--item: the swarm is of an older release, and retries only the steps that have failed; upgrade it");
         for (int polls = 0; now.number("status.rerun", 0) < number; polls++) {

@@ -33,7 +33,6 @@ final class Installation {
     private static final String NAMESPACE = "api/v1/namespaces/swarm-system";
     private static final String OPERATOR = "apis/apps/v1/namespaces/swarm-system/deployments/swarm-operator";
     private static final String NOTE = "swarm.claudeflow.io/installed";
-    private static final String MERGE_PATCH = "application/merge-patch+json";
 
     private final KubeApi api;
     private final OperatorManifests operator;
@@ -81,7 +80,7 @@ final class Installation {
     private void note(String digest) {
         var patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").putObject("annotations").put(NOTE, digest);
-        api.send("PATCH", NAMESPACE, MERGE_PATCH, patch);
+        api.patch(NAMESPACE, patch);
     }
 
     private String digest() {

@@ -1,14 +1,11 @@
 package io.claudeflow.swarm.cli.up;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.local.DataDirectory;
 import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.cli.up.live.Readiness;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.LocalCluster;
 import java.time.Duration;
 import java.util.HashMap;
@@ -26,7 +23,6 @@ final class LocalSwarmServer implements AutoCloseable {
     private static final Duration STOP = Duration.ofSeconds(15);
     private static final Duration ABANDON = Duration.ofSeconds(20);
     private static final Duration NOTE_WITHIN = Duration.ofSeconds(3);
-    private static final String CLUSTERS = "apis/swarm.claudeflow.io/v1alpha1/swarmclusters";
 
     private final Terminal terminal;
     private final DataDirectory data;
@@ -85,15 +81,8 @@ final class LocalSwarmServer implements AutoCloseable {
     /** Raft terms from the previous run; read before any hive-mind can have held an election. */
     private static Map<String, Long> terms(KubeApi api) {
         var terms = new HashMap<String, Long>();
-        try {
-            api.get(CLUSTERS).path("items").forEach(item -> {
-                var cluster = new KubeObject(item);
-                terms.put(cluster.namespace() + "/" + cluster.name(), Readiness.term(cluster));
-            });
-        } catch (SwarmException e) {
-            if (!e.code().equals(ErrorCode.NOT_FOUND)) {
-                throw e;
-            }
+        for (var cluster : new OpenWork(api).clusters()) {
+            terms.put(cluster.namespace() + "/" + cluster.name(), Readiness.term(cluster));
         }
         return terms;
     }

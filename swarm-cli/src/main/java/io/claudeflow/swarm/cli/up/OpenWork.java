@@ -87,8 +87,7 @@ record OpenWork(KubeApi api) {
     private List<KubeObject> list(String plural) {
         return api.find("apis/swarm.claudeflow.io/v1alpha1/" + plural)
                 .stream()
-                .flatMap(list -> list.json().path("items").valueStream())
-                .map(KubeObject::new)
+                .flatMap(list -> KubeObject.itemsOf(list.json()).stream())
                 .toList();
     }
 }

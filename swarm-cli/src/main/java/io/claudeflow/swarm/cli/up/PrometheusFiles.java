@@ -39,12 +39,11 @@ final class PrometheusFiles {
     /** Writes a target for each port of each pod, with the labels that Prometheus' own discovery would give it. */
     void updateTargets() throws IOException {
         var now = JsonNodeFactory.instance.arrayNode();
-        for (var item : api.get(PODS).path("items")) {
-            var pod = new KubeObject(item);
+        for (var pod : api.list(PODS)) {
             var address = pod.text("status.podIP");
             for (var ports : address.isEmpty()
                     ? List.<JsonNode>of()
-                    : item.at("/spec/containers").findValues("ports")) {
+                    : pod.json().at("/spec/containers").findValues("ports")) {
                 for (var port : ports) {
                     var target = now.addObject();
                     target.putArray("targets").add(ServerAddress.at(address, port.path("containerPort").asInt()));

@@ -50,9 +50,7 @@ public final class Discovery {
     }
 
     private static List<String> texts(JsonNode array) {
-        var texts = new ArrayList<String>();
-        array.forEach(item -> texts.add(item.asText()));
-        return texts;
+        return array.valueStream().map(JsonNode::asText).toList();
     }
 
     /** Types for a word on the command line: one by its plural, singular, kind or short name, or all of a category. */

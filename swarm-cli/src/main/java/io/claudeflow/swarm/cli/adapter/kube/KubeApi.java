@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -121,6 +122,36 @@ public final class KubeApi implements AutoCloseable {
      */
     public JsonNode send(String method, String path, @Nullable String contentType, JsonNode body) {
         return exchange(method, path, contentType, body).body();
+    }
+
+    /** The objects of a collection, read in one request. */
+    public List<KubeObject> list(String path) {
+        return KubeObject.itemsOf(get(path));
+    }
+
+    public List<KubeObject> pods(String namespace, String labelSelector) {
+        return list("api/v1/namespaces/" + namespace + "/pods" + query(Map.of("labelSelector", labelSelector)));
+    }
+
+    /** Sends a JSON merge patch, and returns the changed object. */
+    public KubeObject patch(String path, JsonNode patch) {
+        return new KubeObject(send("PATCH", path, "application/merge-patch+json", patch));
+    }
+
+    /** Requests the deletion of the object with that UID; false if there is no such object. */
+    public boolean delete(String path, String uid) {
+        var options = JsonNodeFactory.instance.objectNode();
+        options.put("apiVersion", "v1").put("kind", "DeleteOptions").put("propagationPolicy", "Background");
+        options.putObject("preconditions").put("uid", uid);
+        try {
+            send("DELETE", path, null, options);
+            return true;
+        } catch (SwarmException e) {
+            if (e.code().equals(ErrorCode.NOT_FOUND)) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /** Like {@link #send}, but with the HTTP status, which tells whether an object was created or changed. */

@@ -11,6 +11,11 @@ import java.util.TreeMap;
 
 /** An object from the API server, read by path such as {@code status.phase}. Missing fields are empty and never cause an exception. */
 public record KubeObject(JsonNode json) {
+    /** The objects in a list from the API server. */
+    public static List<KubeObject> itemsOf(JsonNode list) {
+        return list.path("items").valueStream().map(KubeObject::new).toList();
+    }
+
     public String name() {
         return text("metadata.name");
     }
@@ -44,9 +49,7 @@ public record KubeObject(JsonNode json) {
 
     /** The value as a list of texts. */
     public List<String> texts(String path) {
-        var texts = new ArrayList<String>();
-        at(path).forEach(item -> texts.add(item.asText()));
-        return texts;
+        return at(path).valueStream().map(JsonNode::asText).toList();
     }
 
     /** The value as a map of texts, sorted by key. */

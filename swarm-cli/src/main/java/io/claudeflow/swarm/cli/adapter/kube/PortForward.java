@@ -8,7 +8,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Comparator;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -36,10 +35,8 @@ public final class PortForward implements AutoCloseable {
                     .stream()
                     .map(label -> label.getKey() + "=" + label.getValue())
                     .collect(Collectors.joining(","));
-            var pod = api.get(objects + "/pods" + KubeApi.query(Map.of("labelSelector", selector)))
-                    .path("items")
-                    .valueStream()
-                    .map(KubeObject::new)
+            var pod = api.pods(namespace, selector)
+                    .stream()
                     .min(Comparator.comparing((KubeObject one) -> !one.text("metadata.deletionTimestamp").isEmpty())
                             .thenComparing(one -> one.condition("Ready")
                                     .filter(ready -> ready.status().equals("True"))

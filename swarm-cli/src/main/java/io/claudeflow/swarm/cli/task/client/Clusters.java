@@ -36,7 +36,7 @@ public final class Clusters {
     }
 
     private List<KubeObject> list() {
-        return api.get(TaskPaths.clusters(namespace)).path("items").valueStream().map(KubeObject::new).toList();
+        return api.list(TaskPaths.clusters(namespace));
     }
 
     private KubeObject choose(List<KubeObject> clusters, @Nullable String wanted) {

@@ -51,11 +51,8 @@ public final class RunningTwins {
         var digest = Sha256.hex(spec.toString());
         task.withObject("/metadata/labels").put(key, label);
         annotations.put(SPEC_ANNOTATION, digest);
-        var running = api
-                .get(TaskPaths.all(namespace) + KubeApi.query(Map.of("labelSelector", key + "=" + label)))
-                .path("items")
-                .valueStream()
-                .map(KubeObject::new)
+        var running = api.list(TaskPaths.all(namespace) + KubeApi.query(Map.of("labelSelector", key + "=" + label)))
+                .stream()
                 .filter(other -> TaskEnd.of(other).isEmpty() && other.refusal().isEmpty()
                         && !other.json().at("/spec/cancel").asBoolean()
                         && other.text("metadata.deletionTimestamp").isEmpty())

@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 public final class Tasks {
     private static final String LABEL_EVENT = "swarm.claudeflow.io/label-event";
 
-    public static final String MERGE_PATCH = "application/merge-patch+json";
-
     private final KubeApi api;
     private final String namespace;
     private final Map<String, String> labels;
@@ -190,7 +188,7 @@ public final class Tasks {
         }
         var patch = JsonNodeFactory.instance.objectNode();
         annotations.forEach(patch.withObject("/metadata/annotations")::put);
-        return new KubeObject(api.send("PATCH", TaskPaths.one(namespace, task.name()), MERGE_PATCH, patch));
+        return api.patch(TaskPaths.one(namespace, task.name()), patch);
     }
 
     /** Throws NotFound. */
@@ -203,23 +201,12 @@ public final class Tasks {
     public void suspend(KubeObject task, boolean suspended) {
         var patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("spec").put("suspend", suspended);
-        api.send("PATCH", TaskPaths.one(namespace, task.name()), MERGE_PATCH, patch);
+        api.patch(TaskPaths.one(namespace, task.name()), patch);
     }
 
     /** Deletes the task, unless it is gone already. */
     public void delete(KubeObject task) {
-        var options = JsonNodeFactory.instance.objectNode()
-                .put("apiVersion", "v1")
-                .put("kind", "DeleteOptions")
-                .put("propagationPolicy", "Background");
-        options.putObject("preconditions").put("uid", task.uid());
-        try {
-            api.send("DELETE", TaskPaths.one(namespace, task.name()), null, options);
-        } catch (SwarmException e) {
-            if (!e.code().equals(ErrorCode.NOT_FOUND)) {
-                throw e;
-            }
-        }
+        api.delete(TaskPaths.one(namespace, task.name()), task.uid());
     }
 
     private static ObjectNode json(TaskDraft draft) {
@@ -267,10 +254,8 @@ public final class Tasks {
     public Optional<KubeObject> find(String name) {
         return named(name).or(() -> !name.matches("[0-9a-f-]{36}")
                 ? Optional.empty()
-                : new PagedList(api, TaskPaths.all(namespace), Map.of()).outlines()
-                        .path("items")
-                        .valueStream()
-                        .map(KubeObject::new)
+                : KubeObject.itemsOf(new PagedList(api, TaskPaths.all(namespace), Map.of()).outlines())
+                        .stream()
                         .filter(task -> name.equals(task.uid()) || name.equals(task.ledgerUid()))
                         .findFirst()
                         .flatMap(task -> named(task.name())));
@@ -281,11 +266,9 @@ public final class Tasks {
         if (!name.matches("[a-z0-9.-]+")) {
             return Optional.empty();
         }
-        return api.get(TaskPaths.all(namespace) + KubeApi.query(Map.of("fieldSelector", "metadata.name=" + name)))
-                .path("items")
-                .valueStream()
-                .findFirst()
-                .map(KubeObject::new);
+        return api.list(TaskPaths.all(namespace) + KubeApi.query(Map.of("fieldSelector", "metadata.name=" + name)))
+                .stream()
+                .findFirst();
     }
 
     /** Cancels a task; false if it has already ended. */
@@ -296,7 +279,7 @@ public final class Tasks {
         }
         var patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("spec").put("cancel", true);
-        api.send("PATCH", TaskPaths.one(namespace, task.name()), MERGE_PATCH, patch);
+        api.patch(TaskPaths.one(namespace, task.name()), patch);
         return true;
     }
 

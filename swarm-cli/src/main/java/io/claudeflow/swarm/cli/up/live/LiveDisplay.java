@@ -9,7 +9,6 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -76,9 +75,7 @@ public final class LiveDisplay {
             watch.run(new KubeWatch.Listener() {
                 @Override
                 public boolean list(JsonNode list) {
-                    List<KubeObject> objects = new ArrayList<>();
-                    list.path("items").forEach(item -> objects.add(new KubeObject(item)));
-                    board.replace(part, objects);
+                    board.replace(part, KubeObject.itemsOf(list));
                     changes.release();
                     return true;
                 }
