@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.cli.llm;
 
+import static io.claudeflow.swarm.cli.terminal.Phrases.grouped;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
@@ -13,7 +15,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -96,10 +97,6 @@ public final class UsageReport {
                 grouped(usage.path("inputTokens").asLong()),
                 grouped(usage.path("cachedTokens").asLong()), grouped(usage.path("outputTokens").asLong()),
                 usage.has("cost") ? money(usage.path("cost").decimalValue()) : "-");
-    }
-
-    private static String grouped(long number) {
-        return String.format(Locale.ROOT, "%,d", number);
     }
 
     /** At least two decimals, and three significant digits. */

@@ -74,7 +74,7 @@ final class Description {
                                 condition.message())));
         if (rows.size() > 1) {
             head("Conditions");
-            lines(rows);
+            Columns.printWithHeader(terminal, rows);
         }
     }
 
@@ -99,14 +99,7 @@ final class Description {
                             : event.text("source.component"),
                     event.text("message")));
         }
-        lines(rows);
-    }
-
-    private void lines(List<List<String>> rows) {
-        var columns = new Columns(terminal.colour());
-        columns.fit(rows);
-        terminal.line(columns.header(rows.getFirst()));
-        rows.stream().skip(1).forEach(row -> terminal.line(columns.row(row)));
+        Columns.printWithHeader(terminal, rows);
     }
 
     private void section(String name, JsonNode content) {

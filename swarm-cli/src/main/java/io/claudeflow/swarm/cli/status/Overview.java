@@ -69,11 +69,11 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
             terminal.line("no SwarmCluster yet; apply one: swarm apply -f examples/hivemind-cluster.yaml");
         } else {
             terminal.line("");
-            rows(terminal, clusterRows());
+            Columns.printWithHeader(terminal, clusterRows());
         }
         if (!agents.isEmpty()) {
             terminal.line("");
-            rows(terminal, agentRows());
+            Columns.printWithHeader(terminal, agentRows());
         }
         if (!history.isEmpty()) {
             terminal.line("");
@@ -224,13 +224,6 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
                 .distinct()
                 .sorted()
                 .toList();
-    }
-
-    private static void rows(Terminal terminal, List<List<String>> rows) {
-        var columns = new Columns(terminal.colour());
-        columns.fit(rows);
-        terminal.line(columns.header(rows.getFirst()));
-        rows.stream().skip(1).forEach(row -> terminal.line(columns.row(row)));
     }
 
     private static String or(String text, String fallback) {

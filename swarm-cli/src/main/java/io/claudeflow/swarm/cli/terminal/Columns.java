@@ -28,6 +28,14 @@ public final class Columns {
         rows.forEach(row -> terminal.line(columns.row(row)));
     }
 
+    /** Prints a whole table whose first row is a header, which is not coloured. */
+    public static void printWithHeader(Terminal terminal, List<List<String>> rows) {
+        var columns = new Columns(terminal.colour());
+        columns.fit(rows);
+        terminal.line(columns.header(rows.getFirst()));
+        rows.stream().skip(1).forEach(row -> terminal.line(columns.row(row)));
+    }
+
     /**
      * Prints a table of users' texts that fits the terminal, or 80 columns in a pipe. The widest columns are cut first.
      *

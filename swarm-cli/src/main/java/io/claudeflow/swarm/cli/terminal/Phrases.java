@@ -14,6 +14,11 @@ public final class Phrases {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
+    /** A number with commas between its thousands: {@code 12,000}. */
+    public static String grouped(long number) {
+        return String.format(Locale.ROOT, "%,d", number);
+    }
+
     /** Replaces the characters with which a line could control a terminal, or hide a part of itself. */
     public static String printable(String line) {
         return line.replaceAll("[\\p{Cc}\\p{Cf}&&[^\\t]]", "?");

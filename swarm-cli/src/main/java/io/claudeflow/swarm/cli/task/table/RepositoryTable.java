@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.cli.task.table;
 
+import static io.claudeflow.swarm.cli.terminal.Phrases.grouped;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.http.Json;
@@ -12,7 +14,6 @@ import io.claudeflow.swarm.forges.RepositoryUrl;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -95,10 +96,6 @@ public final class RepositoryTable {
         return Phrases.counted(rows.stream().map(row -> row.path("phase").asText()).toList())
                 + (delivers(table) ? "; " + Phrases.counted(delivered, "pull request") : "")
                 + (tokens > 0 ? "; " + grouped(tokens) + " tokens" : "");
-    }
-
-    private static String grouped(long number) {
-        return String.format(Locale.ROOT, "%,d", number);
     }
 
     /** The lines of a CSV file, with a column for each field of results that are JSON objects. */

@@ -50,11 +50,11 @@ public final class Board {
     }
 
     synchronized void put(Part part, KubeObject object) {
-        of(part).put(key(object), object);
+        of(part).put(BoardRow.place(object), object);
     }
 
     synchronized void remove(Part part, KubeObject object) {
-        of(part).remove(key(object));
+        of(part).remove(BoardRow.place(object));
     }
 
     private Map<String, KubeObject> of(Part part) {
@@ -63,10 +63,6 @@ public final class Board {
             case POD -> pods;
             case AGENT -> agents;
         };
-    }
-
-    private static String key(KubeObject object) {
-        return object.namespace() + "/" + object.name();
     }
 
     /** Rows in reading order: clusters, pods of the operators and other services, agents. */

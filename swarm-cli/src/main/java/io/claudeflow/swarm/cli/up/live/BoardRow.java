@@ -90,7 +90,7 @@ public record BoardRow(String kind, String name, String state, String detail) {
         return Phrases.counted(cluster.number("status.agents.connected", 0), "agent");
     }
 
-    private static String place(KubeObject object) {
+    static String place(KubeObject object) {
         return object.namespace() + "/" + object.name();
     }
 
