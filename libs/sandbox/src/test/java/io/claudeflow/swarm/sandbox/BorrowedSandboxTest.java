@@ -71,7 +71,7 @@ class BorrowedSandboxTest {
                 new Item(Kind.TOOL, home + "/.cache/tool", "home/.cache/tool"));
         var list = new Borrowed(Borrowed.FORMAT, Map.of(project.toString(), layout.work()), layout, new Borrowed.Part(),
                 null,
-                new Borrowed.Part(List.of(), Map.of(), List.of(), items), null, null, null, null, null);
+                new Borrowed.Part(List.of(), Map.of(), List.of(), items), null, null, null, null, null, null);
         var sandbox = new Sandbox(new SandboxConfig(machine.resolve("data"), machine + "/bin:" + PATH, Volumes.none(),
                 List.of(home, machine.resolve("data")), machine.resolve("data"),
                 machine.resolve("data/authorities.pem"), null));

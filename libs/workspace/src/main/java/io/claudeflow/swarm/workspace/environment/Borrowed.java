@@ -47,14 +47,6 @@ public record Borrowed(int format, Map<String, String> projects, Layout layout, 
         hidden = Objects.requireNonNullElse(hidden, new Hidden(List.of(), Map.of()));
     }
 
-    /** Creates a list without the order of the inputs' times. */
-    public Borrowed(int format, Map<String, String> projects, Layout layout, Part toolchains, Part project,
-            Part dependencies, Part withOverlays, Part withoutOverlays, Repository repository, Private named,
-            Hidden hidden) {
-        this(format, projects, layout, toolchains, project, dependencies, withOverlays, withoutOverlays, repository,
-                named, hidden, null);
-    }
-
     /**
      * Paths in the variables, on the PATH and in texts are those of the user. They are translated for a step that runs at another path.
      *
