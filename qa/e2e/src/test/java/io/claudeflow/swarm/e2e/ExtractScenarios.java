@@ -69,4 +69,15 @@ abstract class ExtractScenarios {
         terminal.exitsWith(2, "mkdir in; head -c 68000000 /dev/urandom >in/scan.pdf; extract in")
                 .says("at most 64 MiB", "for each subfolder");
     }
+
+    @Test
+    void aTableIsWholeAlthoughItsAnswersAreTooLongForTheStatus() {
+        provider.model = _ -> "SAY {\"note\": \"" + "x".repeat(4_000) + "\"}";
+
+        terminal.ok("{ echo id; seq 20; } >rows.csv; swarm extract rows.csv --fields note --output notes.csv")
+                .says("The table with 20 rows")
+                .doesNotSay("is cut");
+
+        assertEquals("20", terminal.value("grep -c 'x\\{4000\\}' notes.csv"));
+    }
 }

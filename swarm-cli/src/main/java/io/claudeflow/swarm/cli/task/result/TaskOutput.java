@@ -290,12 +290,8 @@ public final class TaskOutput {
         } else {
             return new PrintedTable(List.of(), null, summary);
         }
-        if (ended.status().result().truncated()) {
-            // The table has the whole results, so the warning that their combination is cut does not apply.
-            try (var hivemind = ServiceOptions.hivemind(api, task.get().swarm())) {
-                warned.add(hivemind.get(task.get().path()).path("resultWarning").asText());
-            }
-        }
+        // The table has the whole results, so the warning that their combination is cut does not apply.
+        warned.add(ResultFlaws.RESULT_CUT);
         return new PrintedTable(results.runs(), table, summary);
     }
 
