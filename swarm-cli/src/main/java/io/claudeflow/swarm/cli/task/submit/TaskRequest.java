@@ -131,7 +131,7 @@ public final class TaskRequest {
                 .put("onExit", onExit)
                 .put("execution", execution)
                 .put("setup", setup);
-        model.addTo(fields, budget);
+        model.addTo(fields, alwaysBudgeted ? null : budget);
         specialization.forEach(subject -> fields.withArrayProperty("preferredSpecialization").add(subject));
         artifacts.forEach(path -> fields.withArrayProperty("artifacts").add(path));
         vote.addTo(fields, model, hasFiles());
@@ -142,6 +142,10 @@ public final class TaskRequest {
                     .addObject()
                     .put("name", "each")
                     .put("task", text);
+        }
+        if (alwaysBudgeted) {
+            // It comes last, as in release 0.5.0, because a running task is recognised by a hash of its spec's text.
+            fields.withObjectProperty("budget").put("tokens", budget);
         }
         return fields;
     }
