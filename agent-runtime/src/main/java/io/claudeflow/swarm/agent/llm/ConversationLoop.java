@@ -124,7 +124,7 @@ public final class ConversationLoop {
         if (!work.checkReport().isEmpty()) {
             var report = Entry.Notice.of(Cause.CHECK_FAILED,
                     CHECK_FAILED + PromptData.block("result of the check", work.checkReport()));
-            if (conversation.recent(Entry.Notice.class).noneMatch(report::equals)) {
+            if (conversation.recent(Entry.Notice.class).noneMatch(told -> PromptData.reportTheSame(told, report))) {
                 conversation.add(report);
                 return Optional.empty();
             }

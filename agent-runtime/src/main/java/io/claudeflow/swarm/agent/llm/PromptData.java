@@ -25,6 +25,15 @@ public final class PromptData {
                 + "\n</data>";
     }
 
+    /** Whether two notices have the same cause and the same value in their block. Another release may have worded the rest differently. */
+    static boolean reportTheSame(Entry.Notice one, Entry.Notice other) {
+        return one.cause() == other.cause() && valueOfBlock(one.text()).equals(valueOfBlock(other.text()));
+    }
+
+    private static String valueOfBlock(String text) {
+        return text.substring(text.indexOf('\n', text.indexOf("<data name=")) + 1);
+    }
+
     /** One of the named texts inside a block, with a line break after it. */
     public static String element(String tag, String name, String value) {
         return "<" + tag + " name=" + JsonText.quoted(name) + ">\n" + value.replace("</" + tag, "<\\/" + tag) + "\n</"

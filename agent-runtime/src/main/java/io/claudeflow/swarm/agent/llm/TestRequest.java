@@ -28,7 +28,7 @@ public final class TestRequest {
 
     /** Adds the request unless an earlier attempt has, and remembers the files that have passed. */
     public void ask(Consumer<Entry> added) {
-        if (conversation.hasReply() && !wasAsked()) {
+        if (conversation.hasReply() && earlierRequest().isEmpty()) {
             Optional.ofNullable(conversation.folder())
                     .ifPresent(folder -> conversation.folder(folder.withPassed(folder.withPassed(null))));
             conversation.add(request);
@@ -39,7 +39,7 @@ public final class TestRequest {
     /** Restores the files that had passed. Call it before the folder is opened. Returns the entries from before the request. */
     public List<Entry> withdraw(Consumer<Entry> added) {
         var entries = List.copyOf(conversation.entries());
-        int asked = wasAsked() ? entries.lastIndexOf(request) : -1;
+        int asked = earlierRequest().map(entries::lastIndexOf).orElse(-1);
         if (asked >= 0 && !(entries.getLast() instanceof Entry.Notice last && last.cause() == Cause.TEST_WITHDRAWN)) {
             Optional.ofNullable(conversation.folder()).map(SavedFolder::passed).ifPresent(conversation::folder);
             conversation.add(WITHDRAWN);
@@ -49,7 +49,9 @@ public final class TestRequest {
     }
 
     /** The task that this one continues may have had the same request. */
-    private boolean wasAsked() {
-        return conversation.recent(Entry.Notice.class).anyMatch(request::equals);
+    private Optional<Entry.Notice> earlierRequest() {
+        return conversation.recent(Entry.Notice.class)
+                .filter(told -> PromptData.reportTheSame(told, request))
+                .findFirst();
     }
 }

@@ -41,6 +41,21 @@ class TestRequestTest {
     }
 
     @Test
+    void aRequestInOtherWordsIsNotRepeatedButOneForAnotherReasonIs() {
+        assertEquals("Fixed.", world.run());
+        var conversation = conversation();
+        conversation.add(Entry.Notice.of(Entry.Notice.Cause.TEST_REQUESTED,
+                "Any words.\n\n" + PromptData.block("any name", "no test")));
+        var added = new ArrayList<Entry>();
+
+        new TestRequest(conversation, "no test").ask(added::add);
+        assertEquals(0, added.size());
+
+        new TestRequest(conversation, "only tests").ask(added::add);
+        assertEquals(1, added.size());
+    }
+
+    @Test
     void aFollowUpIsAskedAgainForTheSameReason() {
         ask();
         world.run();

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.ledger.patch;
 
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -170,9 +171,8 @@ public final class Repairs {
                 : task.step(VoteSteps.pathOf(StepKey.CHECK, candidate.path()));
         return check == null
                 ? ""
-                : (check.resultOrEmpty().isEmpty() ? check.failure() : check.resultOrEmpty()) + "\n(This was attempt "
-                        + check.begun()
-                        + " of the check.)";
+                : (check.resultOrEmpty().isEmpty() ? check.failure() : check.resultOrEmpty())
+                        + ReleasedTexts.CHECK_ATTEMPT_MARKER.formatted(check.begun());
     }
 
     /** The number of rounds that have begun. */

@@ -19,6 +19,8 @@ public final class ReleasedTexts {
     public static final String DROPPED_EDITS_MARKER = "[This agent has changed only its own copy of these files, so make the changes yourself if you need them: ";
     /** The format of the line in an agent's log that replaces lines which came too fast. It takes their number and the rate. */
     public static final String LOG_GAP_MARKER = "… %s lines left out: at most %s a second are shown";
+    /** The format of the end of a failed check's report. By it, an agent knows whether a stored conversation has that report. It takes the attempt. */
+    public static final String CHECK_ATTEMPT_MARKER = "\n(This was attempt %s of the check.)";
 
     private static final String WAIT = "waits for the swarm's ";
     private static final Map<String, Pattern> TASK_CODES = Map.of( //
