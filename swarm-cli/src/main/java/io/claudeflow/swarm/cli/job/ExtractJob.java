@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.job;
 import static io.claudeflow.swarm.cli.process.Usage.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.submit.MaxCost;
 import io.claudeflow.swarm.cli.task.submit.Submission;
@@ -76,7 +77,7 @@ public final class ExtractJob {
                 "--split needs the fields of a record, as in: --fields 'invoice number, total:number'");
         var columns = fields == null ? null : ExtractFields.parse(fields);
         boolean isTable = readsRows(context);
-        var request = TaskRequest.ofJob("extract-", Objects.requireNonNullElse(prompt, DEFAULT_PROMPT), tokens);
+        var request = TaskRequest.ofJob(JobLabel.EXTRACT, Objects.requireNonNullElse(prompt, DEFAULT_PROMPT), tokens);
         request.model.maxCost = maxCost;
         request.model.stdin = "-".equals(prompt);
         request.model.schemaFile = schemaFile;

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.job;
 
 import static io.claudeflow.swarm.cli.process.Usage.require;
 
+import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.client.TaskFolder;
 import io.claudeflow.swarm.cli.task.submit.MaxCost;
@@ -84,7 +85,7 @@ public final class FixJob {
                 "the models would get all files in " + context.directory()
                         + "; change to the folder of a project first");
         boolean readsInput = Boolean.TRUE.equals(stdin);
-        var request = TaskRequest.ofJob("fix-", Objects.requireNonNullElse(prompt, readsInput ? "-" : DEFAULT_PROMPT),
+        var request = TaskRequest.ofJob(JobLabel.FIX, Objects.requireNonNullElse(prompt, readsInput ? "-" : DEFAULT_PROMPT),
                 tokens);
         request.model.maxCost = maxCost;
         request.defaultCost = DEFAULT_COST;

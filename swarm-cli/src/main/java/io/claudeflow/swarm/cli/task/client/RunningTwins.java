@@ -48,7 +48,8 @@ public final class RunningTwins {
                         ? spec.path("reuse").asText()
                         : api.person() + "\n" + annotations.path(TaskFolder.ANNOTATION).asText())
                 .substring(0, LABEL_CHARS);
-        var digest = Sha256.hex(spec.toString());
+        // A job of release 0.5.0 does the same work without an expiry.
+        var digest = Sha256.hex(spec.<ObjectNode>deepCopy().without("ttlSecondsAfterFinished").toString());
         task.withObject("/metadata/labels").put(key, label);
         annotations.put(SPEC_ANNOTATION, digest);
         var running = api.list(TaskPaths.all(namespace) + KubeApi.query(Map.of("labelSelector", key + "=" + label)))

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.task.client;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.adapter.kube.Applier;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
@@ -12,6 +13,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
 import io.claudeflow.swarm.taskjson.SpecScripts;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +57,13 @@ public final class Tasks {
         return new Tasks(api, namespace, labels, added, twins);
     }
 
+    /** Returns a client that also gives this label to a task that it creates. */
+    public Tasks labelling(String name, String value) {
+        var all = new HashMap<>(labels);
+        all.put(name, value);
+        return new Tasks(api, namespace, all, annotations, twins);
+    }
+
     /** Creates the task; a null among the further fields removes that of the draft. Fails if it would wait for ever: there is no cluster, several to choose from, or none of that name. */
     public KubeObject submit(TaskDraft draft, ObjectNode moreFields) {
         new Clusters(api, namespace).choose(draft.cluster());
@@ -78,6 +87,10 @@ public final class Tasks {
                             + original.text("spec.repositories.issueLabel") + " on an issue, or copy the task of one");
         }
         var spec = reusableSpec(original);
+        if (original.map("metadata.labels").containsKey(JobLabel.NAME)) {
+            // The copy is no job, so it stays until somebody deletes it.
+            spec.remove("ttlSecondsAfterFinished");
+        }
         if (spec.path("pullRequest").has("number")) {
             followBranch(spec);
         } else if (spec.path("pullRequest") instanceof ObjectNode pullRequest) {

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.task.submit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.client.LedgerTask;
@@ -44,7 +45,11 @@ public record FollowUp(Uploader uploader) {
                 .filter(other -> tasks.find(other).isEmpty())
                 .findFirst()
                 .orElseThrow();
-        return tasks.annotating(EarlierVerdicts.forFollowUp(earlier))
+        var job = JobLabel.of(earlier.map("metadata.labels"), earlier.map("metadata.annotations"));
+        job.ifPresent(_ -> spec.put("ttlSecondsAfterFinished", JobLabel.LIFETIME.toSeconds()));
+        return job.map(kind -> tasks.labelling(JobLabel.NAME, kind))
+                .orElse(tasks)
+                .annotating(EarlierVerdicts.forFollowUp(earlier))
                 .submit(
                         new TaskDraft(free, "", message, task.swarm().name(), null, List.of(), Map.of(), null, null, -1,
                                 null),

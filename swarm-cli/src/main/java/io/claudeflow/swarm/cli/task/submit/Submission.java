@@ -120,6 +120,7 @@ public final class Submission {
         }
         request.repositories.fields(repositories, null, null).writeTo(fields);
         var task = Tasks.manifest(request.draft(text), fields);
+        request.allLabels().forEach((key, value) -> task.withObject("/metadata/labels").put(key, value));
         annotations(null).forEach((key, value) -> task.withObject("/metadata/annotations").put(key, value));
         return task;
     }
@@ -128,7 +129,7 @@ public final class Submission {
     public Submitted submit(KubeTarget target, KubeApi api, String namespace) throws InterruptedException {
         var terminal = context.terminal();
         var running = new RunningTwins(api, terminal);
-        var tasks = new Tasks(api, namespace, request.labels, running);
+        var tasks = new Tasks(api, namespace, request.allLabels(), running);
         var clusters = new Clusters(api, namespace);
         var original = request.from == null ? null : tasks.get(request.from);
         var swarm = original != null && request.cluster == null

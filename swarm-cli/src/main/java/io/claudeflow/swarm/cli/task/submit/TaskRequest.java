@@ -4,12 +4,14 @@ import static io.claudeflow.swarm.cli.process.Usage.require;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.task.client.TaskDraft;
 import io.claudeflow.swarm.cli.task.input.InputOptions;
 import io.claudeflow.swarm.cli.task.repository.RepositoryOptions;
 import io.claudeflow.swarm.cli.task.table.ItemOptions;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,8 @@ public final class TaskRequest {
     /** In dollars. It replaces the default in tokens if the prices of all models are known. Null: the default is always in tokens. */
     public @Nullable BigDecimal defaultCost;
     public Map<String, String> annotations = Map.of();
+    /** The value of the {@link JobLabel}. Null: the task is no job, and does not expire. */
+    private @Nullable String job;
 
     @Mixin
     public PromptOptions model = new PromptOptions();
@@ -89,15 +93,29 @@ public final class TaskRequest {
     @Option(names = {"-w", "--wait"}, description = "Wait until the task has ended.")
     public boolean wait;
 
-    /** A prompt whose caller waits for it, and which has a budget even if {@code tokens} is null. */
-    public static TaskRequest ofJob(String namePrefix, String prompt, @Nullable Long tokens) {
+    /**
+     * A prompt whose caller waits for it, which expires, and which has a budget even if {@code tokens} is null.
+     *
+     * @param job the value of the {@link JobLabel}
+     */
+    public static TaskRequest ofJob(String job, String prompt, @Nullable Long tokens) {
         var request = new TaskRequest();
-        request.namePrefix = namePrefix;
+        request.job = job;
+        request.namePrefix = job + "-";
         request.model.prompt = prompt;
         request.model.tokens = tokens;
         request.alwaysBudgeted = true;
         request.wait = true;
         return request;
+    }
+
+    /** The {@link #labels}, and that of a job. */
+    Map<String, String> allLabels() {
+        var all = new HashMap<>(labels);
+        if (job != null) {
+            all.put(JobLabel.NAME, job);
+        }
+        return all;
     }
 
     /** Whether the caller waits for the task's end. A sample and a table imply that. */
@@ -148,6 +166,9 @@ public final class TaskRequest {
                     .addObject()
                     .put("name", "each")
                     .put("task", text);
+        }
+        if (job != null) {
+            fields.put("ttlSecondsAfterFinished", JobLabel.LIFETIME.toSeconds());
         }
         if (alwaysBudgeted) {
             // It comes last, as in release 0.5.0, because a running task is recognised by a hash of its spec's text.

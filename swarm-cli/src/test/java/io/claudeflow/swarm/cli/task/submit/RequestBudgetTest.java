@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestBudgetTest {
     private static String describe(@Nullable Long tokens, @Nullable BigDecimal maxCost, ModelPrices prices) {
-        var request = TaskRequest.ofJob("fix-", "Fix it.", tokens);
+        var request = TaskRequest.ofJob("fix", "Fix it.", tokens);
         request.defaultCost = BigDecimal.valueOf(3);
         request.model.maxCost = maxCost;
         return RequestBudget.describe(new RequestBudget(request, 1_000).with(prices), prices);
