@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.ProcessEnd;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.log.LineConfigurator;
 import java.nio.file.Path;
@@ -30,7 +31,9 @@ public final class Main {
         }
         var variables = System.getenv();
         var shell = new CommandContext(Terminal.ofProcess(variables), variables, Path.of("").toAbsolutePath());
+        ProcessEnd.install();
         int exit = Cli.run(shell, arguments);
+        ProcessEnd.finish();
         if (arguments.length > 0 && ENDING.contains(arguments[0])) {
             System.exit(exit);
         }

@@ -1,0 +1,62 @@
+package io.claudeflow.swarm.cli.process;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+
+/** What a command does before its process ends, in a fixed order, which the JVM's shutdown hooks lack. Any thread. */
+public final class ProcessEnd {
+    private static final List<Runnable> ON_SIGNAL = new CopyOnWriteArrayList<>();
+    private static final Map<Object, Runnable> LAST = new ConcurrentHashMap<>();
+    private static final Thread HOOK = new Thread(ProcessEnd::signalled, "signal");
+
+    private ProcessEnd() {}
+
+    /** Called once, before the command runs. */
+    public static void install() {
+        Runtime.getRuntime().addShutdownHook(HOOK);
+    }
+
+    /** Closing it withdraws its action. */
+    @FunctionalInterface
+    public interface Registration extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /** Runs the action at Ctrl-C, SIGTERM or SIGHUP, on a thread of its own, while the command's swarm still runs. */
+    public static Registration onSignal(Runnable action) {
+        ON_SIGNAL.add(action);
+        return () -> ON_SIGNAL.remove(action);
+    }
+
+    /** Runs the action when the command has ended, or after the actions for a signal. Of those with an equal key, only the first runs. */
+    public static void last(Object key, Runnable action) {
+        LAST.putIfAbsent(key, action);
+    }
+
+    /** Runs the last actions of a command that has ended. After a signal it never returns, because the JVM ends after all hooks. */
+    public static void finish() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(HOOK);
+        } catch (IllegalStateException signalled) {
+            while (true) {
+                LockSupport.park();
+            }
+        }
+        LAST.values().forEach(Runnable::run);
+    }
+
+    private static void signalled() {
+        try {
+            for (var thread : ON_SIGNAL.stream().map(Thread.ofPlatform()::start).toList()) {
+                thread.join();
+            }
+            LAST.values().forEach(Runnable::run);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
