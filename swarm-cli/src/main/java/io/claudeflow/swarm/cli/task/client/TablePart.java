@@ -1,0 +1,58 @@
+package io.claudeflow.swarm.cli.task.client;
+
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The place of a task in a table of {@code swarm extract} that needs several tasks. The label and the annotation are stored formats.
+ *
+ * @param table the id that all its parts have. Its parts are called {@code TABLE-NUMBER}
+ * @param number from 1 to {@code count}
+ */
+public record TablePart(String table, int number, int count) {
+    public static final String LABEL = "swarm.claudeflow.io/table";
+    /** Such as 2/10. */
+    public static final String ANNOTATION = "swarm.claudeflow.io/part";
+    private static final Pattern PLACE = Pattern.compile("([1-9][0-9]{0,8})/([1-9][0-9]{0,8})");
+
+    /** Empty if the task is no part. */
+    public static Optional<TablePart> of(@Nullable KubeObject task) {
+        if (task == null) {
+            return Optional.empty();
+        }
+        var table = task.map("metadata.labels").get(LABEL);
+        var place = PLACE.matcher(task.map("metadata.annotations").getOrDefault(ANNOTATION, ""));
+        return table == null || !place.matches()
+                ? Optional.empty()
+                : Optional.of(new TablePart(table, Integer.parseInt(place.group(1)), Integer.parseInt(place.group(2))));
+    }
+
+    /** The parts of the task's table that exist, in their order. For a task that is no part, it is that task alone. */
+    public static List<KubeObject> all(KubeApi api, KubeObject task) {
+        return of(task).map(part -> all(api, task.namespace(), part.table)).orElse(List.of(task));
+    }
+
+    /** The parts of a table that exist, in their order. */
+    public static List<KubeObject> all(KubeApi api, String namespace, String table) {
+        return api.list(TaskPaths.all(namespace) + KubeApi.query(Map.of("labelSelector", LABEL + "=" + table)))
+                .stream()
+                .filter(task -> of(task).isPresent())
+                .sorted(Comparator.comparingInt(task -> of(task).orElseThrow().number))
+                .toList();
+    }
+
+    public String taskName() {
+        return table + "-" + number;
+    }
+
+    /** The value of the annotation. */
+    public String place() {
+        return number + "/" + count;
+    }
+}
