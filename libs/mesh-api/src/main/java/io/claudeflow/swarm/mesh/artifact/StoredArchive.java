@@ -95,7 +95,7 @@ public record StoredArchive(String step, int attempt, int parts, long bytes, @Nu
     public InputStream open(String taskUid, Parts source) {
         return new InputStream() {
             private InputStream part = InputStream.nullInputStream();
-            private final MessageDigest seen = Sha256.digest();
+            private final MessageDigest seen = Sha256.digest(bytes);
             private int next;
 
             @Override

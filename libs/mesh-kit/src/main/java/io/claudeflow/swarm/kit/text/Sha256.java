@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** SHA-256 of text in UTF-8, and of streams. */
@@ -28,10 +27,11 @@ public final class Sha256 {
 
     /** For content that comes in parts. */
     public static MessageDigest digest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return digest(0);
+    }
+
+    /** The same for about that many bytes, which is much quicker if they are many. */
+    public static MessageDigest digest(long bytes) {
+        return NativeDigest.of("SHA-256", bytes);
     }
 }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.workspace.files;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.NativeDigest;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import java.io.ByteArrayInputStream;
@@ -18,8 +19,6 @@ import java.security.DigestOutputStream;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.apache.commons.compress.utils.BoundedSeekableByteChannelInputStream;
-import org.eclipse.jgit.lib.Constants;
-import org.eclipse.jgit.lib.ObjectInserter;
 import org.jspecify.annotations.Nullable;
 
 /** The content of a file, or the target of a symbolic link, wherever it is kept. */
@@ -101,16 +100,27 @@ public record FileVersion(Mode mode, long size, Content content) {
 
     /** The SHA-256 of its content. */
     public String digest() throws IOException {
-        var digest = Sha256.digest();
+        var digest = Sha256.digest(size);
         copyTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
         return HexFormat.of().formatHex(digest.digest());
     }
 
     /** The name of its content in git. */
     String id() throws IOException {
-        try (var in = content.open(); var ids = new ObjectInserter.Formatter()) {
-            return ids.idFor(Constants.OBJ_BLOB, size, in).name();
-        }
+        return id("SHA-1");
+    }
+
+    /** The same in a repository with that hash function. */
+    public String id(String algorithm) throws IOException {
+        var digest = NativeDigest.of(algorithm, size);
+        copyAsBlob(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    /** Writes it as an object of git before compression. */
+    public void copyAsBlob(OutputStream out) throws IOException {
+        out.write(("blob " + size + "\0").getBytes(StandardCharsets.US_ASCII));
+        copyTo(out);
     }
 
     /** Null stands for no file. */

@@ -39,7 +39,7 @@ public record Uploader(MemoryClient memory, KubeObject cluster, Terminal termina
         try (var archive = FileChannel.open(Files.createTempFile("swarm-", ".zip"), StandardOpenOption.READ,
                 StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
             boolean limited = cluster.text("spec.artifacts.path").isEmpty();
-            var digest = Sha256.digest();
+            var digest = Sha256.digest(files.values().stream().mapToLong(FileVersion::size).sum());
             ZipFiles.write(files, new DigestOutputStream(Channels.newOutputStream(archive), digest) {
                 @Override
                 public void write(byte[] bytes, int offset, int length) throws IOException {
