@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import java.util.zip.CRC32;
 import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipEntry;
@@ -28,8 +31,14 @@ import org.apache.commons.compress.utils.BoundedSeekableByteChannelInputStream;
 /** Zip files with modes and links, as {@code zip --symlinks} and {@code git archive} write them. Equal files give equal bytes. */
 public final class ZipFiles {
     /** A small archive can claim any size. */
-    private static final long MAX_UNPACKED_BYTES = 8L << 30;
+    public static final long MAX_UNPACKED_BYTES = 8L << 30;
     private static final LocalDateTime TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
+    private static final int BUFFER_BYTES = 64 << 10;
+    /** For a smaller file, trying whether it can be compressed saves too little. */
+    private static final long MIN_STORED_BYTES = 256 << 10;
+    /** One buffer of this many is the sample of a file. */
+    private static final int SAMPLE_INTERVAL = 32;
+    private static final double USELESS_RATIO = 0.97;
 
     /** An upload has an empty folder of this name if its files are from a git repository. */
     public static final String REPOSITORY = ".git/";
@@ -55,7 +64,13 @@ public final class ZipFiles {
 
     /** The same with that level of {@link Deflater}. */
     public static void write(SortedMap<String, FileVersion> files, OutputStream target, int level) throws IOException {
-        try (var zip = new ZipArchiveOutputStream(new BufferedOutputStream(target))) {
+        write(files, target, level, _ -> {});
+    }
+
+    /** @param progress is told the size of each file that has been written */
+    public static void write(SortedMap<String, FileVersion> files, OutputStream target, int level,
+            LongConsumer progress) throws IOException {
+        try (var zip = new ZipArchiveOutputStream(new BufferedOutputStream(target, BUFFER_BYTES))) {
             zip.setLevel(level);
             for (var file : files.entrySet()) {
                 var entry = new UnixEntry(file.getKey(), file.getValue().mode());
@@ -67,9 +82,35 @@ public final class ZipFiles {
                     unix.setMode(0755);
                     entry.addExtraField(unix);
                 }
+                if (level != Deflater.NO_COMPRESSION && file.getValue().size() >= MIN_STORED_BYTES) {
+                    storeIfIncompressible(file.getValue(), entry);
+                }
                 zip.putArchiveEntry(entry);
                 file.getValue().copyTo(zip);
                 zip.closeArchiveEntry();
+                progress.accept(file.getValue().size());
+            }
+        }
+    }
+
+    /** Deflating a photo takes many times as long as reading it twice. An entry that is only stored needs its checksum in advance. */
+    private static void storeIfIncompressible(FileVersion file, ZipArchiveEntry entry) throws IOException {
+        var checksum = new CRC32();
+        var buffer = new byte[BUFFER_BYTES];
+        try (var in = file.content().open(); var deflater = new Deflater(Deflater.BEST_SPEED)) {
+            var sample = new DeflaterOutputStream(OutputStream.nullOutputStream(), deflater, BUFFER_BYTES);
+            for (long block = 0; block * BUFFER_BYTES < file.size(); block++) {
+                int count = in.readNBytes(buffer, 0, BUFFER_BYTES);
+                checksum.update(buffer, 0, count);
+                // The first block often has a header, which is not like the rest.
+                if (block % SAMPLE_INTERVAL == 1) {
+                    sample.write(buffer, 0, count);
+                }
+            }
+            sample.finish();
+            if (deflater.getBytesWritten() > deflater.getBytesRead() * USELESS_RATIO) {
+                entry.setMethod(ZipEntry.STORED);
+                entry.setCrc(checksum.getValue());
             }
         }
     }
