@@ -139,12 +139,12 @@ spec:
                     type: integer
                 type: object
               cancel:
-                description: Whether it is cancelled; this cannot be undone. Default
-                  false.
+                description: Whether it is cancelled. To go on, remove it and raise
+                  rerun.number. Default false.
                 type: boolean
                 x-kubernetes-validations:
-                - message: cancel cannot be taken back; apply the task under another
-                    name
+                - message: "cancel cannot be taken back; when the task has ended,\
+                    \ remove it and raise rerun.number, as swarm task retry does"
                   rule: self || !oldSelf
               checkpoint:
                 description: 'Checkpoints of a running attempt. Default with resume:

@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code swarm task cancel}. */
-@Command(name = "cancel", description = "Cancel unfinished tasks. This cannot be undone.")
+@Command(name = "cancel", description = "Cancel unfinished tasks. 'swarm task retry' runs their remaining steps.")
 public final class TaskCancelCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin

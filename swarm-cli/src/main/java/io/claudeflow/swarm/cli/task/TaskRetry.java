@@ -70,12 +70,14 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
         if (manifest != null || !corrections.isEmpty() || !items.isEmpty()) {
             Templates.refuse(task);
         }
-        Usage.require(TaskEnd.of(task).isPresent(), "swarmtask/" + task.name() + " has not ended");
+        var ended = awaitCancellation(api, task);
+        Usage.require(TaskEnd.of(ended).isPresent(), "swarmtask/" + task.name()
+                + (isCancelled(ended) ? " is still being cancelled; retry it when it has ended" : " has not ended"));
         var tasks = new Tasks(api, task.namespace());
         var copy = manifest == null && corrections.isEmpty() ? null : tasks.create(correctedCopy(task));
         boolean pending = false;
         try {
-            rerun(api, task, copy == null ? null : copy.name());
+            rerun(api, ended, copy == null ? null : copy.name());
         } catch (SwarmException e) {
             pending = e.code().equals(ErrorCode.INDETERMINATE);
             throw e;
@@ -88,6 +90,20 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
                 forget(api, task, "items");
             }
         }
+    }
+
+    private static boolean isCancelled(KubeObject task) {
+        return task.json().at("/spec/cancel").asBoolean();
+    }
+
+    /** The command that cancels a task returns before its steps have stopped. */
+    private static KubeObject awaitCancellation(KubeApi api, KubeObject task) throws InterruptedException {
+        var now = task;
+        for (int polls = 0; polls < MAX_POLLS && isCancelled(now) && TaskEnd.of(now).isEmpty(); polls++) {
+            Thread.sleep(POLL_INTERVAL);
+            now = new KubeObject(api.get(TaskPaths.one(task.namespace(), task.name())));
+        }
+        return now;
     }
 
     /** The swarm takes corrections only from such a copy, which proves the right to create the task. */
@@ -132,6 +148,10 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
         parameters.forEach(rerun.putObject("parameters")::put);
         if (!budget.isEmpty()) {
             patch.withObjectProperty("spec").set("budget", budget);
+        }
+        if (isCancelled(task)) {
+            // The API server does not let cancel become false, but the field may go. A suspension has ended with the cancellation.
+            patch.withObjectProperty("spec").putNull("cancel").putNull("suspend");
         }
         var now = api.patch(path, patch);
         Usage.require(items.isEmpty() || now.json().at("/spec/rerun").has("items"),

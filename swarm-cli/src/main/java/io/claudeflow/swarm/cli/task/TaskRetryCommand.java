@@ -117,7 +117,8 @@ public final class TaskRetryCommand implements Callable<Integer> {
 
     private String whatRunsAgain(KubeObject task, TaskRetry retry) {
         if (Templates.hasRepositories(task)) {
-            return all ? "runs again for all repositories" : "runs again for the repositories that have failed";
+            return all ? "runs again for all repositories" : "runs again for the repositories that have failed"
+                    + (task.json().at("/spec/cancel").asBoolean() ? ", or that its cancellation has stopped" : "");
         }
         if (file != null || !retry.corrections().isEmpty()) {
             return "runs again with its corrections";
@@ -130,6 +131,9 @@ public final class TaskRetryCommand implements Callable<Integer> {
         }
         if (!all && PullRequests.isUndelivered(task)) {
             return "delivers its stored patch again";
+        }
+        if (!all && task.json().at("/spec/cancel").asBoolean()) {
+            return "goes on with the steps that have not completed";
         }
         return "runs again with its stored script and files. To correct the script, add -f FILE. To send changed files, use swarm task submit --from";
     }

@@ -119,13 +119,13 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
             status.writeOnVersion(task, parts.restoredStatus().inherited(task), context);
             return UpdateControl.<SwarmTask>noUpdate().rescheduleAfter(MIN_POLL_INTERVAL);
         }
-        if (binding.ended(task) && TaskDelivery.repeats(task) && mine(task).isPresent()) {
-            delivery.repeat(task, context);
+        if (binding.ended(task) && TaskDelivery.repeats(task, state) && mine(task).isPresent()) {
+            delivery.repeat(task, state, context);
             return UpdateControl.noUpdate();
         }
         if (binding.ended(task) && !TaskRerun.begun(task, state) && !templates.reopens(task)) {
             return TaskRerun.wanted(task) && parts.swarm().clusterUid().equals(binding.boundUid(task))
-                    ? rerun(task, context)
+                    ? rerun(task, state, context)
                     : ended(task, state, context);
         }
         var cluster = mine(task);
@@ -182,11 +182,13 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
     }
 
     /** The ledger's next state of the task replaces the final status. */
-    private UpdateControl<SwarmTask> rerun(SwarmTask task, Context<SwarmTask> context) {
+    private UpdateControl<SwarmTask> rerun(SwarmTask task, @Nullable TaskState state, Context<SwarmTask> context) {
         if (!parts.gate().open()) {
             return UpdateControl.noUpdate();
         }
         kept.forget(task.ledgerUid());
+        // A cancellation of the rerun has to be sent, even if one of the earlier run was.
+        sender.forget(task.ledgerUid());
         var corrections = task.getStatus().corrections();
         String refusal = null;
         try {
@@ -198,6 +200,10 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
                             .get());
         } catch (SwarmException e) {
             refusal = e.getMessage();
+        }
+        if (refusal == null && TaskRerun.isFirstRun(task, state)) {
+            sender.reopen(task, corrections, context);
+            return UpdateControl.noUpdate();
         }
         boolean corrected = !corrections.equals(task.getStatus().corrections());
         // The status has the corrections before the ledger does, because the task's Jobs take them from there.

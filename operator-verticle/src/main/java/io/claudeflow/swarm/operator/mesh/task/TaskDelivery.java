@@ -7,6 +7,8 @@ import io.claudeflow.swarm.api.v1alpha1.task.PullRequestStatus.State;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
 import io.claudeflow.swarm.mesh.codes.TaskCodes;
+import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
 import io.claudeflow.swarm.operator.mesh.delivery.Deliveries.Outcome;
 import io.claudeflow.swarm.operator.mesh.delivery.DeliveryRules;
@@ -39,12 +41,18 @@ record TaskDelivery(SwarmTaskParts parts, StatusWriter<SwarmTask, SwarmTaskStatu
     }
 
     /** Whether a retry concerns only the check of the access, or only the delivery. */
-    static boolean repeats(SwarmTask task) {
+    static boolean repeats(SwarmTask task, @Nullable TaskState ledger) {
         var rerun = task.getSpec().rerun();
         return rerun != null && TaskRerun.wanted(task) && !TaskSpecMapper.cancelled(task.getSpec())
                 && rerun.from() == null
                 && (state(task) == State.REFUSED
-                        || state(task) == State.FAILED && !Boolean.TRUE.equals(rerun.all()) && rerun.items().isEmpty());
+                        || (state(task) == State.FAILED || cancelledAfterWork(task, ledger))
+                                && !Boolean.TRUE.equals(rerun.all()) && rerun.items().isEmpty());
+    }
+
+    private static boolean cancelledAfterWork(SwarmTask task, @Nullable TaskState ledger) {
+        return task.getSpec().pullRequest() != null && task.getStatus().phase() == Phase.CANCELLED && ledger != null
+                && ledger.phase() == TaskPhase.COMPLETED && !TaskRerun.begun(task, ledger);
     }
 
     /** The status that the ledger's state leads to. A task whose work has completed stays Running. */
@@ -105,14 +113,19 @@ record TaskDelivery(SwarmTaskParts parts, StatusWriter<SwarmTask, SwarmTaskStatu
     }
 
     /** Call it if {@link #repeats}. */
-    void repeat(SwarmTask task, Context<SwarmTask> context) {
+    void repeat(SwarmTask task, @Nullable TaskState ledger, Context<SwarmTask> context) {
+        // A delivery that was cancelled would answer with that.
+        parts.deliveries().forget(task.ledgerUid());
         var before = TaskStatus.seen(task).toBuilder().rerun(TaskRerun.number(task)).build();
+        var committedAt = before.pullRequest() == null
+                ? TaskStatus.time(Objects.requireNonNull(ledger).finishedAt())
+                : before.pullRequest().committedAt();
         write(task, state(task) == State.REFUSED
                 ? TaskStatus.held(task, parts.swarm(), Phase.PENDING,
                         ConditionState.no(ConditionCatalog.ACCEPTED, ConditionCatalog.WAITING,
                                 "the access to its repository is checked again"),
                         parts.clock().instant())
-                : delivering(task, before, Objects.requireNonNull(before.pullRequest()).committedAt()), context);
+                : delivering(task, before, committedAt), context);
         parts.signals().one(parts.swarm().namespace(), task.getMetadata().getName());
     }
 

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.mesh.task;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
@@ -36,6 +37,12 @@ final class TaskRerun {
                 .requireNonNullElse(task.getStatus().observedGeneration(), Long.MAX_VALUE);
     }
 
+    /** Whether the task was cancelled before any of it ran, and the ledger does not have it. Its rerun is then a submission. */
+    static boolean isFirstRun(SwarmTask task, @Nullable TaskState state) {
+        return state == null && task.getStatus().phase() == Phase.CANCELLED && task.getStatus().startedAt() == null
+                && !TaskSpecMapper.cancelled(task.getSpec()) && task.getSpec().schedule() == null;
+    }
+
     /**
      * The corrections with which the task is to run again. They come from another SwarmTask, so that Kubernetes has checked the right to create
      * such a task, and its admission policies have seen the scripts. Blocks; throws Invalid.
@@ -59,7 +66,7 @@ final class TaskRerun {
     /** Blocks. Returns why the rerun is refused, or null. */
     static @Nullable String ask(SwarmTask task, Map<String, String> scripts, HivemindClient hivemind) {
         if (TaskSpecMapper.cancelled(task.getSpec())) {
-            return "spec.cancel is true, and cannot be taken back; apply the task under another name";
+            return "spec.cancel is true; remove that field when you raise spec.rerun.number, as swarm task retry does";
         }
         var rerun = Objects.requireNonNull(task.getSpec().rerun());
         var meta = task.getMetadata();

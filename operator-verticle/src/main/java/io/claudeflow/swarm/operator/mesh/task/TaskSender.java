@@ -145,6 +145,14 @@ final class TaskSender {
         return UpdateControl.noUpdate();
     }
 
+    /** Takes back the final status of a task that was cancelled before its start, so that the next reconciliation submits it. */
+    void reopen(SwarmTask task, Map<String, String> corrections, Context<SwarmTask> context) {
+        var pending = TaskStatus.held(task, parts.swarm(), Phase.PENDING, TaskSubmission.retried(),
+                parts.clock().instant());
+        status.writeOnVersion(task, pending.toBuilder().corrections(corrections).build(), context);
+        parts.signals().one(parts.swarm().namespace(), task.getMetadata().getName());
+    }
+
     private UpdateControl<SwarmTask> hold(SwarmTask task, Phase phase, ConditionState accepted,
             Context<SwarmTask> context) {
         var now = TaskStatus.held(task, parts.swarm(), phase, accepted, parts.clock().instant());

@@ -54,6 +54,10 @@ final class TaskSubmission {
         return notAccepted(ConditionCatalog.WAITING, "spec.suspend is true; it is not submitted.");
     }
 
+    static ConditionState retried() {
+        return notAccepted(ConditionCatalog.WAITING, "It was cancelled before its start, and is submitted now.");
+    }
+
     static ConditionState withoutLeader(String cluster) {
         return notAccepted(ConditionCatalog.WAITING_FOR_HIVEMIND,
                 "The hive-mind has no leader yet; kubectl describe swarmcluster " + cluster + " says why.");

@@ -24,6 +24,8 @@ public record RepositoryRuns(PrimaryResourceCache<SwarmTask> tasks, EventRecorde
     private static final int DEFAULT_PARALLELISM = 4;
     /** The annotation with the template's {@code spec.rerun.number} at the time when a run was created or last retried by the template. */
     private static final String RERUN = "swarm.claudeflow.io/template-rerun";
+    /** The value of {@link #RERUN} in a run that the template has cancelled. A retry of the template leaves out a run that a person has cancelled. */
+    private static final String CANCELLED = "cancelled";
 
     /** The values for the template's status. */
     public record Progress(RepositoriesStatus counts, @Nullable UsageStatus usage, String firstFailure) {}
@@ -62,7 +64,7 @@ public record RepositoryRuns(PrimaryResourceCache<SwarmTask> tasks, EventRecorde
         var active = runs.values().stream().filter(run -> !Runs.phase(run).terminal()).toList();
         for (var run : active) {
             if (cancelled) {
-                Runs.cancel(run, client);
+                cancel(run, client);
             } else if (specChanged) {
                 Runs.patch(run, Map.of("spec", mutableFieldsPatch(spec)), client);
             }
@@ -131,16 +133,25 @@ public record RepositoryRuns(PrimaryResourceCache<SwarmTask> tasks, EventRecorde
         return rerun == null ? "0" : rerun.number().toString();
     }
 
+    private static void cancel(SwarmTask run, KubernetesClient client) {
+        if (!Boolean.TRUE.equals(run.getSpec().cancel())) {
+            Runs.patch(run,
+                    Map.of("metadata", Map.of("annotations", Map.of(RERUN, CANCELLED)), "spec", Map.of("cancel", true)),
+                    client);
+        }
+    }
+
     private static boolean awaitsRetry(SwarmTask template, SwarmTask run) {
         var rerun = template.getSpec().rerun();
         return rerun != null && !rerunNumber(template).equals(Runs.annotation(run, RERUN))
                 && (Runs.phase(run) == Phase.FAILED
+                        || Runs.phase(run) == Phase.CANCELLED && Runs.annotation(run, RERUN).equals(CANCELLED)
                         || Runs.phase(run) == Phase.COMPLETED && Boolean.TRUE.equals(rerun.all()));
     }
 
     private static void retry(SwarmTask template, SwarmTask run, KubernetesClient client) {
         var rerun = Objects.requireNonNull(template.getSpec().rerun());
-        var spec = mutableFieldsPatch(template.getSpec());
+        var spec = mutableFieldsPatch(template.getSpec()).putNull("cancel");
         spec.putObject("rerun")
                 .put("number", Objects.requireNonNullElse(run.getStatus().rerun(), 0) + 1)
                 .put("all", rerun.all())

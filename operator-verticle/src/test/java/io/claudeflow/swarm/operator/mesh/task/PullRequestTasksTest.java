@@ -112,13 +112,19 @@ class PullRequestTasksTest extends ReconcilerFixture {
     }
 
     @Test
-    void aCancelledTaskIsNotDelivered() {
+    void aCancelledTaskIsNotDeliveredUntilItIsRetried() {
         var task = task();
         workEnds(task, TaskPhase.COMPLETED);
         TestTasks.patch(swarm, task, "spec: {cancel: true}");
 
         assertEquals(Phase.CANCELLED, reconciled(task).phase());
         assertEquals(Set.of("main"), repository.branchNames());
+
+        TestTasks.patch(swarm, task, "spec: {cancel: null, rerun: {number: 1}}");
+        reconciled(task);
+
+        assertState(Phase.COMPLETED, PullRequestStatus.State.DELIVERED, reconciled(task));
+        assertEquals(List.of(), swarm.ledger.received(HivemindCommand.RerunTask.class));
     }
 
     @Test

@@ -184,6 +184,42 @@ class SwarmTaskReconcilerTest extends ReconcilerFixture {
     }
 
     @Test
+    void aCancelledTaskGoesOnOnceCancelIsRemovedAndCanBeCancelledAgain() {
+        runs();
+        apply("{task: echo, cancel: true}");
+        reconciled();
+        swarm.ledger.has(state(TaskPhase.CANCELLED).seq(2).finished(swarm.clock.instant(), 1, "", null).build());
+        reconciled();
+        apply("{task: echo, cancel: true, rerun: {number: 1}}");
+        assertEquals("False/ChangeRefused", accepted());
+
+        apply("{task: echo, rerun: {number: 2}}");
+        reconciled();
+        swarm.ledger.has(state(TaskPhase.RUNNING).generation(4).seq(3).build());
+        swarm.pass(Duration.ofSeconds(1));
+        assertEquals(Phase.RUNNING, reconciled().phase());
+        apply("{task: echo, cancel: true, rerun: {number: 2}}");
+        reconciled();
+
+        assertEquals(1, swarm.ledger.received(HivemindCommand.RerunTask.class).size());
+        assertEquals(2, swarm.ledger.received(CancelTask.class).size());
+    }
+
+    @Test
+    void theRetryOfATaskThatWasCancelledBeforeItsSubmissionSubmitsIt() {
+        apply("{task: echo, cancel: true}");
+        reconciled();
+        swarm.pass(Duration.ofSeconds(2));
+        assertEquals(Phase.CANCELLED, reconciled().phase());
+
+        apply("{task: echo, rerun: {number: 1, parameters: {a: b}}}");
+        assertEquals(Phase.PENDING, reconciled().phase());
+        reconciled();
+
+        assertEquals(List.of(Map.of("a", "b")), submitted().stream().map(one -> one.spec().parameters()).toList());
+    }
+
+    @Test
     void aDeletedTaskIsCancelledInTheLedger() {
         reconciled();
         swarm.client.resource(task).delete();

@@ -197,6 +197,21 @@ class RepositoryRunsTest {
     }
 
     @Test
+    void aRetryGoesOnWithTheRunsThatTheCancellationHasStoppedOrPrevented() {
+        var template = template(3, "parallelism: 2", "");
+        advance(template);
+        end(template, "phase: Completed");
+        TestTasks.patch(swarm, template, "spec: {cancel: true}");
+        advance(template);
+        end(template, "phase: Completed", "phase: Cancelled");
+        TestTasks.patch(swarm, template, "spec: {cancel: null, rerun: {number: 1}}");
+
+        var runs = runsAfterAdvance(template);
+        assertEquals(List.of(0, 1, 0), rerunNumbers(runs));
+        assertNull(runs.get(1).getSpec().cancel());
+    }
+
+    @Test
     void aChangeOfTheTemplateReachesItsRunningTasks() {
         var template = template(1, "", "");
         advance(template);

@@ -132,9 +132,9 @@ public record SwarmTaskSpec(
         @JsonPropertyDescription("Whether the task is suspended; a running attempt is stopped, which does not count as a retry."
                 + " Default false.") //
         @Nullable Boolean suspend,
-        @JsonPropertyDescription("Whether it is cancelled; this cannot be undone. Default false.") //
+        @JsonPropertyDescription("Whether it is cancelled. To go on, remove it and raise rerun.number. Default false.") //
         @ValidationRule(value = "self || !oldSelf", //
-                message = "cancel cannot be taken back; apply the task under another name") //
+                message = "cancel cannot be taken back; when the task has ended, remove it and raise rerun.number, as swarm task retry does") //
         @Nullable Boolean cancel,
         @JsonPropertyDescription("Seconds after its end at which the task is deleted. Default: never.") //
         @Min(0) @Max(Integer.MAX_VALUE) @Nullable Integer ttlSecondsAfterFinished,
