@@ -7,7 +7,6 @@ import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +47,7 @@ final class JobOptions {
     int finish(JobReport ended, CommandContext context) {
         if (report != null) {
             try {
-                Files.writeString(context.resolve(report), ended.json() + "\n");
+                ended.write(context.resolve(report));
             } catch (IOException e) {
                 throw new SwarmException(ErrorCode.EXHAUSTED,
                         "--report: " + report + " was not written: " + e.getMessage(), e);

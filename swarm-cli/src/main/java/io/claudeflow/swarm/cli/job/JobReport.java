@@ -1,20 +1,34 @@
 package io.claudeflow.swarm.cli.job;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.documents.table.JsonCells;
 import io.claudeflow.swarm.documents.table.OutputTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a job has ended, as JSON for programs. The fields are a public API, which docs/reference/job-reports.md describes.
  *
  * @param exitCode that of the command
+ * @param json all fields but {@code rows}, which could exceed the heap
+ * @param table null: the job has no table
  */
-public record JobReport(int exitCode, ObjectNode json) {
+public record JobReport(int exitCode, ObjectNode json, TaskOutput.@Nullable PrintedTable table) {
+    public JobReport(int exitCode, ObjectNode json) {
+        this(exitCode, json, null);
+    }
+
     /** The fields that both jobs have. Call it last, so that it has all warnings. */
     static JobReport of(JobRunner.Ended ended, int exitCode, Terminal terminal) {
         var status = ended.status();
@@ -36,7 +50,6 @@ public record JobReport(int exitCode, ObjectNode json) {
     /** The report of {@code swarm extract}, with the rows of the table that it has printed or written. */
     public static JobReport ofTable(JobRunner.Ended ended, Terminal terminal) {
         var report = of(ended, ended.exitCode(), terminal);
-        var rows = report.json.putArray("rows");
         var table = ended.table().table();
         if (table != null) {
             var paths = report.json.putObject("paths");
@@ -45,21 +58,49 @@ public record JobReport(int exitCode, ObjectNode json) {
                     .filter(table.paths()::containsKey)
                     .forEach(field -> paths.put(field, table.paths().get(field)));
         }
-        for (int at = 0; table != null && at < table.rows().size(); at++) {
-            var run = ended.table().runs().get(table.origin(at).run());
-            var row = rows.addObject().put("item", table.origin(at).item());
-            if (!run.path("phase").asText().equals("Completed")) {
-                row.put("error", run.path("message").asText(run.path("phase").asText()));
+        return new JobReport(report.exitCode, report.json, ended.table());
+    }
+
+    /** Returns the elements of the field {@code rows}, each of which is made when it is needed. */
+    public Stream<ObjectNode> rows() {
+        var printed = table;
+        var all = printed == null ? null : printed.table();
+        return printed == null || all == null
+                ? Stream.empty()
+                : IntStream.range(0, all.rows().size()).mapToObj(at -> row(all, at, printed.runs()));
+    }
+
+    void write(Path file) throws IOException {
+        try (var out = Files.newBufferedWriter(file)) {
+            var fields = json.toString();
+            if (table == null) {
+                out.write(fields + "\n");
+                return;
             }
-            if (table.origin(at).lookup() != OutputTable.Lookup.NONE) {
-                row.put("status", table.origin(at).lookup().status());
+            out.append(fields, 0, fields.length() - 1).write(",\"rows\":[");
+            var separator = "";
+            for (var rows = rows().iterator(); rows.hasNext(); separator = ",") {
+                out.write(separator + rows.next());
             }
-            if (!table.origin(at).pointer().isEmpty()) {
-                row.put("pointer", table.origin(at).pointer()).put("element", table.origin(at).element());
-            }
-            addCells(row, table.fields(), table.rows().get(at));
+            out.write("]}\n");
         }
-        return report;
+    }
+
+    private static ObjectNode row(OutputTable table, int at, List<JsonNode> runs) {
+        var origin = table.origin(at);
+        var run = runs.get(origin.run());
+        var row = JsonNodeFactory.instance.objectNode().put("item", origin.item());
+        if (!run.path("phase").asText().equals("Completed")) {
+            row.put("error", run.path("message").asText(run.path("phase").asText()));
+        }
+        if (origin.lookup() != OutputTable.Lookup.NONE) {
+            row.put("status", origin.lookup().status());
+        }
+        if (!origin.pointer().isEmpty()) {
+            row.put("pointer", origin.pointer()).put("element", origin.element());
+        }
+        addCells(row, table.fields(), table.rows().get(at));
+        return row;
     }
 
     private static void addCells(ObjectNode row, List<String> columns, List<JsonCells.Cell> cells) {

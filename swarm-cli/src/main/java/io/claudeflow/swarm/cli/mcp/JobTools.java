@@ -3,7 +3,6 @@ package io.claudeflow.swarm.cli.mcp;
 import static io.claudeflow.swarm.cli.process.Usage.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.job.ExtractDocuments;
 import io.claudeflow.swarm.cli.job.ExtractJob;
 import io.claudeflow.swarm.cli.job.FixJob;
@@ -119,7 +118,7 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
                 }
             }
             call.report = JobReport.ofTable(runner.follow(call.task, file, arguments.timeLeft()), context.terminal());
-            summarizeRows(call.report.json());
+            summarizeRows(call.report);
             return call.report.exitCode();
         });
     }
@@ -146,17 +145,17 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
     }
 
     /** The table has the cells, so the report keeps only counts, and the first rows that have failed or are to check. */
-    private static void summarizeRows(ObjectNode report) {
-        var rows = report.remove("rows").valueStream().map(ObjectNode.class::cast).toList();
+    private static void summarizeRows(JobReport whole) {
+        var report = whole.json();
         report.remove("paths");
         Predicate<JsonNode> failed = row -> row.has("error");
         Predicate<JsonNode> toCheck = row -> OutputTable.Lookup
                 .of(row.path("status").asText()) == OutputTable.Lookup.TO_CHECK;
-        var listed = report.put("rowCount", rows.size())
-                .put("failedCount", rows.stream().filter(failed).count())
-                .put("toCheckCount", rows.stream().filter(toCheck).count())
+        var listed = report.put("rowCount", whole.rows().count())
+                .put("failedCount", whole.rows().filter(failed).count())
+                .put("toCheckCount", whole.rows().filter(toCheck).count())
                 .putArray("firstProblems");
-        rows.stream()
+        whole.rows()
                 .filter(failed.or(toCheck))
                 .limit(LISTED_ROWS)
                 .forEach(row -> listed.add(row.remove(List.of("cells", "sources", "pointer", "element"))));

@@ -26,17 +26,23 @@ public final class WorkbookDrafts {
     public static List<Draft> of(OutputTable table) {
         return table.sheets().stream().map(tab -> {
             var own = tab.table();
+            // The rows of a large table are computed for each pass.
+            var nested = new boolean[own.fields().size()];
+            for (var row : own.rows()) {
+                for (int at = 0; at < nested.length; at++) {
+                    nested[at] |= row.get(at).type() == JsonCells.Type.NESTED;
+                }
+            }
             var columns = IntStream.range(0, own.fields().size())
-                    .mapToObj(at -> column(tab, at, table.inputColumns() > 0))
+                    .mapToObj(at -> column(tab, at, table.inputColumns() > 0, nested[at]))
                     .toList();
             return new Draft(tab.name(), columns, lines(own), row -> WorkbookCells.of(own, row), true);
         }).toList();
     }
 
-    private static Column column(OutputTable.Tab tab, int at, boolean itemsAreRows) {
+    private static Column column(OutputTable.Tab tab, int at, boolean itemsAreRows, boolean nested) {
         var table = tab.table();
         var field = table.fields().get(at);
-        boolean nested = table.rows().stream().anyMatch(row -> row.get(at).type() == JsonCells.Type.NESTED);
         return new Column(role(table, at, itemsAreRows), field, table.headings().get(at),
                 table.paths().getOrDefault(field, ""), nested, tab.hidden().contains(field));
     }

@@ -21,6 +21,7 @@ import io.claudeflow.swarm.cli.task.table.RepositoryTable;
 import io.claudeflow.swarm.cli.task.table.RowsToCheck;
 import io.claudeflow.swarm.cli.task.table.Sample;
 import io.claudeflow.swarm.cli.task.table.TableFile;
+import io.claudeflow.swarm.cli.task.table.TableParts;
 import io.claudeflow.swarm.cli.task.table.TaskRuns;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
@@ -288,7 +289,7 @@ public final class TaskOutput {
         if (!needed || !ended.status().result().hasSubtasks()) {
             return PrintedTable.NONE;
         }
-        var results = TaskRuns.whole(api, task.get(), TaskRuns.runs(api, task.get(), Map.of()), file, terminal);
+        var results = TableParts.whole(api, task.get(), Map.of(), file, terminal);
         if ((combines || !asked && results.columns().isEmpty()) && TaskRuns.hasCorrections(results.runs())) {
             warn(List.of((combines
                     ? "the combined answer lacks the corrections, because no model gets them"
@@ -296,10 +297,11 @@ public final class TaskOutput {
         }
         var table = results.table(warning -> warn(List.of(warning)));
         RowsToCheck.outdated(ended.status().warnings(), results.runs()).forEach(warned::add);
-        var summary = RowsToCheck.summary(table, selected(ended), file);
+        var toRetry = RowsToCheck.taskToRetry(table, results.runs(), ended.name()) + selection(ended);
+        var summary = RowsToCheck.summary(table, toRetry, file);
         if (file != null) {
             boolean more = file.write(table, results.storeState(), selected(ended), terminal);
-            summary = RowsToCheck.summary(table, selected(ended), file, more);
+            summary = RowsToCheck.summary(table, toRetry, file, more);
         } else if (asked || !combines && !results.columns().isEmpty()) {
             CsvWriter.lines(table).forEach(terminal::line);
         } else {

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.task.correction.Answers;
 import io.claudeflow.swarm.documents.source.DerivedColumns;
 import io.claudeflow.swarm.mesh.hivemind.ItemSources;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** Replaces the marks of each {@linkplain DerivedColumns derived column} with one warning. */
 final class DerivedMarks {
@@ -16,20 +16,31 @@ final class DerivedMarks {
 
     /** Call it after all other changes of the marks, because a value with a doubt keeps its mark. */
     static void remove(List<JsonNode> runs, Consumer<String> warnings) {
-        runs.stream()
-                .filter(run -> !run.at("/sources/status")
-                        .asText(ItemSources.NOT_CHECKED)
-                        .equals(ItemSources.NOT_CHECKED))
-                .collect(Collectors.groupingBy(run -> run.path("subtask").asText(), LinkedHashMap::new,
-                        Collectors.toList()))
-                .values()
-                .stream()
-                .filter(table -> table.stream()
-                        .anyMatch(run -> run.at("/sources/status").asText().equals(ItemSources.TO_CHECK)))
-                .forEach(table -> DerivedColumns.of(table.stream().map(DerivedMarks::item).toList()).forEach(column -> {
-                    warnings.accept(column.warning());
-                    column.unmarked().forEach((index, pointers) -> unmark(table.get(index), pointers));
-                }));
+        var bySubtask = new LinkedHashMap<String, List<Integer>>();
+        var withMarks = new HashSet<String>();
+        for (int at = 0; at < runs.size(); at++) {
+            var run = runs.get(at);
+            var subtask = run.path("subtask").asText();
+            var status = run.at("/sources/status").asText(ItemSources.NOT_CHECKED);
+            if (!status.equals(ItemSources.NOT_CHECKED)) {
+                bySubtask.computeIfAbsent(subtask, _ -> new ArrayList<>()).add(at);
+            }
+            if (status.equals(ItemSources.TO_CHECK)) {
+                withMarks.add(subtask);
+            }
+        }
+        bySubtask.keySet().retainAll(withMarks);
+        for (var table : bySubtask.values()) {
+            var items = StoredRuns.view(runs, table.size(), at -> item(runs.get(table.get(at))));
+            for (var column : DerivedColumns.of(items)) {
+                warnings.accept(column.warning());
+                column.unmarked().forEach((index, pointers) -> {
+                    var run = runs.get(table.get(index));
+                    unmark(run, pointers);
+                    StoredRuns.changed(runs, table.get(index), run);
+                });
+            }
+        }
     }
 
     private static DerivedColumns.Item item(JsonNode run) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -129,8 +130,10 @@ public record Explode(String field) {
 
     /** Without a schema, a wrong name shows only in the answers. */
     Optional<String> warning(List<JsonNode> runs) {
-        var answers = runs.stream().map(run -> run.path("result").asText()).filter(text -> !text.isBlank()).toList();
-        return !given() || answers.isEmpty() || answers.stream().anyMatch(this::isIn)
+        Supplier<Stream<String>> answers = () -> runs.stream()
+                .map(run -> run.path("result").asText())
+                .filter(text -> !text.isBlank());
+        return !given() || answers.get().findAny().isEmpty() || answers.get().anyMatch(this::isIn)
                 ? Optional.empty()
                 : Optional.of("--explode " + field + ": no answer has such an array, so "
                         + (field.indexOf('.') > 0 ? "it adds no rows" : "each item keeps one row"));

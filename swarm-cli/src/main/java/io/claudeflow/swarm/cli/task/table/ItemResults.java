@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.TaskEnd;
 import io.claudeflow.swarm.documents.book.StoreState;
 import io.claudeflow.swarm.documents.table.JsonCells;
@@ -14,12 +15,12 @@ import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * The runs of a task, as the hive-mind lists them, with whole results and sources. One whose item is in an upload also has the field {@code data}.
@@ -48,12 +49,20 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
         return new ItemResults(runs, columns, semicolons, jsonAnswers, typedRows, schemas, chosen);
     }
 
+    ItemResults with(List<JsonNode> others, Map<String, String> theirTypedRows) {
+        return new ItemResults(others, columns, semicolons, jsonAnswers, theirTypedRows, schemas, explode);
+    }
+
     public StoreState storeState() {
-        var retracted = runs.stream()
-                .filter(run -> run.has(TaskCorrections.RETRACTED))
-                .map(RunContents::of)
-                .collect(Collectors.toSet());
-        return new StoreState(retracted::contains, runs.stream().noneMatch(run -> run.has(TaskRuns.UNSTORED)));
+        var retracted = new HashSet<String>();
+        boolean stored = true;
+        for (var run : runs) {
+            if (run.has(TaskCorrections.RETRACTED)) {
+                retracted.add(RunContents.of(run));
+            }
+            stored &= !run.has(TaskRuns.UNSTORED);
+        }
+        return new StoreState(retracted::contains, stored);
     }
 
     public OutputTable table(Consumer<String> warnings) {
@@ -68,6 +77,9 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
      */
     public static ItemResults of(NamedTask task, List<JsonNode> runs, Supplier<MemoryClient> memories,
             Consumer<String> warnings) throws InterruptedException {
+        TablePart.of(task.resource())
+                .ifPresent(part -> warnings.accept("this is only part " + part.number() + " of " + part.count()
+                        + " of the table; for all of it, run: swarm task items " + task.name() + " --output FILE"));
         var memory = new LazyMemory(memories);
         var results = uncorrected(task, runs, memory, warnings);
         var corrections = new TaskCorrections(task, results, memory, warnings);
@@ -102,7 +114,7 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
         try {
             completeResults(runs, memory, warnings);
             StoredSources.complete(runs, memory::get, warnings);
-            return upload.isEmpty() ? plain : plain.withData(memory, upload);
+            return upload.isEmpty() ? plain : RunContents.read(memory, upload, plain::withData);
         } catch (IOException e) {
             warnings.accept(
                     "the items are shown by their numbers, because their data cannot be read: " + e.getMessage());
@@ -127,27 +139,35 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
         }
     }
 
-    private ItemResults withData(MemoryClient memory, String upload) throws IOException {
-        return RunContents.read(memory, upload, entries -> {
-            for (var run : runs) {
-                var data = entries.get(ItemSettings.TEXTS + run.path("item").asText());
-                if (data != null) {
-                    ((ObjectNode) run).put("data", text(data));
-                }
+    /** @param entries those of the upload {@code spec.each.data} */
+    ItemResults withData(Map<String, FileVersion> entries) throws IOException {
+        for (var run : runs) {
+            var data = entries.get(ItemSettings.TEXTS + run.path("item").asText());
+            if (data != null) {
+                ((ObjectNode) run).put("data", text(data));
             }
-            var headings = new LinkedHashMap<String, String>();
-            var stored = entries.get(ItemSettings.COLUMNS);
-            if (stored != null) {
-                JsonCells.of(text(stored)).forEach((field, heading) -> headings.put(field, heading.text()));
-            }
-            var typed = new HashMap<String, String>();
-            var lines = entries.get(ItemSettings.TYPED_CELLS);
-            if (lines != null) {
-                text(lines).lines().forEachOrdered(line -> typed.put(String.valueOf(typed.size() + 1), line));
-            }
-            return new ItemResults(runs, headings, entries.containsKey(ItemSettings.SEPARATOR), jsonAnswers, typed,
-                    schemas, explode);
-        });
+        }
+        var headings = new LinkedHashMap<String, String>();
+        var stored = entries.get(ItemSettings.COLUMNS);
+        if (stored != null) {
+            JsonCells.of(text(stored)).forEach((field, heading) -> headings.put(field, heading.text()));
+        }
+        var typed = new HashMap<String, String>();
+        var lines = entries.get(ItemSettings.TYPED_CELLS);
+        if (lines != null) {
+            // A later part of a table begins with a higher number.
+            int first = entries.keySet()
+                    .stream()
+                    .filter(name -> name.startsWith(ItemSettings.TEXTS))
+                    .map(name -> name.substring(ItemSettings.TEXTS.length()))
+                    .filter(name -> name.matches("[0-9]{1,9}"))
+                    .mapToInt(Integer::parseInt)
+                    .min()
+                    .orElse(1);
+            text(lines).lines().forEachOrdered(line -> typed.put(String.valueOf(first + typed.size()), line));
+        }
+        return new ItemResults(runs, headings, entries.containsKey(ItemSettings.SEPARATOR), jsonAnswers, typed, schemas,
+                explode);
     }
 
     private static String text(FileVersion entry) throws IOException {

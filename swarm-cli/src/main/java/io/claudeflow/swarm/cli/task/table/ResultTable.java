@@ -11,13 +11,13 @@ import io.claudeflow.swarm.documents.table.TypedCells;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -59,6 +59,24 @@ public final class ResultTable {
 
     private record Column(String heading, String field, Function<Row, Cell> cell) {}
 
+    /** What decides the columns, from one pass over all rows. */
+    private static final class Survey {
+        private final List<OutputTable.Origin> origins = new ArrayList<>();
+        private final Map<List<String>, Key> keys = new LinkedHashMap<>();
+        private final Set<String> subtasks = new HashSet<>();
+        private boolean hasWarnings;
+
+        void add(Row row) {
+            origins.add(row.origin());
+            // If the exploded field is a list of single values in one answer and a single value in another, the column is that of the list.
+            row.parts()
+                    .forEach(part -> keys.merge(part.key().fields(), part.key(),
+                            (first, next) -> next.path().length() > first.path().length() ? next : first));
+            subtasks.add(row.text("subtask"));
+            hasWarnings = hasWarnings || !row.warning().isEmpty();
+        }
+    }
+
     private ResultTable() {}
 
     /** Returns the schema of an answer that lists the records of one file. The table gives each record a row, as if it were a whole answer. */
@@ -89,19 +107,27 @@ public final class ResultTable {
     }
 
     public static OutputTable of(ItemResults results) {
-        var rows = IntStream.range(0, results.runs().size()).boxed().flatMap(at -> rows(results, at)).toList();
+        var runs = results.runs();
+        var rowsOfRuns = StoredRuns.view(runs, runs.size(), at -> rows(results, at).toList());
+        var survey = new Survey();
+        var firstRows = new int[runs.size()];
+        for (int at = 0; at < runs.size(); at++) {
+            firstRows[at] = survey.origins.size();
+            rowsOfRuns.get(at).forEach(survey::add);
+        }
+        var origins = survey.origins;
         boolean itemsAreRows = !results.columns().isEmpty();
-        var columns = itemsAreRows ? new ArrayList<Column>() : itemColumns(rows);
+        var columns = itemsAreRows ? new ArrayList<Column>() : itemColumns(survey);
         results.columns()
                 .forEach((field, heading) -> columns
                         .add(new Column(heading, field, row -> row.input().getOrDefault(field, Cell.EMPTY))));
-        boolean hasSources = rows.stream().anyMatch(row -> row.origin().lookup() != Lookup.NONE);
+        boolean hasSources = origins.stream().anyMatch(origin -> origin.lookup() != Lookup.NONE);
         if (results.schemas().values().stream().anyMatch(schema -> AnswerSchema.of(schema).hasRecords())) {
             addColumn(columns, RECORD_COLUMN, row -> WorkbookTabs.position(row.origin(), 2));
         }
         var paths = new LinkedHashMap<String, String>();
         var shown = new HashMap<List<String>, String>();
-        for (var key : answerKeys(results, rows)) {
+        for (var key : answerKeys(results, survey)) {
             var field = key.name();
             boolean reserved = STATUS_COLUMNS.contains(field) || !itemsAreRows && ITEM_COLUMNS.contains(field)
                     || hasSources && field.equals("sources");
@@ -116,14 +142,17 @@ public final class ResultTable {
                 row -> Cell.of(itemsAreRows && row.error().isEmpty() && !row.text("phase").equals("Completed")
                         ? row.text("phase")
                         : row.error()));
-        if (itemsAreRows || rows.stream().anyMatch(row -> !row.warning().isEmpty())) {
+        if (itemsAreRows || survey.hasWarnings) {
             addColumn(columns, "warning", row -> Cell.of(row.warning()));
         }
+        var cells = StoredRuns.view(runs, origins.size(), at -> {
+            int run = origins.get(at).run();
+            var row = rowsOfRuns.get(run).get(at - firstRows[run]);
+            return columns.stream().map(column -> column.cell().apply(row)).toList();
+        });
         var table = new OutputTable(columns.stream().map(Column::heading).toList(),
                 columns.stream().map(Column::field).toList(),
-                rows.stream().map(row -> columns.stream().map(column -> column.cell().apply(row)).toList()).toList(),
-                results.columns().size(), results.semicolons(), rows.stream().map(Row::origin).toList(), paths,
-                List.of());
+                cells, results.columns().size(), results.semicolons(), origins, paths, List.of());
         return new OutputTable(table.headings(), table.fields(), table.rows(), table.inputColumns(), table.semicolons(),
                 table.origins(), paths, WorkbookTabs.of(results, table, shown));
     }
@@ -148,12 +177,8 @@ public final class ResultTable {
     }
 
     /** The columns are in the order of the answers. Those of an array's elements stay together, and plain results come last. */
-    private static List<Key> answerKeys(ItemResults results, List<Row> rows) {
-        var keys = new LinkedHashMap<List<String>, Key>();
-        // If the exploded field is a list of single values in one answer and a single value in another, the column is that of the list.
-        rows.forEach(row -> row.parts()
-                .forEach(part -> keys.merge(part.key().fields(), part.key(),
-                        (first, next) -> next.path().length() > first.path().length() ? next : first)));
+    private static List<Key> answerKeys(ItemResults results, Survey survey) {
+        var keys = new LinkedHashMap<>(survey.keys);
         SchemaColumns.ordered(results).forEach(column -> keys.putIfAbsent(column.key().fields(), column.key()));
         return keys.values()
                 .stream()
@@ -166,9 +191,9 @@ public final class ResultTable {
                 .toList();
     }
 
-    private static List<Column> itemColumns(List<Row> rows) {
+    private static List<Column> itemColumns(Survey survey) {
         var columns = new ArrayList<Column>();
-        if (rows.stream().map(row -> row.text("subtask")).distinct().count() > 1) {
+        if (survey.subtasks.size() > 1) {
             addColumn(columns, "subtask", row -> Cell.of(row.text("subtask")));
         }
         addColumn(columns, "item", row -> item(row.run()));

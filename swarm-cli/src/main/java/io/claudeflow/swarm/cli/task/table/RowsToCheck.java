@@ -57,6 +57,9 @@ public final class RowsToCheck {
 
     /** The task's warning has the number of items, and ends with the reason of one of them. */
     private static boolean isOutdated(String warning, String heading, List<JsonNode> runs) {
+        if (!warning.startsWith(heading)) {
+            return false;
+        }
         var reasons = runs.stream()
                 .flatMap(run -> run.path("warnings")
                         .valueStream()
@@ -65,8 +68,18 @@ public final class RowsToCheck {
                         .limit(1))
                 .map(own -> own.substring(heading.length()))
                 .toList();
-        return warning.startsWith(heading) && !(warning.startsWith(heading + reasons.size() + " of ")
+        return !(warning.startsWith(heading + reasons.size() + " of ")
                 && reasons.stream().anyMatch(reason -> warning.endsWith(": " + reason)));
+    }
+
+    /** Returns the task that has the first row to check, which in a table of several tasks need not be the given one. */
+    public static String taskToRetry(OutputTable table, List<JsonNode> runs, String task) {
+        return table.origins()
+                .stream()
+                .filter(origin -> origin.lookup() == Lookup.TO_CHECK)
+                .findFirst()
+                .map(origin -> runs.get(origin.run()).path(TableParts.TASK).asText(task))
+                .orElse(task);
     }
 
     private static String counted(OutputTable table, Lookup lookup, String state) {

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.documents.table.CsvWriter;
 import io.claudeflow.swarm.documents.table.OutputTable;
 import io.claudeflow.swarm.documents.table.TableFormat;
 import io.claudeflow.swarm.documents.table.WorkbookEdits;
+import io.claudeflow.swarm.documents.xlsx.Grid;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * A file for the table of a task's items. Its extension chooses the format.
@@ -48,9 +50,24 @@ public record TableFile(Path path, boolean replaces) {
         return TableFormat.of(name).isPresent();
     }
 
+    boolean isStandardOutput() {
+        return path.endsWith(STANDARD_OUTPUT);
+    }
+
+    boolean isWorkbook() {
+        return TableFormat.of(path.toString()).filter(TableFormat.XLSX::equals).isPresent();
+    }
+
+    /** Throws Invalid if the file cannot have a row for each of that many items, so that this is known before any model is paid. */
+    public void requireRoom(long items) {
+        Usage.require(!isWorkbook() || items < Grid.MAX_ROWS, String.format(Locale.ROOT,
+                "--output: there are %,d items, and a sheet of Excel takes at most %,d rows; use a .csv or .jsonl file",
+                items, Grid.MAX_ROWS - 1));
+    }
+
     /** Returns what people have corrected or confirmed in the file, if it is a workbook that {@link #write} will update. */
     public List<CellEdit> edits(Terminal terminal) {
-        return replaces && TableFormat.of(path.toString()).filter(TableFormat.XLSX::equals).isPresent()
+        return replaces && isWorkbook()
                 ? WorkbookEdits.read(path, TableSave.heapForAWorkbook(),
                         warning -> terminal.warn(Phrases.printable(warning)))
                 : List.of();
@@ -63,7 +80,7 @@ public record TableFile(Path path, boolean replaces) {
      * @return whether the file has rows to check that the table does not have
      */
     public boolean write(OutputTable table, StoreState store, String task, Terminal terminal) {
-        if (!path.endsWith(STANDARD_OUTPUT)) {
+        if (!isStandardOutput()) {
             return save(table, store, task, terminal);
         } else if (terminal.interactive()) {
             AlignedTable.print(table, task, terminal);

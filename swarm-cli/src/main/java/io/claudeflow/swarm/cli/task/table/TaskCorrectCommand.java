@@ -6,6 +6,7 @@ import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.correction.Answers;
 import io.claudeflow.swarm.cli.task.correction.Edit;
 import io.claudeflow.swarm.cli.terminal.Phrases;
@@ -69,11 +70,17 @@ public final class TaskCorrectCommand implements Callable<Integer> {
         var terminal = context.terminal();
         try (var api = where.api(context)) {
             var named = where.working(api, name);
-            var runs = TaskRuns.runs(api, named, subtask == null ? Map.of() : Map.of("subtask", subtask));
+            var items = requests.stream().map(EditRequest::item).collect(Collectors.toSet());
+            var ofParts = TablePart.of(named.resource()).isEmpty()
+                    ? null
+                    : TableParts.selected(api, named, run -> items.contains(run.path("item").asText()), terminal);
+            var runs = ofParts != null
+                    ? ofParts.runs()
+                    : TaskRuns.runs(api, named, subtask == null ? Map.of() : Map.of("subtask", subtask));
             var task = TaskRuns.withSubmitter(api, named, runs);
             TaskCorrections.requireOwn(task, api.person());
             try (var memory = new LazyMemory(() -> ServiceOptions.memory(api, task.swarm()))) {
-                var results = ItemResults.uncorrected(task, runs, memory, terminal::warn);
+                var results = ofParts != null ? ofParts : ItemResults.uncorrected(task, runs, memory, terminal::warn);
                 var stored = TaskCorrections.store(task, results, edits(requests, runs), memory.get(), api.person(),
                         terminal::warn);
                 terminal.say(stored.isEmpty()

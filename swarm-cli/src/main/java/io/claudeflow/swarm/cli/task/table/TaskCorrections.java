@@ -45,6 +45,7 @@ public final class TaskCorrections {
     private final Map<String, Fields> fieldsBySubtask = new HashMap<>();
     private boolean hasContents;
     private long unasked;
+    private long corrected;
 
     /** @param memory always gives the same client */
     TaskCorrections(NamedTask task, ItemResults results, Supplier<MemoryClient> memory, Consumer<String> warnings) {
@@ -52,6 +53,8 @@ public final class TaskCorrections {
         this.results = results;
         this.memory = memory;
         this.warnings = warnings;
+        // They come from several tasks, and each has found its own.
+        hasContents = results.runs() instanceof StoredRuns;
     }
 
     public static boolean hasMemory(NamedTask task) {
@@ -108,7 +111,18 @@ public final class TaskCorrections {
             return;
         }
         findContents();
-        for (var run : results.runs()) {
+        var all = results.runs();
+        for (int from = 0; from < all.size(); from += ItemList.MAX_ITEMS) {
+            var some = List.copyOf(all.subList(from, Math.min(all.size(), from + ItemList.MAX_ITEMS)));
+            apply(corrections, some);
+            for (int at = 0; at < some.size(); at++) {
+                StoredRuns.changed(all, from + at, some.get(at));
+            }
+        }
+    }
+
+    private void apply(Corrections corrections, List<JsonNode> runs) throws InterruptedException {
+        for (var run : runs) {
             try {
                 var own = corrections.of(RunContents.of(run));
                 if (!own.isEmpty()) {
@@ -121,8 +135,9 @@ public final class TaskCorrections {
                 warnings.accept(run.path("item").asText() + " lacks its corrections: " + e.getMessage());
             }
         }
+        corrected += runs.stream().filter(CorrectedRun::isCorrected).count();
         try {
-            LearnedMarks.add(results.runs(), corrections.taught(), StoredTexts.in(memory), warnings);
+            LearnedMarks.add(runs, corrections.taught(), StoredTexts.in(memory), warnings);
         } catch (SwarmException e) {
             warnings.accept("your corrections have not checked all documents: " + e.getMessage());
         }
@@ -131,7 +146,6 @@ public final class TaskCorrections {
     /** Says what {@link #apply} has done, because a CSV file has no marks. */
     List<String> summary() {
         var lines = new ArrayList<String>();
-        long corrected = results.runs().stream().filter(CorrectedRun::isCorrected).count();
         if (corrected > 0) {
             lines.add(Phrases.counted(corrected, "item") + (corrected == 1 ? " has" : " have") + " corrections by "
                     + PersonName.printable(task.submitter()) + ".");
@@ -185,7 +199,10 @@ public final class TaskCorrections {
     Tally storeCells(List<CellEdit> edits, String person) throws InterruptedException {
         var byContent = edits.stream()
                 .collect(Collectors.groupingBy(CellEdit::content, LinkedHashMap::new, Collectors.toList()));
-        var runs = results.runs().stream().collect(Collectors.groupingBy(RunContents::of));
+        var runs = results.runs()
+                .stream()
+                .filter(run -> byContent.containsKey(RunContents.of(run)))
+                .collect(Collectors.groupingBy(RunContents::of));
         var anyFields = fields(results.runs().isEmpty() ? MissingNode.getInstance() : results.runs().getFirst());
         var tally = new Tally();
         var now = Instant.now();
@@ -211,11 +228,14 @@ public final class TaskCorrections {
     }
 
     private void change(String person, CorrectionStore.Plan plan) throws InterruptedException {
-        var runs = new HashMap<String, JsonNode>();
-        results.runs().forEach(run -> runs.putIfAbsent(RunContents.of(run), run));
         var teacher = results.columns().isEmpty() ? new PlaceTeacher(StoredTexts.in(memory), warnings) : Teacher.NONE;
         new CorrectionStore(memory.get(), person).change(present -> {
             var changes = new LinkedHashMap<>(plan.of(present));
+            var runs = new HashMap<String, JsonNode>();
+            results.runs()
+                    .stream()
+                    .filter(run -> changes.containsKey(RunContents.of(run)))
+                    .forEach(run -> runs.putIfAbsent(RunContents.of(run), run));
             Lessons.attach(changes, content -> runs.getOrDefault(content, MissingNode.getInstance()), teacher);
             return changes;
         });

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.task.patch.Candidate;
@@ -90,17 +91,19 @@ public final class TaskItemsCommand implements Callable<Integer> {
                 printRepositories(api, task, resource);
                 return ExitCode.OK;
             }
-            var runs = TaskRuns.runs(api, task, query());
             if (output == Format.csv) {
-                writeTable(TaskRuns.whole(api, task, runs, file, terminal), file);
+                writeTable(TableParts.whole(api, task, query(), file, terminal), file);
             } else if (output == Format.json) {
                 terminal.line(Documents.json(JsonNodeFactory.instance.arrayNode()
-                        .addAll(TaskRuns.whole(api, task, runs, null, terminal).runs())));
+                        .addAll(TableParts.whole(api, task, query(), null, terminal).runs())));
             } else {
+                var runs = TablePart.of(resource).isPresent()
+                        ? TableParts.whole(api, task, query(), null, terminal).runs()
+                        : TaskRuns.corrected(api, task, TaskRuns.runs(api, task, query()), terminal);
                 if (runs.isEmpty()) {
                     terminal.say(phase == null ? name + " has no subtasks." : "No item is " + phase + ".");
                 } else {
-                    ItemTable.print(terminal, TaskRuns.corrected(api, task, runs, terminal), output == Format.wide);
+                    ItemTable.print(terminal, runs, output == Format.wide);
                 }
                 if (query().isEmpty() && resource != null && TaskStatus.ofResource(resource).hasCandidates()) {
                     printCandidates(api, task);
@@ -134,7 +137,8 @@ public final class TaskItemsCommand implements Callable<Integer> {
         }
         // A retry would replace the file with all rows, in the form that the task was submitted with.
         boolean asSubmitted = explode == null && query().isEmpty();
-        RowsToCheck.summary(table, name, asSubmitted ? file : null, more).forEach(terminal::say);
+        RowsToCheck.summary(table, RowsToCheck.taskToRetry(table, results.runs(), name), asSubmitted ? file : null, more)
+                .forEach(terminal::say);
     }
 
     private void printRepositories(KubeApi api, NamedTask task, KubeObject template) throws InterruptedException {

@@ -16,7 +16,6 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -37,18 +36,27 @@ public final class TaskRuns {
         var task = withSubmitter(api, named, runs);
         try (var memory = new LazyMemory(() -> ServiceOptions.memory(api, task.swarm()))) {
             var results = ItemResults.uncorrected(task, runs, memory, terminal::warn);
-            var corrections = new TaskCorrections(task, results, memory, terminal::warn);
-            if (file != null && file.path().toString().toLowerCase(Locale.ROOT).endsWith(".xlsx")) {
-                corrections.findContents();
-                if (!storeEdits(corrections, file.edits(terminal), task, api, terminal)) {
-                    runs.forEach(run -> ((ObjectNode) run).put(UNSTORED, true));
-                }
-            }
-            corrections.apply(TaskCorrections.read(task, runs, memory, terminal::warn));
-            DerivedMarks.remove(runs, terminal::warn);
-            corrections.summary().forEach(terminal::say);
+            correct(api, task, results, memory, file, terminal);
             return results;
         }
+    }
+
+    /** Stores what a person has changed in the file, and puts all corrections into the runs. */
+    static void correct(KubeApi api, NamedTask task, ItemResults results, LazyMemory memory, @Nullable TableFile file,
+            Terminal terminal) throws InterruptedException {
+        var runs = results.runs();
+        var corrections = new TaskCorrections(task, results, memory, terminal::warn);
+        if (file != null && file.isWorkbook()) {
+            corrections.findContents();
+            if (!storeEdits(corrections, file.edits(terminal), task, api, terminal)) {
+                for (int at = 0; at < runs.size(); at++) {
+                    StoredRuns.changed(runs, at, ((ObjectNode) runs.get(at)).put(UNSTORED, true));
+                }
+            }
+        }
+        corrections.apply(TaskCorrections.read(task, runs, memory, terminal::warn));
+        DerivedMarks.remove(runs, terminal::warn);
+        corrections.summary().forEach(terminal::say);
     }
 
     /** Returns false if the memory has not taken them. */

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Spreads nested answers over a workbook: the fields of objects become further columns of the table, and each list that is not exploded gets a sheet. */
@@ -71,8 +70,9 @@ final class WorkbookTabs {
     }
 
     private List<Tab> build() {
-        var answers = IntStream.range(0, results.runs().size()).mapToObj(at -> new AnswerCells(results, at)).toList();
-        var rows = answers.stream().map(AnswerCells::rows).toList();
+        var runs = results.runs();
+        var answers = StoredRuns.view(runs, runs.size(), at -> new AnswerCells(results, at));
+        var rows = StoredRuns.view(runs, runs.size(), at -> answers.get(at).rows());
         findShapes(rows);
         if (shapes.isEmpty()) {
             return List.of();
