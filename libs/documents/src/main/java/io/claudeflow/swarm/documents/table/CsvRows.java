@@ -7,6 +7,8 @@ import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import io.claudeflow.swarm.documents.sheet.CellValue;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.regex.Pattern;
  */
 record CsvRows(char separator, List<Row> rows) {
     private static final CsvFactory CSV = CsvFactory.builder().enable(CsvParser.Feature.SKIP_EMPTY_LINES).build();
+    static final String NOT_TEXT = "it is not a text file; save a spreadsheet as CSV first";
     /** Excel's way to state the separator. */
     static final Pattern STATED = Pattern.compile("\"?sep=(.)\"?(?=\n)");
     private static final Pattern BLANK_SEPARATED = Pattern.compile("\\s*[-+.,:0-9eETZ]+( +[-+.,0-9eE]+)+\\s*");
@@ -76,7 +79,7 @@ record CsvRows(char separator, List<Row> rows) {
     /** Unifies the ends of lines, and removes byte order marks. Throws IllegalArgumentException for the text of a binary file. */
     static String normalized(String text) {
         if (text.indexOf(0) >= 0) {
-            throw new IllegalArgumentException("it is not a text file; save a spreadsheet as CSV first");
+            throw new IllegalArgumentException(NOT_TEXT);
         }
         return text.replace("\uFEFF", "").replace("\u001A", "").replaceAll("\r+\n?", "\n");
     }
@@ -101,6 +104,11 @@ record CsvRows(char separator, List<Row> rows) {
 
     /** Passes on the rows until the receiver returns false. Throws IllegalArgumentException. */
     static void parse(CsvFactory format, String text, char separator, Predicate<Row> receiver) {
+        parse(format, new StringReader(text), separator, receiver);
+    }
+
+    /** The same for a text that is read as it is needed. */
+    static void parse(CsvFactory format, Reader text, char separator, Predicate<Row> receiver) {
         int lastLine = 0;
         try (var parser = format.createParser(text)) {
             parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));

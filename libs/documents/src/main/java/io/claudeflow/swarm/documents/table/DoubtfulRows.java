@@ -13,10 +13,11 @@ final class DoubtfulRows {
 
     private DoubtfulRows() {}
 
-    static List<String> notices(TextColumns table) {
+    /** @param isBeginning false if further rows are between the header and these */
+    static List<String> notices(TextColumns table, boolean isBeginning) {
         var rows = table.data();
         return Stream.of(
-                named(rows.stream().limit(1).filter(first -> !isMarkup(first) && hasUnits(first, rows)),
+                named(rows.stream().limit(1).filter(first -> isBeginning && !isMarkup(first) && hasUnits(first, rows)),
                         "a row of units or a part of the header"),
                 named(rows.stream().filter(DoubtfulRows::isMarkup), "a rule or a Markdown fence"),
                 named(rows.stream().filter(row -> row.cells().equals(table.header().cells())), "a repeated header"),

@@ -3,12 +3,16 @@ package io.claudeflow.swarm.documents.table;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.kit.text.TextDecoder;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -40,21 +44,26 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
      * @param sheet see {@link SheetRows#read}
      */
     public static InputTable read(byte[] saved, @Nullable String sheet, int maxRows, Consumer<String> notices) {
+        var table = isWorkbook(saved, sheet)
+                ? ofSheet(SheetRows.read(saved, sheet, maxRows, notices), notices)
+                : ofText(MarkdownFence.content(decode(saved, notices), notices), maxRows, notices);
+        require(!table.rows.isEmpty(), "it has no row below its header");
+        require(table.rows.size() <= maxRows,
+                "it has more than " + maxRows + " rows; split it, or use swarm extract or map in Python, which take any number");
+        return table;
+    }
+
+    /** Throws IllegalArgumentException for a format that is not read. It needs only the beginning of the file. */
+    static boolean isWorkbook(byte[] saved, @Nullable String sheet) {
         var head = new String(saved, 0, Math.min(HEAD_BYTES, saved.length), StandardCharsets.ISO_8859_1);
         OTHER_FORMATS
                 .forEach((signature, advice) -> require(!Pattern.compile(signature).matcher(head).lookingAt(), advice));
         boolean workbook = head.startsWith("PK\3\4");
         require(workbook || sheet == null, "--sheet needs an .xlsx workbook");
-        var table = workbook
-                ? ofSheet(SheetRows.read(saved, sheet, maxRows, notices), notices)
-                : ofText(MarkdownFence.content(decode(saved, notices), notices), maxRows, notices);
-        require(!table.rows.isEmpty(), "it has no row below its header");
-        require(table.rows.size() <= maxRows,
-                "it has more than " + maxRows + " rows; split it, or use map in Python, which takes any number");
-        return table;
+        return workbook;
     }
 
-    private static void require(boolean holds, String message) {
+    static void require(boolean holds, String message) {
         if (!holds) {
             throw new IllegalArgumentException(message);
         }
@@ -65,23 +74,33 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
         var decoded = TextDecoder.readAny(saved);
         var text = CsvRows.normalized(decoded.text());
         if (decoded.guessed()) {
-            var advice = "save it as CSV UTF-8, or convert it with: iconv -f ENCODING -t UTF-8";
-            require(text.indexOf('\uFFFD') < 0, "it is neither Unicode nor Windows-1252; " + advice);
-            notices.accept("the file is not Unicode, and was read as Windows-1252; if that is wrong, " + advice);
+            noticeGuess(text.indexOf('\uFFFD') < 0, notices);
         }
         return text;
     }
 
+    /** @param fits whether Windows-1252 has a character for each byte */
+    static void noticeGuess(boolean fits, Consumer<String> notices) {
+        var advice = "save it as CSV UTF-8, or convert it with: iconv -f ENCODING -t UTF-8";
+        require(fits, "it is neither Unicode nor Windows-1252; " + advice);
+        notices.accept("the file is not Unicode, and was read as Windows-1252; if that is wrong, " + advice);
+    }
+
     private static InputTable ofText(String text, int maxRows, Consumer<String> notices) {
-        if (Pattern.compile("\\s*\\[\\s*\\{").matcher(text).lookingAt()) {
-            return ofJsonArray(text, maxRows);
-        } else if (Pattern.compile("\\s*\\{").matcher(text).lookingAt()) {
-            return ofJsonLines(text, maxRows);
+        if (!isJson(text)) {
+            var table = TextColumns.of(text, maxRows);
+            return of(table, table.header().width(), notices);
         }
+        var table = new InputTable(new LinkedHashMap<>(), new ArrayList<>(), false, List.of());
+        table.addJson(text, new StringReader(text), () -> table.rows.size() <= maxRows);
+        return table;
+    }
+
+    /** It needs only the beginning of the text. */
+    static boolean isJson(String text) {
         require(!Pattern.compile("\\s*\\[\\s*[\"\\[]").matcher(text).lookingAt(),
                 "it is a JSON array of other values than objects; convert it with: jq -c '.[] | {value: .}'");
-        var table = TextColumns.of(text, maxRows);
-        return of(table, table.header().width(), notices);
+        return Pattern.compile("\\s*(\\[\\s*)?\\{").matcher(text).lookingAt();
     }
 
     /** A cell of a sheet is in its column for certain, so a column needs no heading. */
@@ -90,11 +109,15 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
                 notices);
     }
 
-    private static InputTable of(TextColumns table, int width, Consumer<String> notices) {
+    static InputTable of(TextColumns table, int width, Consumer<String> notices) {
         table.titles()
                 .forEach(title -> notices
                         .accept("line " + title.line() + " is left out as a title: " + title.firstText()));
-        DoubtfulRows.notices(table).forEach(notices);
+        DoubtfulRows.notices(table, true).forEach(notices);
+        return of(table, width);
+    }
+
+    static InputTable of(TextColumns table, int width) {
         var columns = new LinkedHashMap<String, String>();
         for (int column = 0; column < width; column++) {
             var heading = table.header().cell(column).replaceAll("^[\\h\\v]+|[\\h\\v]+$", "");
@@ -123,29 +146,40 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
         return object.toString();
     }
 
-    private static InputTable ofJsonLines(String text, int maxRows) {
-        var table = new InputTable(new LinkedHashMap<>(), new ArrayList<>(), false, List.of());
-        var lines = text.lines().iterator();
-        for (int number = 1; lines.hasNext() && table.rows.size() <= maxRows; number++) {
+    /**
+     * Adds the objects of a JSON array or of JSON Lines.
+     *
+     * @param head the beginning of the text
+     * @param goesOn is asked before each row
+     */
+    void addJson(String head, Reader text, BooleanSupplier goesOn) {
+        if (head.stripLeading().startsWith("[")) {
+            addArray(text, goesOn);
+            return;
+        }
+        var lines = new BufferedReader(text).lines().iterator();
+        for (int number = 1; lines.hasNext() && goesOn.getAsBoolean(); number++) {
             var line = lines.next().strip();
             if (!line.isEmpty()) {
-                table.add(line, "line " + number);
+                add(line, "line " + number);
             }
         }
-        return table;
     }
 
-    private static InputTable ofJsonArray(String text, int maxRows) {
-        var table = new InputTable(new LinkedHashMap<>(), new ArrayList<>(), false, List.of());
+    private void addArray(Reader text, BooleanSupplier goesOn) {
+        int elements = 0;
         try (var parser = JsonCells.JSON.createParser(text)) {
             parser.nextToken();
-            while (table.rows.size() <= maxRows && parser.nextToken() != JsonToken.END_ARRAY) {
-                table.add(JsonCells.nested(parser), "element " + (table.rows.size() + 1));
+            while (goesOn.getAsBoolean()) {
+                if (parser.nextToken() == JsonToken.END_ARRAY) {
+                    require(parser.nextToken() == null, "more text follows its JSON array");
+                    return;
+                }
+                add(JsonCells.nested(parser), "element " + (elements + 1));
+                elements++;
             }
-            require(table.rows.size() > maxRows || parser.nextToken() == null, "more text follows its JSON array");
-            return table;
         } catch (IOException e) {
-            throw new IllegalArgumentException("it is not valid JSON after element " + table.rows.size(), e);
+            throw new IllegalArgumentException("it is not valid JSON after element " + elements, e);
         }
     }
 

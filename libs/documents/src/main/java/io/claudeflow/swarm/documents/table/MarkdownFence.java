@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 final class MarkdownFence {
     static final Pattern LINE = Pattern.compile("(?m)^ {0,3}(?:`{3,}|~{3,}) ?\\w* *$");
     /** With more lines before or after it, a fence is more likely a part of the table. */
-    private static final int MAX_LINES_OF_PROSE = 3;
+    static final int MAX_LINES_OF_PROSE = 3;
 
     private MarkdownFence() {}
 

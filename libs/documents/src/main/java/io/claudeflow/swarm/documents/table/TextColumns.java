@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 
 /** Finds the separator and the header of a table whose cells may be any text. It changes no cell. */
 record TextColumns(List<CsvRows.Row> titles, CsvRows.Row header, List<CsvRows.Row> data, char separator) {
-    private static final CsvFactory CSV = new CsvFactory();
+    static final CsvFactory CSV = new CsvFactory();
     /** No text has this character, so each line is one cell. */
     private static final char NO_SEPARATOR = '\u0001';
     static final int SAMPLE_ROWS = 200;
@@ -39,7 +39,7 @@ record TextColumns(List<CsvRows.Row> titles, CsvRows.Row header, List<CsvRows.Ro
     }
 
     /** The one that gives the most rows the same number of cells. */
-    private static char separator(String text) {
+    static char separator(String text) {
         char best = NO_SEPARATOR;
         int mostRows = 0;
         for (char candidate : "\t;,|".toCharArray()) {
@@ -76,7 +76,7 @@ record TextColumns(List<CsvRows.Row> titles, CsvRows.Row header, List<CsvRows.Ro
     }
 
     /** A title fills at most half of the columns. */
-    private static int header(List<CsvRows.Row> rows) {
+    static int header(List<CsvRows.Row> rows) {
         int width = regular(rows).stream().mapToInt(CsvRows.Row::width).max().orElse(0);
         return IntStream.range(0, rows.size()).filter(at -> 2 * rows.get(at).width() > width).findFirst().orElse(0);
     }

@@ -41,7 +41,8 @@ public final class TextDecoder {
         }
     }
 
-    private static Charset charset(byte[] saved) {
+    /** The encoding that {@link #read} tries. Of a long text, it needs only the first bytes, in an even number. */
+    public static Charset charset(byte[] saved) {
         if (saved.length < 2 || saved.length % 2 != 0) {
             return StandardCharsets.UTF_8;
         }
