@@ -5,6 +5,7 @@ import static io.claudeflow.swarm.cli.process.Usage.require;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.task.client.JobSource;
 import io.claudeflow.swarm.cli.task.submit.MaxCost;
 import io.claudeflow.swarm.cli.task.submit.Submission;
 import io.claudeflow.swarm.cli.task.submit.TaskRequest;
@@ -78,6 +79,7 @@ public final class ExtractJob {
         var columns = fields == null ? null : ExtractFields.parse(fields);
         boolean isTable = readsRows(context);
         var request = TaskRequest.ofJob(JobLabel.EXTRACT, Objects.requireNonNullElse(prompt, DEFAULT_PROMPT), tokens);
+        request.annotations = JobSource.annotations(context.directory(), inputs);
         request.model.maxCost = maxCost;
         request.model.stdin = "-".equals(prompt);
         request.model.schemaFile = schemaFile;
