@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.cli.task.client.Jobs;
 import io.claudeflow.swarm.cli.task.client.LedgerTask;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.TaskDraft;
@@ -45,7 +46,7 @@ public record FollowUp(Uploader uploader) {
                 .filter(other -> tasks.find(other).isEmpty())
                 .findFirst()
                 .orElseThrow();
-        var job = JobLabel.of(earlier.map("metadata.labels"), earlier.map("metadata.annotations"));
+        var job = Jobs.kind(earlier);
         job.ifPresent(_ -> spec.put("ttlSecondsAfterFinished", JobLabel.LIFETIME.toSeconds()));
         return job.map(kind -> tasks.labelling(JobLabel.NAME, kind))
                 .orElse(tasks)

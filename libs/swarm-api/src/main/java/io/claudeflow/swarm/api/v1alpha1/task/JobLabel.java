@@ -14,10 +14,15 @@ public final class JobLabel {
 
     private JobLabel() {}
 
-    /** {@link #FIX} or {@link #EXTRACT}; empty for a task that is no job. It also recognises the jobs of release 0.5.0, which lack the label. */
-    public static Optional<String> of(Map<String, String> labels, Map<String, String> annotations) {
-        return Optional.ofNullable(labels.get(NAME))
-                .or(() -> labels.containsKey("swarm.claudeflow.io/extract") ? Optional.of(EXTRACT) : Optional.empty())
-                .or(() -> annotations.containsKey("swarm.claudeflow.io/folder") ? Optional.of(FIX) : Optional.empty());
+    /**
+     * {@link #FIX} or {@link #EXTRACT}; empty for a task that is no job. The jobs of release 0.5.0 lack the label, so it recognises them by the
+     * beginning of their generated name: {@code swarm task submit} gives a prompt another one. Absent fields are empty.
+     */
+    public static Optional<String> of(Map<String, String> labels, String generateName, boolean prompt, String reuse) {
+        return Optional.ofNullable(labels.get(NAME)).or(() -> switch (prompt ? generateName : "") {
+            case "fix-" -> Optional.of(FIX);
+            case "extract-", "sample-" -> Optional.of(EXTRACT).filter(_ -> reuse.matches("extract-[0-9a-f]{16}"));
+            default -> Optional.empty();
+        });
     }
 }
