@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,13 +39,15 @@ import org.jspecify.annotations.Nullable;
  * @param compressed whether values are compressed by default
  * @param s3 keeps artifacts; null: the memory does
  * @param artifacts their folder there, {@code bucket/prefix}
+ * @param folder keeps artifacts unless S3 does; null: there is none
+ * @param folderLimit in bytes
  * @param persistent whether the backend has volumes
  */
 public record MemoryConfig(String namespace, String cluster, String clusterUid, String host, int monitoringPort,
         StoreConfig store,
         List<Path> keys, boolean compressed, CachePolicy cache, int agentRate,
         long agentQuota, Certificates certificates, Tracer tracer, @Nullable S3Storage s3, String artifacts,
-        boolean persistent) {
+        @Nullable Path folder, long folderLimit, boolean persistent) {
     /** The timeout of a call to the backend. Answers take milliseconds normally. */
     private static final Duration DEADLINE = Duration.ofSeconds(5);
     private static final int MAX_REPLICAS = 100;
@@ -70,7 +73,9 @@ public record MemoryConfig(String namespace, String cluster, String clusterUid, 
                 settings.optional(MemoryVariables.AGENT_QUOTA, 0L, Long::parseLong),
                 Certificates.from(settings, environment), OtlpTracer.from(settings, "swarm-memory"),
                 S3Storage.from(settings, environment, MemoryVariables.PREFIX, "spec.artifacts.storage"),
-                settings.text(MemoryVariables.ARTIFACTS, ""), !settings.flag(MemoryVariables.VOLATILE, false));
+                settings.text(MemoryVariables.ARTIFACTS, ""),
+                settings.optional(MemoryVariables.FOLDER, Optional.<Path>empty(), mount -> Optional.of(environment.path(mount))).orElse(null),
+                settings.optional(MemoryVariables.FOLDER_LIMIT, Long.MAX_VALUE, Long::parseLong), !settings.flag(MemoryVariables.VOLATILE, false));
         settings.check();
         return config;
     }

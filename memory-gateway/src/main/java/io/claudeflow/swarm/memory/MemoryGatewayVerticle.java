@@ -22,6 +22,8 @@ import io.claudeflow.swarm.memory.adapter.encoding.KeyFeed;
 import io.claudeflow.swarm.memory.adapter.encoding.Keyring;
 import io.claudeflow.swarm.memory.adapter.encoding.Rotation;
 import io.claudeflow.swarm.memory.adapter.etcd.EtcdStore;
+import io.claudeflow.swarm.memory.adapter.folder.DiskFolder;
+import io.claudeflow.swarm.memory.adapter.folder.UpkeepJob;
 import io.claudeflow.swarm.memory.adapter.hazelcast.HazelcastStore;
 import io.claudeflow.swarm.memory.adapter.http.ArtifactRequests;
 import io.claudeflow.swarm.memory.adapter.http.HttpApiServer;
@@ -35,6 +37,9 @@ import io.claudeflow.swarm.memory.adapter.s3.S3Bucket;
 import io.claudeflow.swarm.memory.adapter.walk.EntryPages;
 import io.claudeflow.swarm.memory.adapter.walk.UsageSurvey;
 import io.claudeflow.swarm.memory.artifact.BucketFolders;
+import io.claudeflow.swarm.memory.artifact.FolderRoom;
+import io.claudeflow.swarm.memory.artifact.FolderUpkeep;
+import io.claudeflow.swarm.memory.artifact.SavedFiles;
 import io.claudeflow.swarm.memory.cache.NearCache;
 import io.claudeflow.swarm.memory.knowledge.Findings;
 import io.claudeflow.swarm.memory.knowledge.Recall;
@@ -103,10 +108,13 @@ public final class MemoryGatewayVerticle extends ServiceVerticle {
         var findings = new Findings(memory, codec, new BusVotes(vertx, hivemind), clock);
         var knowledge = new KnowledgeRequests(findings, new Recall(memory, findings, codec, embeddings, clock));
         var tasks = new BusTaskDirectory(bus, config.clusterUid(), hivemind);
+        var folder = config.folder() == null
+                ? null
+                : new FolderRoom(new DiskFolder(vertx, config.folder()), config.folderLimit(), System::nanoTime);
         var data = TaskStores.of(store, memory, tasks,
                 config.s3() == null ? null : new S3Bucket(vertx, config.s3(), config.artifacts(), folders::list),
-                clock);
-        var artifacts = new ArtifactRequests(data.artifacts(), data.recorded(), tasks, config.store().backend(),
+                folder, clock);
+        var artifacts = new ArtifactRequests(data.artifacts(), data.recorded(), data.space(), tasks, config.store().backend(),
                 config.persistent());
         var draining = new Draining(vertx, config.host());
         var http = new HttpApiServer(vertx, new MemoryApi(vertx, memory,
@@ -118,7 +126,7 @@ public final class MemoryGatewayVerticle extends ServiceVerticle {
                 new TaskResults(memory, data.results()), data, store::usage,
                 memory::takeReads, rotation::progress, probe::lost, clock);
         var backups = new PartServer(bus, config.clusterUid(), BackupPart.MEMORY, 0,
-                folders.recordedFrom(new EntryPages(backend, clock)));
+                folders.recordedFrom(new EntryPages(backend, new SavedFiles(folder), clock)));
         var monitoring = new MonitoringServer(vertx, config.host(), config.monitoringPort(), this::health,
                 metrics.metrics());
         steps.staysReady()
@@ -138,6 +146,10 @@ public final class MemoryGatewayVerticle extends ServiceVerticle {
                         .compose(_ -> backups.start()), _ -> backups.stop())
                 .step("survey", survey::start, _ -> survey.stop())
                 .step("rotation", rotation::start, _ -> rotation.stop());
+        if (folder != null) {
+            var upkeep = new UpkeepJob(context, backend, new FolderUpkeep(memory, folder, clock));
+            steps.step("folder", upkeep::start, _ -> upkeep.stop());
+        }
     }
 
     /** The cache's size, in bytes. In a local swarm, several gateways may share a JVM. */

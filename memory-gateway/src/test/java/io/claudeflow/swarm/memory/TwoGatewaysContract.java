@@ -142,7 +142,7 @@ abstract class TwoGatewaysContract {
             public Future<Optional<HivemindReply.Artifacts>> artifacts(String taskUid, Set<String> subtasks) {
                 return Future.succeededFuture(Optional.empty());
             }
-        }, null, () -> Instant.now().plus(clockOffset)));
+        }, null, null, () -> Instant.now().plus(clockOffset)));
     }
 
     @AfterEach

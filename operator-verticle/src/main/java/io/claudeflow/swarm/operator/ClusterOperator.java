@@ -4,6 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.operator.cluster.SwarmClusterReconciler;
 import io.claudeflow.swarm.operator.cluster.adapter.monitoring.MonitoringSync;
+import io.claudeflow.swarm.operator.cluster.adapter.volumes.VolumeClaims;
 import io.claudeflow.swarm.operator.cluster.unresolved.UnresolvedAgents;
 import io.claudeflow.swarm.operator.cluster.unresolved.UnresolvedMemories;
 import io.claudeflow.swarm.operator.cluster.unresolved.UnresolvedTasks;
@@ -29,7 +30,7 @@ final class ClusterOperator {
         this.eventRecorder = new EventRecorder(api.client(), Labels.CLUSTER_OPERATOR, settings.podName(), threads);
         this.controllers = new Controllers(api.client(), Labels.CLUSTER_OPERATOR, settings.namespace(), threads, lost)
                 .add(new SwarmClusterReconciler(settings.images(), settings.meshOperators(), settings.issuance(),
-                        settings.podNamespace(),
+                        settings.podNamespace(), new VolumeClaims(settings.fileVolumes()),
                         clusters, agents, new MonitoringSync(settings.monitoring(), clock), eventRecorder, clock))
                 .add(new UnresolvedAgents(clusters, agents, clock))
                 .add(new UnresolvedTasks(clusters, clock))

@@ -63,6 +63,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
@@ -170,7 +171,7 @@ final class MeshOperator {
         this.controllers = new Controllers(api.client(), Labels.MESH_OPERATOR, swarm.namespace(), threads, lost)
                 .add(new MeshReportReconciler(new MeshReportParts(swarm, clusters, agents, tasks, clusterSignals,
                         hivemind, ledgerState, entrySync::encryption,
-                        () -> Stream.concat(artifacts.space().stream(), writes.condition().stream()).toList(),
+                        () -> Stream.of(artifacts.space(), artifacts.folder(), writes.condition()).flatMap(Optional::stream).toList(),
                         modelSync::report,
                         backups::view, gate, drain,
                         counters,

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator;
 
 import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.mesh.artifact.FileSpace;
 import io.claudeflow.swarm.mesh.memory.MemoryChannels;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
@@ -38,6 +39,7 @@ final class FakeMemory {
             case MemoryCommand.ListArtifactOwners _,MemoryCommand.DeleteArtifacts _ ->
                 new MemoryReply.ArtifactOwners(List.of());
             case MemoryCommand.ReadEncryption() -> new MemoryReply.Encryption(true, true, 0);
+            case MemoryCommand.ReadFileSpace() -> new MemoryReply.Files(new FileSpace(FileSpace.MEMORY, 0, 1, 1, 1));
             case MemoryCommand.ReadUsage() -> new MemoryReply.Usage(1 << 20, 1 << 30);
             case MemoryCommand.SweepTaskData() -> new MemoryReply.Swept(0);
             default -> throw new AssertionError(request);

@@ -32,11 +32,15 @@ final class ArtifactEntries {
 
     /** The lowest priority keeps parts from pushing other entries out of the cache. */
     Future<Void> write(String key, String type, Function<@Nullable Value, byte[]> content) {
+        return write(key, type, content, Condition.NONE);
+    }
+
+    Future<Void> write(String key, String type, Function<@Nullable Value, byte[]> content, Condition condition) {
         return memory
                 .write(WRITER, id(key),
                         new Change(before -> new Value("application/octet-stream", content.apply(before)), type, null,
                                 null, null, 0, null, null),
-                        Condition.NONE)
+                        condition)
                 .mapEmpty();
     }
 

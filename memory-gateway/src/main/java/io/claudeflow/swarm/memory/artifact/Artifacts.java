@@ -38,8 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Stores the archives of steps as entries of the namespace {@value #NAMESPACE}, in format 1:
  * <ul>
  * <li>{@code tasks/UID} has the total size in bytes of the task's parts that are in the memory. It is written first and deleted last.
- * <li>{@code parts/UID/STEP/ATTEMPT/NUMBER} has a part, and its length as the type. With the type {@value #IN_BUCKET} it is empty, and the
- * part is the object {@code UID/STEP/ATTEMPT/NUMBER}.
+ * <li>{@code parts/UID/STEP/ATTEMPT/NUMBER} has a part, or says where it is; see {@link Parts}.
  * <li>{@code steps/UID/STEP} says that an archive is complete. Its type is {@code ATTEMPT.PARTS.BYTES}, so that a listing needs no further reads.
  * <li>{@code uploads/UID/STEP/ATTEMPT} exists while an archive is incomplete. Its type is {@value #REFUSED} once a part was refused.
  * <li>{@code pins/UID/NAME} has a value that all steps of a task share.
@@ -52,32 +51,41 @@ public final class Artifacts implements DataKind {
 
     public static final String NAMESPACE = "swarm.artifacts";
     private static final String TASKS = "tasks/";
-    private static final String PARTS = "parts/";
+    private static final String PARTS = Parts.PREFIX;
     private static final String STEPS = "steps/";
     private static final String UPLOADS = "uploads/";
     private static final String PINS = "pins/";
     private static final String REFUSED = "refused";
     /** An upload without a new part for this long is abandoned. Agents give up after about two minutes. */
     private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(5);
-    private static final String IN_BUCKET = "s3";
     private static final byte[] NOTHING = {};
 
     private final Memory memory;
     private final ArtifactEntries entries;
     private final @Nullable Bucket bucket;
+    private final @Nullable FolderRoom folder;
+    private final Parts contents;
     private final Room room;
     private final TaskDirectory tasks;
     private final InstantSource clock;
     private final Map<String, Future<Long>> deleting = new HashMap<>();
 
-    /** @param bucket null: parts are kept in the memory */
-    public Artifacts(Memory memory, Room room, TaskDirectory tasks, @Nullable Bucket bucket, InstantSource clock) {
+    /** New parts go to S3 if there is a bucket, else to the folder if there is one, else into the memory. */
+    public Artifacts(Memory memory, Room room, TaskDirectory tasks, @Nullable Bucket bucket,
+            @Nullable FolderRoom folder, InstantSource clock) {
         this.room = room;
         this.tasks = tasks;
         this.clock = clock;
         this.memory = memory;
         this.entries = new ArtifactEntries(memory);
         this.bucket = bucket;
+        this.folder = folder;
+        this.contents = new Parts(entries, bucket, folder == null ? null : folder.folder());
+    }
+
+    /** Whether parts are kept in a folder, so that their deletion frees next to nothing in the memory. */
+    public boolean hasFolder() {
+        return folder != null;
     }
 
     /** One attempt of a step. */
@@ -109,7 +117,7 @@ public final class Artifacts implements DataKind {
     }
 
     /**
-     * Stores a part; sending it again is safe. Part 0 replaces what earlier attempts have stored. If the write fails with TooLarge or MemoryFull, the
+     * Stores a part; sending it again is safe. Part 0 replaces what earlier attempts have stored. If the write fails for lack of room, the
      * other parts of the upload are deleted.
      */
     public Future<Void> put(Run run, int number, byte[] content) {
@@ -120,7 +128,8 @@ public final class Artifacts implements DataKind {
                 .<Void>compose(upload -> upload.filter(found -> type(found).equals(REFUSED)).isPresent()
                         ? discard(run).mapEmpty()
                         : Future.succeededFuture())
-                .recover(cause -> has(cause, MemoryCodes.FULL) || has(cause, ErrorCode.TOO_LARGE)
+                .recover(cause -> has(cause, MemoryCodes.FULL) || has(cause, MemoryCodes.DISK_FULL)
+                        || has(cause, ErrorCode.TOO_LARGE)
                         ? entries.write(UPLOADS + run.name(), REFUSED, _ -> NOTHING)
                                 .transform(_ -> discard(run))
                                 .transform(_ -> Future.failedFuture(cause))
@@ -137,20 +146,25 @@ public final class Artifacts implements DataKind {
             // The entry is written first, so that the bucket never has an object that no entry refers to.
             return requireOpen(run).compose(_ -> room.write(0, () -> begin.get()
                     .compose(_ -> count(run.taskUid(), 0))
-                    .compose(_ -> entries.write(PARTS + name, IN_BUCKET, _ -> NOTHING))))
+                    .compose(_ -> entries.write(PARTS + name, Parts.IN_S3, _ -> NOTHING))))
                     .compose(_ -> s3.put(name, content));
         }
-        return memory.find(WRITER, id(PARTS + name)).compose(known -> {
-            var before = known.map(stored -> stored.entry().value().bytes()).orElse(NOTHING);
-            if (known.isPresent() && Arrays.equals(before, content)) {
+        var files = folder;
+        return get(run, number).recover(cause -> has(cause, ErrorCode.NOT_FOUND) ? Future.succeededFuture(NOTHING) : Future.failedFuture(cause))
+                .compose(before -> {
+            if (content.length > 0 && Arrays.equals(before, content)) {
                 return Future.succeededFuture();
             }
+            if (files != null) {
+                // The file is written first, so that an entry never promises what is not durable.
+                return requireOpen(run).compose(_ -> files.put(name, content, true))
+                        .compose(_ -> room.write(0, () -> begin.get()
+                                .compose(_ -> count(run.taskUid(), 0))
+                                .compose(_ -> entries.write(PARTS + name, Parts.IN_FOLDER + content.length, _ -> NOTHING))));
+            }
+            int growth = run.step().startsWith(StoredArchive.CHECKPOINT) ? 0 : content.length - before.length;
             return requireOpen(run).compose(_ -> room.write(content.length,
-                    () -> begin.get()
-                            .compose(_ -> writeCounted(run, name, content,
-                                    run.step().startsWith(StoredArchive.CHECKPOINT)
-                                            ? 0
-                                            : content.length - before.length))));
+                    () -> begin.get().compose(_ -> writeCounted(run, name, content, growth))));
         });
     }
 
@@ -213,14 +227,8 @@ public final class Artifacts implements DataKind {
 
     /** Fails with NotFound. */
     public Future<byte[]> get(Run run, int number) {
-        var name = run.part(number);
-        return memory.read(WRITER, id(PARTS + name), Condition.NONE)
-                .compose(stored -> type(stored).equals(IN_BUCKET)
-                        ? bucket == null
-                                ? Future.failedFuture(new SwarmException(ErrorCode.NOT_FOUND,
-                                        "the part is in S3, but the SwarmCluster no longer has spec.artifacts"))
-                                : bucket.get(name)
-                        : Future.succeededFuture(stored.entry().value().bytes()));
+        var id = id(PARTS + run.part(number));
+        return memory.read(WRITER, id, Condition.NONE).compose(stored -> contents.content(new Listed(id, stored)));
     }
 
     /** The complete archives of a task, in the order in which they were stored. */
@@ -242,15 +250,8 @@ public final class Artifacts implements DataKind {
     Future<Boolean> isWhole(Run run, int count) {
         return parts(run)
                 .map(parts -> parts.stream().filter(part -> Integer.parseInt(segment(part, 4)) < count).toList())
-                .compose(parts -> Batches.run(parts, this::hasContent))
+                .compose(parts -> Batches.run(parts, contents::exists))
                 .map(present -> present.size() == count && !present.contains(false));
-    }
-
-    private Future<Boolean> hasContent(Listed part) {
-        boolean inMemory = !type(part.stored()).equals(IN_BUCKET);
-        return inMemory || bucket == null
-                ? Future.succeededFuture(inMemory)
-                : bucket.exists(part.id().key().substring(PARTS.length()));
     }
 
     /** The attempts of a task of which anything is stored. */
@@ -293,7 +294,8 @@ public final class Artifacts implements DataKind {
         return deleting.computeIfAbsent(taskUid, _ -> deleteAll(STEPS + taskUid + "/")
                 .compose(_ -> deleteAll(UPLOADS + taskUid + "/"))
                 .compose(_ -> deleteAll(PINS + taskUid + "/"))
-                .compose(_ -> deleteAll(PARTS + taskUid + "/"))
+                .compose(_ -> entries.list(PARTS + taskUid + "/"))
+                .compose(parts -> TaskEntries.freeEach(parts, part -> contents.delete(part).map(Parts.length(part))))
                 .compose(freed -> entries.delete(id(TASKS + taskUid)).map(freed)))
                 .andThen(_ -> deleting.keySet().remove(taskUid));
     }
@@ -354,27 +356,15 @@ public final class Artifacts implements DataKind {
 
     /** Deletes parts, and gives their bytes back to the task. */
     private Future<Long> deleteParts(String taskUid, List<Listed> parts) {
-        return TaskEntries.freeEach(parts, part -> deleteWithObject(part)
-                .map(deleted -> deleted && !type(part.stored()).equals(IN_BUCKET)
-                        ? Long.parseLong(type(part.stored()))
-                        : 0L))
-                // Checkpoints do not count towards the limit of a task.
-                .compose(bytes -> bytes == 0 || Run.of(parts.getFirst()).step().startsWith(StoredArchive.CHECKPOINT)
+        // Neither files nor checkpoints count towards the limit of a task.
+        return TaskEntries.freeEach(parts, part -> contents.delete(part).map(deleted -> deleted ? Parts.length(part) : 0L))
+                .compose(bytes -> bytes == 0 || hasFolder() || Run.of(parts.getFirst()).step().startsWith(StoredArchive.CHECKPOINT)
                         ? Future.succeededFuture(bytes)
                         : count(taskUid, -bytes).map(bytes));
     }
 
-    private Future<Long> deleteAll(String prefix) {
-        return entries.list(prefix)
-                .compose(found -> TaskEntries.freeEach(found,
-                        entry -> deleteWithObject(entry).map(entry.stored().size())));
-    }
-
-    private Future<Boolean> deleteWithObject(Listed entry) {
-        return (bucket != null && type(entry.stored()).equals(IN_BUCKET)
-                ? bucket.delete(entry.id().key().substring(PARTS.length()))
-                : Future.succeededFuture())
-                .compose(_ -> entries.delete(entry.id()));
+    private Future<List<Boolean>> deleteAll(String prefix) {
+        return entries.list(prefix).compose(found -> Batches.run(found, entry -> entries.delete(entry.id())));
     }
 
     Future<Void> count(String taskUid, long growth) {

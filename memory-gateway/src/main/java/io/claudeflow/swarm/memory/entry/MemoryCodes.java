@@ -18,6 +18,8 @@ public final class MemoryCodes {
     public static final ErrorCode KEY_TAKEN = new ErrorCode("KeyTaken", Blame.USER);
     /** The memory is full: something has to be deleted, or the memory has to be enlarged. */
     public static final ErrorCode FULL = new ErrorCode("MemoryFull", Blame.RESOURCE);
+    /** The disk with the swarm's data is full. */
+    public static final ErrorCode DISK_FULL = new ErrorCode("DiskFull", Blame.RESOURCE);
     /** An agent has reached its storage quota and has to delete something. */
     public static final ErrorCode QUOTA_EXCEEDED = new ErrorCode("QuotaExceeded", Blame.USER);
     /** An agent has exceeded its request rate and has to wait. */
@@ -28,6 +30,11 @@ public final class MemoryCodes {
     public static final ErrorCode UNREADABLE = new ErrorCode("ValueUnreadable", Blame.RESOURCE);
 
     private MemoryCodes() {}
+
+    /** The error of a write to a full disk. */
+    public static SwarmException diskFull() {
+        return new SwarmException(DISK_FULL, "the disk with the swarm's data is full; make room on it, and try again");
+    }
 
     /** The error of a write to a full memory. */
     public static SwarmException full() {

@@ -55,6 +55,11 @@ public interface EntryStore {
         return Future.succeededFuture();
     }
 
+    /** Starts to shrink the backend's files if they are much larger than its entries, and if it does not do so by itself. */
+    default Future<Void> shrinkFiles() {
+        return Future.succeededFuture();
+    }
+
     /** The entry under a key; it may have expired and not been deleted yet. */
     Future<Optional<Stored>> read(EntryId id);
 

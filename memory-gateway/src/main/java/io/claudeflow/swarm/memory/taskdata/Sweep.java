@@ -70,6 +70,14 @@ public final class Sweep implements Room.Reclaimer {
                 logs::evict));
     }
 
+    /** Tries to free so many bytes in the folder for the files of tasks, and completes with the freed bytes. */
+    public Future<Long> freeFiles(long bytes) {
+        return artifacts.dropAbandoned()
+                .compose(freed -> freed >= bytes
+                        ? Future.succeededFuture(freed)
+                        : dropDeleted(artifacts, bytes - freed).map(more -> freed + more));
+    }
+
     /**
      * Tries the deletions in turn until there is room. Each gets the bytes that it should free. The failure of one counts only if the others
      * do not free enough.

@@ -77,7 +77,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
     private final SwarmCertificates certificates;
     private final Rollouts rollouts;
     private final RetiredVolumes volumes = new RetiredVolumes();
-    private final VolumeClaims claims = new VolumeClaims();
+    private final VolumeClaims claims;
     private final ReadAfterWriteCache<SwarmCluster> latest = new ReadAfterWriteCache<>();
     /** Backoff for failures that end without an event: a taken name, a quota, a permission, an object that another party creates. */
     private final RetryDelay pauses = new RetryDelay(System::nanoTime);
@@ -102,7 +102,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
      * when the namespace is deleted
      */
     public SwarmClusterReconciler(Images images, MeshOperators meshOperators, Issuance issuance, String ownNamespace,
-            PrimaryResourceCache<SwarmCluster> clusters, PrimaryResourceCache<SwarmAgent> agents,
+            VolumeClaims claims, PrimaryResourceCache<SwarmCluster> clusters, PrimaryResourceCache<SwarmAgent> agents,
             MonitoringSync monitoring, EventRecorder eventRecorder, Clock clock) {
         this.images = images;
         this.meshOperators = meshOperators;
@@ -111,6 +111,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
         this.agents = agents;
         this.monitoring = monitoring;
         this.eventRecorder = eventRecorder;
+        this.claims = claims;
         this.clock = clock;
         this.certificates = new SwarmCertificates(issuance, clock);
         this.rollouts = new Rollouts(eventRecorder, clock);

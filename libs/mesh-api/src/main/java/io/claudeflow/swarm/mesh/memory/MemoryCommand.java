@@ -52,6 +52,9 @@ public sealed interface MemoryCommand {
     /** Reads how full the memory is. Answer: Usage. */
     record ReadUsage() implements MemoryCommand {}
 
+    /** Reads where the files of tasks are kept, and how much room they have. Answer: Files. */
+    record ReadFileSpace() implements MemoryCommand {}
+
     /** Checks which archives and long results of a task are no longer whole. Pieces of other kinds are not checked. Answer: Missing. */
     record FindMissing(String taskUid, List<DataPiece> pieces) implements MemoryCommand {
         public FindMissing {

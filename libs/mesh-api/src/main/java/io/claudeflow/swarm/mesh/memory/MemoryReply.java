@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.mesh.memory;
 
+import io.claudeflow.swarm.mesh.artifact.FileSpace;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import java.util.Base64;
@@ -42,6 +43,9 @@ public sealed interface MemoryReply {
             return capacityBytes == 0 ? Long.MAX_VALUE : taskLimitBytes() - usedBytes;
         }
     }
+
+    /** The room for the files of tasks. */
+    record Files(FileSpace space) implements MemoryReply {}
 
     /** The pieces that the memory does not have, or has only in part. */
     record Missing(List<DataPiece> pieces) implements MemoryReply {

@@ -35,6 +35,10 @@ public final class MemoryVariables {
 
     /** Where artifacts are kept in S3: {@code bucket/prefix}. Without it they are entries. */
     public static final String ARTIFACTS = "MEMORY_ARTIFACTS";
+    /** The folder for the files of tasks, which all gateways share: an absolute mount path. With {@link #ARTIFACTS}, new files go to S3. */
+    public static final String FOLDER = "MEMORY_FOLDER";
+    /** The limit of {@link #FOLDER}, in bytes. */
+    public static final String FOLDER_LIMIT = "MEMORY_FOLDER_LIMIT";
     /** Whether the backend has no volume, so that its entries end with its pods; default false. */
     public static final String VOLATILE = "MEMORY_VOLATILE";
     /** The maximum size of a value, in bytes. */

@@ -21,7 +21,7 @@ public final class RedisUsers {
             "resetchannels", "-@all", "+ping");
 
     private static final String COMMANDS = "+get +getrange +set +del +incr +zadd +zrem +zrangebylex +zrangebyscore"
-            + " +xadd +xrange +xread +info";
+            + " +xadd +xrange +xread +info +bgrewriteaof";
     private static final String SUPERVISION = "+ping +info +slaveof +client|kill +acl|setuser";
     private static final String WATCHING = "+ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite"
             + " +client|setname +client|kill +script|kill";

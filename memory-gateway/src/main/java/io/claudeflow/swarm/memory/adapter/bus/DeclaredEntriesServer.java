@@ -21,7 +21,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
-
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +110,7 @@ public final class DeclaredEntriesServer {
             case MemoryCommand.ReadPin(var uid, var name) ->
                 data.artifacts().pin(uid, name, null).map(MemoryReply.Bytes::of);
             case MemoryCommand.ReadUsage() -> usage.get().map(MemoryReply.class::cast);
+            case MemoryCommand.ReadFileSpace() -> data.space().get().map(MemoryReply.Files::new);
             case MemoryCommand.ListLogs(var uid) -> data.logs().list(uid).map(MemoryReply.Logs::new);
             case MemoryCommand.ReadLogs(var uid, var names) ->
                 data.logs().read(uid, names).map(MemoryReply.LogTexts::new);

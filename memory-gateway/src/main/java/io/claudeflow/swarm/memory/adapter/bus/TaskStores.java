@@ -1,6 +1,8 @@
 package io.claudeflow.swarm.memory.adapter.bus;
 
 import io.claudeflow.swarm.memory.artifact.Artifacts;
+import io.claudeflow.swarm.memory.artifact.FolderRoom;
+import io.claudeflow.swarm.memory.artifact.FolderUpkeep;
 import io.claudeflow.swarm.memory.artifact.RecordedArtifacts;
 import io.claudeflow.swarm.memory.port.Bucket;
 import io.claudeflow.swarm.memory.port.EntryStore;
@@ -13,28 +15,55 @@ import io.claudeflow.swarm.memory.taskdata.Results;
 import io.claudeflow.swarm.memory.taskdata.Room;
 import io.claudeflow.swarm.memory.taskdata.Sweep;
 import io.claudeflow.swarm.memory.taskdata.TaskEntries;
+import io.claudeflow.swarm.mesh.artifact.FileSpace;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.vertx.core.Future;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The stores of all kinds of tasks' data, which share one room and one sweep. Used on the memory's context. */
 public record TaskStores(Artifacts artifacts, RecordedArtifacts recorded, Results results, Logs logs, ItemTexts texts,
-        Sweep sweep) {
-    /** @param bucket null: artifacts are kept in the memory */
+        Sweep sweep, Supplier<Future<FileSpace>> space) {
+    /** How much more than a write needs is moved to the folder, so that the next writes need not wait. */
+    private static final long SPARE_BYTES = 32L << 20;
+
+    /** Without a bucket and a folder, artifacts are kept in the memory. */
     public static TaskStores of(EntryStore store, Memory memory, TaskDirectory tasks, @Nullable Bucket bucket,
-            InstantSource clock) {
+            @Nullable FolderRoom folder, InstantSource clock) {
         var room = new Room(store, System::nanoTime);
         var entries = new TaskEntries(store, clock);
-        var artifacts = new Artifacts(memory, room, tasks, bucket, clock);
+        var artifacts = new Artifacts(memory, room, tasks, bucket, folder, clock);
         var results = new Results(entries, room);
         var logs = new Logs(entries, room);
         var texts = new ItemTexts(entries, room);
         var sweep = new Sweep(store, entries, tasks, artifacts, results, logs, texts);
-        room.reclaimWith(sweep);
-        return new TaskStores(artifacts, new RecordedArtifacts(artifacts, tasks), results, logs, texts, sweep);
+        if (folder == null) {
+            room.reclaimWith(sweep);
+        } else {
+            // Parts that are still in the memory move before anything is deleted.
+            var upkeep = new FolderUpkeep(memory, folder, clock);
+            room.reclaimWith((usage, bytes) -> upkeep.move(bytes - usage.taskRoomBytes() + SPARE_BYTES)
+                    .transform(_ -> store.compact())
+                    .compose(_ -> store.exactUsage())
+                    .compose(after -> sweep.reclaim(after, bytes)));
+            folder.reclaimWith(sweep::freeFiles);
+        }
+        return new TaskStores(artifacts, new RecordedArtifacts(artifacts, tasks), results, logs, texts, sweep, () -> space(store, bucket, folder));
+    }
+
+    private static Future<FileSpace> space(EntryStore store, @Nullable Bucket bucket, @Nullable FolderRoom folder) {
+        if (bucket != null) {
+            return Future.succeededFuture(new FileSpace(FileSpace.S3, 0, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE));
+        }
+        return folder != null
+                ? folder.space()
+                : store.exactUsage()
+                        .map(usage -> new FileSpace(FileSpace.MEMORY, usage.usedBytes(),
+                                usage.capacityBytes() == 0 ? Long.MAX_VALUE : usage.taskLimitBytes(),
+                                Math.max(0, usage.taskRoomBytes()), FileSpace.MEMORY_UPLOAD_BYTES));
     }
 
     /** Those of the archives and long results that are not whole. */

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.memory.artifact.Artifacts;
 import io.claudeflow.swarm.memory.artifact.RecordedArtifacts;
 import io.claudeflow.swarm.memory.artifact.Uploads;
 import io.claudeflow.swarm.memory.port.TaskDirectory;
+import io.claudeflow.swarm.mesh.artifact.FileSpace;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.TaskData;
@@ -16,9 +17,11 @@ import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,14 +43,16 @@ public final class ArtifactRequests {
 
     private final Artifacts artifacts;
     private final RecordedArtifacts recorded;
+    private final Supplier<Future<FileSpace>> space;
     private final TaskDirectory tasks;
     private final HttpReply completed;
 
     /** @param persistent whether the memory has volumes */
-    public ArtifactRequests(Artifacts artifacts, RecordedArtifacts recorded, TaskDirectory tasks, MemoryBackend backend,
+    public ArtifactRequests(Artifacts artifacts, RecordedArtifacts recorded, Supplier<Future<FileSpace>> space, TaskDirectory tasks, MemoryBackend backend,
             boolean persistent) {
         this.artifacts = artifacts;
         this.recorded = recorded;
+        this.space = space;
         this.tasks = tasks;
         completed = persistent
                 ? DONE
@@ -65,7 +70,7 @@ public final class ArtifactRequests {
         Endpoint writePart = (routing, _, body) -> artifacts.put(run(routing), number(routing, "part"), body.getBytes())
                 .map(DONE);
         Endpoint complete = (routing, caller, body) -> complete(caller, run(routing), JsonFields.of(body));
-        return Map.of("GET " + TASK, (routing, _, _) -> list(routing), //
+        var endpoints = new HashMap<>(Map.<String, Endpoint>of("GET " + TASK, (routing, _, _) -> list(routing), //
                 "GET " + PART, readPart, "PUT " + PART, forHolder(writePart), "PUT " + ARCHIVE, forHolder(complete), //
                 "GET " + UPLOAD + "/{part}", readPart, "PUT " + UPLOAD + "/{part}", writePart, "PUT " + UPLOAD,
                 complete, //
@@ -73,7 +78,9 @@ public final class ArtifactRequests {
                 (routing, _, _) -> new Uploads(artifacts).find(run(routing).taskUid())
                         .map(found -> HttpReply.json(200, found)), //
                 "GET " + PIN, (routing, _, _) -> pin(routing, null), //
-                "PUT " + PIN, forHolder((routing, _, body) -> pin(routing, body.getBytes())));
+                "PUT " + PIN, forHolder((routing, _, body) -> pin(routing, body.getBytes()))));
+        endpoints.put("GET " + StoredArchive.UPLOADS, (_, _, _) -> space.get().map(found -> HttpReply.json(200, found)));
+        return endpoints;
     }
 
     /** An agent writes only for the tasks that it runs. */

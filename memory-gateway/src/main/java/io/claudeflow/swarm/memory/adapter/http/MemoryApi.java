@@ -55,6 +55,7 @@ public final class MemoryApi {
             MemoryCodes.TOO_MANY_REQUESTS, new Kind(429),
             MemoryCodes.NOT_SUPPORTED, new Kind(501),
             MemoryCodes.FULL, new Kind(507),
+            MemoryCodes.DISK_FULL, new Kind(507),
             // The status that RFC 4331 defines.
             MemoryCodes.QUOTA_EXCEEDED, new Kind(507)));
 

@@ -43,6 +43,7 @@ public final class RedisStore implements EntryStore {
     private static final byte[] NOTHING = new byte[0];
 
     private final Vertx vertx;
+    private final StoreConfig config;
     private final InstantSource clock;
     private final Primary primary;
     private final Pipeline small;
@@ -66,6 +67,7 @@ public final class RedisStore implements EntryStore {
      */
     public RedisStore(Vertx vertx, Context context, StoreConfig config, LeadershipLedger ledger, InstantSource clock) {
         this.vertx = vertx;
+        this.config = config;
         this.clock = clock;
         primary = new Primary(vertx, config, ledger);
         small = new Pipeline(vertx, context, config, primary, Replicas.NONE, RedisStore::load);
@@ -158,6 +160,13 @@ public final class RedisStore implements EntryStore {
                 .map(answer -> new MemoryReply.Usage(Long.parseLong(answer.get(0).toString()),
                         Long.parseLong(answer.get(1).toString())))
                 .recover(cause -> Future.failedFuture(again(cause)));
+    }
+
+    @Override
+    public Future<Void> shrinkFiles() {
+        return FileRewrite.whereWorthwhile(vertx, config)
+                .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
+                        "the memory's Redis does not rewrite its file: " + cause.getMessage(), cause)));
     }
 
     @Override

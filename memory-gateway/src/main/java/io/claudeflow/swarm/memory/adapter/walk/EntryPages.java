@@ -4,8 +4,10 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.adapter.codec.EntryCodec;
 import io.claudeflow.swarm.memory.artifact.Artifacts;
+import io.claudeflow.swarm.memory.artifact.SavedFiles;
+import io.claudeflow.swarm.memory.entry.Entry;
 import io.claudeflow.swarm.memory.entry.EntryId;
-import io.claudeflow.swarm.memory.entry.Stored;
+import io.claudeflow.swarm.memory.entry.Listed;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.store.DeclaredEntries;
 import io.claudeflow.swarm.memory.taskdata.Logs;
@@ -39,10 +41,12 @@ public final class EntryPages implements PartServer.Pages {
             TaskData.CONVERSATIONS, StoredText.NAMESPACE);
 
     private final EntryStore backend;
+    private final SavedFiles files;
     private final InstantSource clock;
 
     /** @param backend below compression and encryption, so that encrypted values stay encrypted */
-    public EntryPages(EntryStore backend, InstantSource clock) {
+    public EntryPages(EntryStore backend, SavedFiles files, InstantSource clock) {
+        this.files = files;
         this.backend = backend;
         this.clock = clock;
     }
@@ -70,18 +74,23 @@ public final class EntryPages implements PartServer.Pages {
             long bytes = 0;
             for (int at = 0; at < listed.size() && bytes < PartTransfer.PAGE_BYTES; at++) {
                 ids.add(listed.get(at).id());
-                bytes += listed.get(at).stored().size();
+                bytes += files.size(listed.get(at));
             }
-            return Future.all(ids.stream().map(backend::read).toList()).map(read -> encode(ids, read.list()));
+            return Future.all(ids.stream().map(this::saved).toList()).map(read -> encode(ids, read.list()));
         });
     }
 
-    private PartTransfer.Page encode(List<EntryId> ids, List<Optional<Stored>> read) {
+    private Future<Optional<Entry>> saved(EntryId id) {
+        return backend.read(id)
+                .compose(found -> found.isEmpty() ? Future.succeededFuture(Optional.empty()) : files.saved(new Listed(id, found.get())));
+    }
+
+    private PartTransfer.Page encode(List<EntryId> ids, List<Optional<Entry>> read) {
         var bytes = new ByteArrayOutputStream();
         int items = 0;
         try (var out = new DataOutputStream(bytes)) {
             for (int at = 0; at < ids.size(); at++) {
-                var entry = read.get(at).map(Stored::entry).orElse(null);
+                var entry = read.get(at).orElse(null);
                 // The mesh operator writes the entries of SwarmMemories again.
                 if (entry != null && !entry.expired(clock.instant()) && !DeclaredEntries.has(entry)) {
                     var encoded = EntryCodec.write(entry, EntryStore.NONE);
@@ -106,7 +115,7 @@ public final class EntryPages implements PartServer.Pages {
                 var id = EntryId.parse(in.readUTF());
                 var entry = EntryCodec.read(in.readNBytes(in.readInt())).entry();
                 if (!entry.expired(clock.instant())) {
-                    writes.add(backend.write(id, entry, EntryStore.NONE));
+                    writes.add(files.restore(backend, id, entry));
                 }
             }
         } catch (IOException e) {

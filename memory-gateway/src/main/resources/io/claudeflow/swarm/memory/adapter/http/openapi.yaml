@@ -349,6 +349,25 @@ paths:
       responses:
         '204': {description: It is stored.}
         default: {$ref: '#/components/responses/refused'}
+  /v1/uploads:
+    get:
+      operationId: readFileSpace
+      summary: Says where the files of tasks are kept, and how much room there is. A figure without a limit is 2^63 - 1.
+      responses:
+        '200':
+          description: The figures, in bytes.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [store, usedBytes, limitBytes, roomBytes, maxUploadBytes]
+                properties:
+                  store: {type: string, description: 'memory, folder or s3.'}
+                  usedBytes: {type: integer, format: int64}
+                  limitBytes: {type: integer, format: int64}
+                  roomBytes: {type: integer, format: int64, description: 'What fits now, before anything gives way.'}
+                  maxUploadBytes: {type: integer, format: int64, description: The largest upload that can ever fit.}
+        default: {$ref: '#/components/responses/refused'}
   /v1/uploads/{upload}:
     parameters:
       - {name: upload, in: path, required: true, description: The digest of the zip file., schema: {type: string, pattern: '^sha256:[0-9a-f]{64}$'}}

@@ -14,6 +14,11 @@ for i, key in ipairs(KEYS) do
     if refused then return refused end
   else
     local answer = redis.pcall('SET', key, entry)
+    -- A full Redis accepts every write of a script that has deleted something, so it can take an entry that frees room.
+    if answer.err and #KEYS == 1 and answer.err:find('OOM') and redis.call('GETRANGE', key, #entry + 4096, #entry + 4096) ~= '' then
+      redis.call('DEL', key)
+      answer = redis.call('SET', key, entry)
+    end
     if answer.err then return answer.err end
     if version == '' then
       redis.call('ZADD', keys(key), 0, key)

@@ -14,6 +14,7 @@ import io.claudeflow.swarm.memory.adapter.hazelcast.HazelcastStore;
 import io.claudeflow.swarm.memory.adapter.log.AuditLog;
 import io.claudeflow.swarm.memory.adapter.redis.RedisStore;
 import io.claudeflow.swarm.memory.adapter.walk.EntryPages;
+import io.claudeflow.swarm.memory.artifact.SavedFiles;
 import io.claudeflow.swarm.memory.cache.CachePolicy;
 import io.claudeflow.swarm.memory.cache.NearCache;
 import io.claudeflow.swarm.memory.entry.Entry;
@@ -120,7 +121,7 @@ class BackendsIT {
                         (backend, n) -> encoded(backend).write(id(source, n), entry(n), EntryStore.NONE));
                 for (var next = ""; next != null; next = pages.getLast().next()) {
                     var cursor = next;
-                    pages.add(store.ask(backend -> new EntryPages(backend, CLOCK).read(cursor)));
+                    pages.add(store.ask(backend -> new EntryPages(backend, new SavedFiles(null), CLOCK).read(cursor)));
                 }
             });
         }
@@ -130,7 +131,7 @@ class BackendsIT {
                 // A restore that was interrupted begins again.
                 Stream.concat(pages.stream().limit(2), pages.stream())
                         .forEach(page -> store.ask(
-                                backend -> new EntryPages(backend, CLOCK)
+                                backend -> new EntryPages(backend, new SavedFiles(null), CLOCK)
                                         .write(new PartTransfer.Import(0, page.bytes(), false))));
                 for (var source : MemoryBackend.values()) {
                     assertEntries(store.insistOnEach(ENTRIES, (backend, n) -> encoded(backend).read(id(source, n))),

@@ -289,7 +289,7 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
     }
 
     /** The claim template of a volume {@code data} that is deleted with the SwarmCluster. */
-    static PersistentVolumeClaim claim(SwarmCluster cluster, String component, Quantity volume) {
+    public static PersistentVolumeClaim claim(SwarmCluster cluster, String component, Quantity volume) {
         return new PersistentVolumeClaimBuilder().withNewMetadata()
                 .withName("data")
                 .withLabels(Labels.selector(cluster.getMetadata().getName(), component))

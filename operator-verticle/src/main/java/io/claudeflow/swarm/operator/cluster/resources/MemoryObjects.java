@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.cluster.resources;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.api.v1alpha1.cluster.ArtifactsSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MemoryGatewaySpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MemorySpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
@@ -45,6 +46,8 @@ public final class MemoryObjects {
     private static final MemorySpec NOTHING_SAID = new MemorySpec(null, null, null, null, null, null, null, null, null,
             null, null, null);
     private static final Quantity SIZE = new Quantity("1Gi");
+    private static final String FOLDER = "/files";
+    private static final Quantity FOLDER_LIMIT = new Quantity("10Gi");
     private static final BigDecimal VOLUME = BigDecimal.valueOf(4);
     /**
      * Volume size per size of entries: Redis rewrites its append-only file when that has grown by half, next to the old one, and stops when the
@@ -95,7 +98,7 @@ public final class MemoryObjects {
                                 MeshPorts.MEMORY, false),
                         statefulSet(wanted ? copies : 0, copies, server, volume, image(server, observed)),
                         gateway(wanted ? gateways(cluster.getSpec()).orElse(Math.min(copies, GATEWAYS)) : 0, server,
-                                volume != null),
+                                volume != null, observed.volumes().files()),
                         ClusterObjects.disruption(cluster, names.memoryGateway(), Labels.MEMORY_GATEWAY)));
         if (copies > 1) {
             desired.add(ClusterObjects.disruption(cluster, names.memory(), Labels.MEMORY));
@@ -272,14 +275,25 @@ public final class MemoryObjects {
         return spec.storage() == null ? times(size(spec), VOLUME) : spec.storage();
     }
 
-    private HasMetadata gateway(int replicas, MemoryServer server, boolean persistent) {
+    /** The limit of the folder for the files of tasks, in a swarm that has one. */
+    public static Quantity folderLimit(SwarmClusterSpec spec) {
+        return Optional.ofNullable(spec.artifacts()).map(ArtifactsSpec::size).orElse(FOLDER_LIMIT);
+    }
+
+    private HasMetadata gateway(int replicas, MemoryServer server, boolean persistent, boolean folder) {
         var container = new ContainerBuilder(gatewayContainer(server));
         var pod = pod(Labels.MEMORY_GATEWAY, container.build()).addAllToVolumes(keys.volumes());
         if (!persistent) {
             container.addToEnv(PodParts.env(MemoryVariables.VOLATILE, "true"));
         }
+        if (folder) {
+            pod.addToVolumes(new VolumeBuilder().withName("files").withNewPersistentVolumeClaim(names.files(), null).build());
+            container.addToVolumeMounts(PodParts.mount("files", FOLDER))
+                    .addToEnv(PodParts.env(MemoryVariables.FOLDER, FOLDER), PodParts.env(MemoryVariables.FOLDER_LIMIT,
+                            folderLimit(cluster.getSpec()).getNumericalAmount().min(BigDecimal.valueOf(Long.MAX_VALUE / 2)).toBigInteger().toString()));
+        }
         var artifacts = cluster.getSpec().artifacts();
-        if (artifacts != null) {
+        if (artifacts != null && artifacts.path() != null) {
             S3Access.add(Objects.requireNonNullElse(artifacts.storage(), new NeuralSpec.StorageSpec(null, null, null)),
                     MemoryVariables.PREFIX, pod, container);
             container.addToEnv(PodParts.env(MemoryVariables.ARTIFACTS,

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param retained   whether an earlier SwarmCluster has left its ledger for this one, which is not founded yet
  * @param memory     the capacity of the memory's smallest volume; null: unknown
+ * @param files      whether the swarm has its claim for the files of tasks
  * @param conditions about sizes, retention and the shared volumes
  */
-public record ObservedVolumes(boolean retained, @Nullable Quantity memory, List<ConditionState> conditions) {
-    public static final ObservedVolumes NONE = new ObservedVolumes(false, null, List.of());
+public record ObservedVolumes(boolean retained, @Nullable Quantity memory, boolean files, List<ConditionState> conditions) {
+    public static final ObservedVolumes NONE = new ObservedVolumes(false, null, false, List.of());
 
     public ObservedVolumes {
         conditions = List.copyOf(conditions);

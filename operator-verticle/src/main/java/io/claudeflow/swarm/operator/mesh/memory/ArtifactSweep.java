@@ -40,6 +40,7 @@ public final class ArtifactSweep implements AutoCloseable {
     private final Runnable spaceChanged;
     private final SyncLoop loop = new SyncLoop(this::round);
     private volatile @Nullable ConditionState space;
+    private volatile @Nullable ConditionState folder;
     private long rounds;
 
     /**
@@ -84,6 +85,14 @@ public final class ArtifactSweep implements AutoCloseable {
             if (rounds++ % ROUNDS_PER_SWEEP == 0) {
                 memory.ask(new MemoryCommand.SweepTaskData());
             }
+            // This comes last, because a gateway of release 0.5.0 refuses it.
+            if (memory.ask(new MemoryCommand.ReadFileSpace()) instanceof MemoryReply.Files(var files)) {
+                var before = folder;
+                folder = MemorySpace.of(files).orElse(null);
+                if (!Objects.equals(before, folder)) {
+                    spaceChanged.run();
+                }
+            }
         } catch (SwarmException e) {
             LOG.atDebug().setCause(e).log("the memory was not swept; the swarm may have none");
         }
@@ -93,6 +102,11 @@ public final class ArtifactSweep implements AutoCloseable {
     /** The condition MemorySpaceAvailable; empty: no gateway has reported the usage yet. */
     public Optional<ConditionState> space() {
         return Optional.ofNullable(space);
+    }
+
+    /** The condition FolderSpaceAvailable; empty if no gateway has reported a folder. */
+    public Optional<ConditionState> folder() {
+        return Optional.ofNullable(folder);
     }
 
     /** Those of the tasks that are neither a SwarmTask nor in the ledger. Blocks, and throws if that is not certain. */

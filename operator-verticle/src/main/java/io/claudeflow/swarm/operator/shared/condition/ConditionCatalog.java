@@ -27,6 +27,7 @@ public final class ConditionCatalog {
     public static final String ENCRYPTION_READY = "EncryptionReady";
     public static final String MEMORY_PERSISTENT = "MemoryPersistent";
     public static final String MEMORY_WRITABLE = "MemoryWritable";
+    public static final String FOLDER_SPACE_AVAILABLE = "FolderSpaceAvailable";
     public static final String MEMORY_SPACE_AVAILABLE = "MemorySpaceAvailable";
     public static final String NEURAL_READY = "NeuralReady";
     public static final String MODELS_READY = "ModelsReady";
@@ -63,6 +64,8 @@ public final class ConditionCatalog {
     public static final String WAITING_FOR_MEMORY = "WaitingForMemory";
     public static final String MESH_OPERATOR_UNAVAILABLE = "MeshOperatorUnavailable";
     public static final String MEMORY_UNAVAILABLE = "MemoryUnavailable";
+    public static final String FOLDER_HAS_ROOM = "FolderHasRoom";
+    public static final String DISK_FULL = "DiskFull";
     public static final String MEMORY_HAS_ROOM = "MemoryHasRoom";
     public static final String SERVING = "Serving";
     public static final String NOT_SUPPORTED_BY_BACKEND = "NotSupportedByBackend";
@@ -139,7 +142,7 @@ public final class ConditionCatalog {
     /** Conditions that the mesh operator owns. */
     public static final Set<String> MESH_CONDITIONS = Set.of(HIVEMIND_READY, REPLICAS_REACHABLE, CAPACITY_AVAILABLE,
             AGENTS_READY,
-            DRAINED, ENCRYPTION_READY, MEMORY_SPACE_AVAILABLE, MEMORY_WRITABLE, MODELS_READY, PROVIDERS_READY,
+            DRAINED, ENCRYPTION_READY, FOLDER_SPACE_AVAILABLE, MEMORY_SPACE_AVAILABLE, MEMORY_WRITABLE, MODELS_READY, PROVIDERS_READY,
             BACKUP_READY, RESTORED);
 
     private ConditionCatalog() {}

@@ -76,6 +76,11 @@ public record ClusterNames(String namespace, String cluster) {
         return cluster + "-memory-gateway";
     }
 
+    /** The claim of the volume on which the memory gateways keep the files of tasks. */
+    public String files() {
+        return cluster + "-files";
+    }
+
     /** The neural service's StatefulSet and Service. */
     public String neural() {
         return cluster + "-neural";

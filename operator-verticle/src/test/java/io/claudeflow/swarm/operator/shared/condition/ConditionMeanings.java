@@ -29,6 +29,7 @@ import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.DEA
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.DECIDED;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.DEGRADED;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.DISCONNECTED;
+import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.DISK_FULL;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.DNS_LIMITED;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.DRAINED;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.DRAINING;
@@ -37,6 +38,8 @@ import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.EXH
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.EXIT_CODE;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.EXPIRED;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.FAILED;
+import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.FOLDER_HAS_ROOM;
+import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.FOLDER_SPACE_AVAILABLE;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.FULL;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.HANDED_BACK;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.HIVEMIND_READY;
@@ -220,6 +223,11 @@ final class ConditionMeanings {
                     "The usage has reached 80 % of the limit for the data of tasks."),
             row(CLUSTER, MEMORY_SPACE_AVAILABLE, "False", FULL,
                     "The data of tasks displaces old logs or is refused. Entries may use the last fifth of the memory."),
+            row(CLUSTER, FOLDER_SPACE_AVAILABLE, "True", FOLDER_HAS_ROOM,
+                    "The folder for the files of tasks has room; the message gives its usage. Only a local swarm has one."),
+            row(CLUSTER, FOLDER_SPACE_AVAILABLE, "False", FULL,
+                    "The folder is at its limit. New files displace the inputs of ended jobs, or are refused."),
+            row(CLUSTER, FOLDER_SPACE_AVAILABLE, "False", DISK_FULL, "The folder's disk is full, so new files are refused."),
             row(CLUSTER, MEMORY_PERSISTENT, "False", NOT_SUPPORTED_BY_BACKEND,
                     "Entries should survive a restart of the backend, but the hazelcast backend has no volumes."),
             row(CLUSTER, NEURAL_READY, "True", SERVING, "The neural service is ready, and ModelsReady is True."),

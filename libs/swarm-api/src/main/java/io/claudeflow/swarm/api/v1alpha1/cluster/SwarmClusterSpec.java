@@ -76,7 +76,7 @@ public record SwarmClusterSpec(
         @Size(max = 32) List<ToolServerSpec> tools,
         @JsonPropertyDescription("Limits on all language model calls of the swarm.") //
         @Nullable BudgetSpec budget,
-        @JsonPropertyDescription("Where the files that tasks produce are kept. Default: in the shared memory, up to 64 MiB for each task.") //
+        @JsonPropertyDescription("Where the files that tasks produce are kept. Default: in a folder on a local swarm; elsewhere in the shared memory, up to 64 MiB for each task.") //
         @Nullable ArtifactsSpec artifacts,
         @JsonPropertyDescription("Settings for all pods of the swarm: its services, agents and Jobs.") //
         @Nullable PodsSpec pods,

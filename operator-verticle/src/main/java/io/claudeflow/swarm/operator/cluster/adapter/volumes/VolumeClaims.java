@@ -34,8 +34,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the PersistentVolumeClaims of a swarm in line with its spec: their sizes, the owner of the hive-mind's, and the shared volumes.
- * The operator may not watch claims, so it reads them when the spec has changed, and then until they are as wanted.
+ * Brings the PersistentVolumeClaims of a swarm in line with its spec: their sizes, the owner of the hive-mind's, the shared volumes, and
+ * the volume for the files of tasks. The operator may not watch claims, so it reads them when the spec has changed, and then until they are as wanted.
  */
 public final class VolumeClaims {
     private static final String BY_RESTORE = " For another size, make a backup, then delete the SwarmCluster and apply it with"
@@ -43,12 +43,18 @@ public final class VolumeClaims {
     private static final String STORAGE = "storage";
 
     private final Map<String, Settled> settled = new ConcurrentHashMap<>();
+    private final boolean fileVolumes;
+
+    /** @param fileVolumes whether swarms with a memory get a volume for the files of tasks */
+    public VolumeClaims(boolean fileVolumes) {
+        this.fileVolumes = fileVolumes;
+    }
 
     /** The volumes of one StatefulSet; {@code exact}: the spec names their size, so a larger one is worth a word too. */
     private record Group(String field, String set, int pods, Quantity size, boolean exact, boolean asTemplate) {}
 
     /** @param adopting how many StatefulSets may take over {@link UnsavedVolumes}; none before a restore has ended, which may still fail */
-    private record Wanted(List<Group> groups, boolean retained, List<PersistentVolumeSpec> shared, long adopting) {}
+    private record Wanted(List<Group> groups, boolean retained, List<PersistentVolumeSpec> shared, @Nullable Quantity files, long adopting) {}
 
     private record Settled(Wanted wanted, ObservedVolumes volumes) {}
 
@@ -56,6 +62,7 @@ public final class VolumeClaims {
         var names = new ClusterNames(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
         var wanted = new Wanted(groups(cluster, observed), HivemindObjects.retained(cluster),
                 cluster.getSpec().persistentVolumes(),
+                fileVolumes && MemoryObjects.wanted(cluster.getSpec()) ? MemoryObjects.folderLimit(cluster.getSpec()) : null,
                 cluster.isMarkedForDeletion() || RaftBootstrap.restoring(cluster, observed)
                         ? 0
                         : observed.statefulSets().count());
@@ -69,8 +76,9 @@ public final class VolumeClaims {
         var round = new Round(cluster, names, client);
         wanted.groups().forEach(group -> round.group(group, observed));
         round.shared(wanted.shared());
+        boolean files = wanted.files() != null && round.files(wanted.files());
         var volumes = new ObservedVolumes(observed.group() == null && observed.hivemind() == null && round.leftBehind(),
-                round.memory, List.copyOf(round.conditions.values()));
+                round.memory, files, List.copyOf(round.conditions.values()));
         if (!round.pending && observed.group() != null
                 && volumes.conditions().stream().allMatch(ConditionState::holds)) {
             settled.put(cluster.getMetadata().getUid(), new Settled(wanted, volumes));
@@ -215,6 +223,33 @@ public final class VolumeClaims {
             } catch (KubernetesClientException e) {
                 return e.getStatus() == null ? String.valueOf(e.getMessage()) : e.getStatus().getMessage();
             }
+        }
+
+        /**
+         * Creates the claim for the files of tasks, and returns whether the gateways can mount it. That of an earlier SwarmCluster of this
+         * name has to go first, which a pod that mounts it would prevent.
+         */
+        boolean files(Quantity size) {
+            var claim = get(names.files());
+            if (claim == null && !cluster.isMarkedForDeletion()) {
+                var desired = new PersistentVolumeClaimBuilder(ClusterObjects.claim(cluster, Labels.MEMORY_GATEWAY, size))
+                        .editMetadata()
+                        .withName(names.files())
+                        .withNamespace(names.namespace())
+                        .endMetadata()
+                        .editSpec()
+                        .withAccessModes(PersistentVolumeSpec.AccessMode.READ_WRITE_MANY.word())
+                        .withStorageClassName(PodSettings.of(cluster, Labels.MEMORY_GATEWAY).storageClass())
+                        .endSpec()
+                        .build();
+                claim = client.resource(desired).create();
+            }
+            if (claim == null || claim.isMarkedForDeletion() || !claim.hasOwnerReferenceFor(cluster) && !UnsavedVolumes.kept(claim)) {
+                pending = true;
+                return false;
+            }
+            resize(claim, "spec.artifacts.size", size, false, "");
+            return true;
         }
 
         void shared(List<PersistentVolumeSpec> volumes) {
