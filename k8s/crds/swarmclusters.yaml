@@ -851,7 +851,8 @@ spec:
                 type: object
               artifacts:
                 description: 'Where the files that tasks produce are kept. Default:
-                  in the shared memory, up to 64 MiB for each task.'
+                  in a folder on a local swarm; elsewhere in the shared memory, up
+                  to 64 MiB for each task.'
                 properties:
                   path:
                     description: Keeps them in S3, below s3://bucket/prefix/NAMESPACE/NAME,
@@ -859,6 +860,14 @@ spec:
                     maxLength: 512
                     pattern: ^s3://[a-z0-9][a-z0-9.-]*(/[^\s]*)?$
                     type: string
+                  size:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: Limit of the folder in which a local swarm keeps
+                      them, for example 50Gi. Default 10Gi. Other swarms have no folder.
+                    pattern: ^[0-9]+([.][0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei)?$
+                    x-kubernetes-int-or-string: true
                   storage:
                     description: 'The S3 service of the path. Default: Amazon S3 in
                       us-east-1, without credentials.'
@@ -889,8 +898,6 @@ spec:
                         - name
                         type: object
                     type: object
-                required:
-                - path
                 type: object
               autoscaling:
                 description: Automatic scaling of the number of agents, and the mix

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.artifact.FileSpace;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -148,6 +150,20 @@ public final class MemoryClient implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
+        }
+    }
+
+    /** The room for the files of tasks; empty if the swarm is of release 0.5.0, which does not tell. */
+    public Optional<FileSpace> fileSpace() throws InterruptedException {
+        try {
+            var space = service.get(StoredArchive.UPLOADS);
+            return Optional.of(new FileSpace(space.path("store").asText(), space.path("usedBytes").asLong(),
+                    space.path("limitBytes").asLong(), space.path("roomBytes").asLong(), space.path("maxUploadBytes").asLong()));
+        } catch (SwarmException e) {
+            if (e.code().equals(ErrorCode.NOT_FOUND)) {
+                return Optional.empty();
+            }
+            throw e;
         }
     }
 

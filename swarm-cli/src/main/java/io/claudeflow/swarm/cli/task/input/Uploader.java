@@ -10,6 +10,7 @@ import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.artifact.FileSpace;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
@@ -31,20 +32,19 @@ import java.util.stream.Collectors;
 
 /** Stores files in the shared memory, unless it has them already. */
 public record Uploader(MemoryClient memory, KubeObject cluster, Terminal terminal) {
-    private static final long MAX_BYTES = 64L << 20;
     private static final int NAMED = 5;
 
     /** Returns the name of the upload. Throws a SwarmException. */
     public String upload(SortedMap<String, FileVersion> files) throws InterruptedException {
         try (var archive = FileChannel.open(Files.createTempFile("swarm-", ".zip"), StandardOpenOption.READ,
                 StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
-            boolean limited = cluster.text("spec.artifacts.path").isEmpty();
+            var space = space();
             var digest = Sha256.digest(files.values().stream().mapToLong(FileVersion::size).sum());
             ZipFiles.write(files, new DigestOutputStream(Channels.newOutputStream(archive), digest) {
                 @Override
                 public void write(byte[] bytes, int offset, int length) throws IOException {
-                    if (limited && archive.position() + length > MAX_BYTES) {
-                        throw tooLarge(files);
+                    if (archive.position() + length > space.maxUploadBytes()) {
+                        throw tooLarge(files, space);
                     }
                     super.write(bytes, offset, length);
                 }
@@ -58,6 +58,14 @@ public record Uploader(MemoryClient memory, KubeObject cluster, Terminal termina
         } catch (IOException e) {
             throw new SwarmException(ErrorCode.INVALID, "the files could not be uploaded: " + e, e);
         }
+    }
+
+    /** The swarm's room for files. Of a swarm of release 0.5.0, only the store and the largest upload are known. */
+    public FileSpace space() throws InterruptedException {
+        boolean s3 = !cluster.text("spec.artifacts.path").isEmpty();
+        return memory.fileSpace()
+                .orElse(new FileSpace(s3 ? FileSpace.S3 : FileSpace.MEMORY, 0, Long.MAX_VALUE, Long.MAX_VALUE,
+                        s3 ? Long.MAX_VALUE : FileSpace.MEMORY_UPLOAD_BYTES));
     }
 
     /** The same for a zip file. */
@@ -88,7 +96,7 @@ public record Uploader(MemoryClient memory, KubeObject cluster, Terminal termina
         return name;
     }
 
-    private static SwarmException tooLarge(Map<String, FileVersion> files) {
+    private static SwarmException tooLarge(Map<String, FileVersion> files, FileSpace space) {
         var sizes = new HashMap<String, Long>();
         files.forEach(
                 (path, file) -> sizes.merge(path.replaceFirst("^(([^/]*/){1,2}).*", "$1"), file.size(), Long::sum));
@@ -99,7 +107,10 @@ public record Uploader(MemoryClient memory, KubeObject cluster, Terminal termina
                 .map(folder -> folder.getKey() + " (" + Progress.size(folder.getValue()) + ")")
                 .collect(Collectors.joining(", "));
         return new SwarmException(Usage.UPLOAD_OVER_LIMIT,
-                "the inputs have more than 64 MiB when they are compressed. The largest are " + largest
-                        + ". List what is not needed in a .swarmignore, or set spec.artifacts.path of the SwarmCluster to a folder in S3");
+                "the inputs have more than " + (space.maxUploadBytes() >> 20) + " MiB when they are compressed. The largest are " + largest
+                        + ". List what is not needed in a .swarmignore, or "
+                        + (space.store().equals(FileSpace.FOLDER)
+                                ? "make spec.artifacts.size of the SwarmCluster larger"
+                                : "set spec.artifacts.path of the SwarmCluster to a folder in S3"));
     }
 }
