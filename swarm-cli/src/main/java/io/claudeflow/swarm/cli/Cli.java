@@ -53,9 +53,24 @@ final class Cli {
                 terminal.colour() ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setExpandAtFiles(false);
+        line.setExecutionStrategy(parsed -> execute(parsed, context));
         line.setParameterExceptionHandler((failure, _) -> usage(context, failure));
         line.setExecutionExceptionHandler((failure, command, _) -> failed(context, failure, command.getParseResult()));
         return line;
+    }
+
+    private static int execute(ParseResult parsed, CommandContext context) {
+        var help = CommandLine.executeHelpRequest(parsed);
+        if (help != null) {
+            return help;
+        }
+        var command = parsed.asCommandLineList().getLast();
+        try {
+            Wakeup.before(command.getParseResult(), context);
+        } catch (RuntimeException | InterruptedException e) {
+            return failed(context, e, command.getParseResult());
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     private static int usage(CommandContext context, ParameterException failure) {

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ import redis.embedded.core.ExecutableProvider;
 public final class ImageTable {
     private static final String JVM_ARGUMENTS = "/io/claudeflow/swarm/cli/jvm.args";
     private static final String LLAMA_SERVER = "llama-server";
+    private static final String TEMPORARY_FOLDER = "-Djava.io.tmpdir=";
     private static final String AOT = "-XX:AOT";
     /** Redis runs its background tasks twice a second, not ten times, and waits for no second replica before it copies its few entries to the first. */
     private static final List<String> LOCAL_REDIS = List.of("--hz", "2", "--repl-diskless-sync-delay", "0");
@@ -49,11 +51,11 @@ public final class ImageTable {
      *
      * @param programs where to find servers that are not bundled
      * @param unpacked the folder for the servers that are bundled
-     * @param arguments of this process: pods in processes of their own get its options for AOT caches too
+     * @param arguments of this process: pods in processes of their own get its options for AOT caches and its temporary folder too
      */
     public static Map<String, Image> of(LocalAgent agent, SearchPath programs, Path unpacked, List<String> arguments) {
         var jvm = jvmArguments();
-        arguments.stream().filter(argument -> argument.startsWith(AOT)).forEach(jvm::add);
+        arguments.stream().filter(argument -> argument.startsWith(AOT) || argument.startsWith(TEMPORARY_FOLDER)).forEach(jvm::add);
         var agents = new ArrayList<>(jvm);
         agents.addAll(agent.jvmArguments());
         var images = new HashMap<String, Image>(Map.of(
@@ -88,6 +90,15 @@ public final class ImageTable {
             }
         }
         return images;
+    }
+
+    /** The part of a table that keeps data. Without operators, agents and the model gateway, no task begins or goes on. */
+    public static Map<String, Image> stores(Map<String, Image> all) {
+        var stores = new HashMap<>(all);
+        stores.keySet()
+                .removeAll(Set.of("claudeflow/swarm-operator", "claudeflow/swarm-agent", "claudeflow/swarm-neural",
+                        "claudeflow/swarm-autoscaler", Image.repository(Images.LLAMA_SERVER)));
+        return stores;
     }
 
     /** Chooses by the same variable as the entry point of the real image, {@code k8s/images/neural-or-gateway}. */

@@ -26,9 +26,31 @@ public record Clients(DataDirectory data) {
     /** Keeps the swarm running for as long as this process lives. */
     public void join() {
         try {
-            Files.write(folder().resolve(Long.toString(ProcessHandle.current().pid())), new byte[0]);
+            Files.write(own(), new byte[0]);
         } catch (IOException e) {
             // Without the folder, the swarm does not stop by itself.
+        }
+    }
+
+    /** Undoes {@link #join}. */
+    public void leave() {
+        try {
+            Files.deleteIfExists(own());
+        } catch (IOException e) {
+            // The swarm also notices the end of this process.
+        }
+    }
+
+    private Path own() {
+        return folder().resolve(Long.toString(ProcessHandle.current().pid()));
+    }
+
+    /** Whether a command uses the swarm now. */
+    public boolean any() {
+        try {
+            return files().stream().anyMatch(Clients::alive);
+        } catch (IOException e) {
+            return false;
         }
     }
 
@@ -69,6 +91,6 @@ public record Clients(DataDirectory data) {
 
     private static boolean alive(Path file) {
         var name = file.getFileName().toString();
-        return name.matches("\\d{1,18}") && ProcessHandle.of(Long.parseLong(name)).isPresent();
+        return name.matches("\\d{1,18}") && ProcessHandle.of(Long.parseLong(name)).filter(Processes::runs).isPresent();
     }
 }

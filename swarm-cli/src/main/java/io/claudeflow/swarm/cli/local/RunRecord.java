@@ -71,7 +71,7 @@ public record RunRecord(long pid, Instant started, Map<String, Long> terms, Stri
     /** The process, if it is still running and is the same one. */
     public Optional<ProcessHandle> process() {
         return ProcessHandle.of(pid)
-                .filter(ProcessHandle::isAlive)
+                .filter(Processes::runs)
                 .filter(handle -> handle.info().startInstant().orElse(Instant.EPOCH).equals(started));
     }
 

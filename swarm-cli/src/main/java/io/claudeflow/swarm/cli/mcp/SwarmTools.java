@@ -5,11 +5,13 @@ import static io.claudeflow.swarm.cli.process.Usage.require;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
+import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.cli.task.submit.ScriptFile;
 import io.claudeflow.swarm.cli.task.submit.Submission;
 import io.claudeflow.swarm.cli.task.submit.TaskRequest;
+import io.claudeflow.swarm.cli.up.AutoStart;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -77,6 +79,7 @@ record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits l
         var name = AssistantLimits.NAME_PREFIX + UUID.randomUUID().toString().substring(0, 8);
         var submitted = swarm.capture("task submit", 0, context -> {
             var submission = new Submission(request(name, arguments), context);
+            wake(context);
             var target = where.selection().target(context);
             try (var api = KubeApi.open(target)) {
                 var _ = submission.submit(target, api, where.namespace(api));
@@ -86,6 +89,13 @@ record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits l
         return submitted.exitCode() == ExitCode.OK
                 ? await(name, arguments, "The task's name is " + name + ".\n" + submitted.messages())
                 : Result.of(submitted);
+    }
+
+    private void wake(CommandContext context) throws InterruptedException {
+        var data = where.selection().localData(context);
+        if (data.isPresent()) {
+            new AutoStart(context, data.get()).wake(false);
+        }
     }
 
     private TaskRequest request(String name, Arguments arguments) {
@@ -127,6 +137,7 @@ record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits l
 
     private Result await(String task, Arguments arguments, String note) {
         var output = swarm.capture("task wait", arguments.offset(), context -> {
+            wake(context);
             try (var api = where.api(context)) {
                 return new TaskOutput(api, context.terminal()).await(where, task, arguments.timeLeft());
             }

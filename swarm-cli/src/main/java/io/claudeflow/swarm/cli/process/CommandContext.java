@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,14 @@ public record CommandContext(Terminal terminal, Map<String, String> variables, P
     public @Nullable String variable(String name) {
         var value = variables.get(name);
         return value == null || value.isBlank() ? null : value;
+    }
+
+    /** Whether this is a job of CI. Most systems set CI, some to their own name. The launcher has the same rule. */
+    public boolean inCi() {
+        var ci = variable("CI");
+        return ci == null
+                ? Stream.of("TF_BUILD", "TEAMCITY_VERSION", "CODEBUILD_BUILD_ID").anyMatch(name -> variable(name) != null)
+                : !ci.matches("(?i)false|0|no|off");
     }
 
     /** The command as the user calls it, for messages. */

@@ -7,9 +7,12 @@ import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
 import io.claudeflow.swarm.cli.local.Clients;
 import io.claudeflow.swarm.cli.local.DataDirectory;
 import io.claudeflow.swarm.cli.local.KubeTarget;
+import io.claudeflow.swarm.cli.local.Lifetime;
+import io.claudeflow.swarm.cli.local.Processes;
 import io.claudeflow.swarm.cli.local.RunRecord;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.ProcessEnd;
 import io.claudeflow.swarm.cli.terminal.Questions;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.cli.up.live.Board;
@@ -29,11 +32,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
-/** Starts a local swarm in the background for a job. Such a swarm stops when it is idle. */
+/** Starts a local swarm in the background for a command. Such a swarm stops when it is idle, or in CI with its last command. */
 public record AutoStart(CommandContext context, DataDirectory data) {
     private static final String IDLE_VARIABLE = "SWARM_IDLE_TIMEOUT";
     private static final String MAIN_CLASS = "io.claudeflow.swarm.cli.Main";
     private static final Duration READY_WITHIN = Duration.ofMinutes(5);
+    private static final Duration AWAKE_WITHIN = Duration.ofMinutes(1);
     private static final String DEFAULT_CLUSTER = """
             apiVersion: swarm.claudeflow.io/v1alpha1
             kind: SwarmCluster
@@ -49,8 +53,64 @@ public record AutoStart(CommandContext context, DataDirectory data) {
 
     /** Returns once the API server answers and has a SwarmCluster. Its pods may still be starting. */
     public void ensureRunning() throws InterruptedException {
+        startWhole();
+        try (var _ = StartLock.acquire(data, context.terminal()); var api = KubeApi.open(KubeTarget.local(data))) {
+            if (new OpenWork(api).clusters().isEmpty()) {
+                var _ = new Applier(api).apply(ManifestReader.parse("the default swarm", DEFAULT_CLUSTER).getFirst(),
+                        api.namespace(), false);
+            }
+        } catch (IOException e) {
+            throw DataFolder.unwritable(data, e);
+        }
+    }
+
+    /**
+     * Starts a swarm again that has stopped by itself, and waits for its pods. Any other swarm is left as it is.
+     *
+     * @param onlyReads whether the ledger and the memory are enough. Stored work is then left at rest without a question.
+     */
+    public void wake(boolean onlyReads) throws InterruptedException {
+        if (Lifetime.of(data) == Lifetime.UNTIL_DOWN) {
+            return;
+        }
+        var before = RunRecord.running(data.runRecord());
+        if (onlyReads) {
+            startForReading();
+        } else {
+            startWhole();
+        }
+        var lifetime = Lifetime.of(data);
+        var run = RunRecord.running(data.runRecord());
+        if (run.isEmpty() || run.equals(before) && !(lifetime.endsWithCommands() && isStarting(run.get(), AWAKE_WITHIN))) {
+            return;
+        }
+        try (var api = KubeApi.open(KubeTarget.local(data))) {
+            var board = new Board(new Readiness(run.get().terms()), run.get().started());
+            var wanted = new OpenWork(api).clusters().stream().map(AutoStart::place).toList();
+            if (!silent(api, board).until(
+                    () -> lifetime == Lifetime.FOR_READING ? board.readable(wanted) : board.ready(wanted),
+                    AWAKE_WITHIN)) {
+                // The command may be the one that shows the cause, or that removes it.
+                context.terminal().say("swarm: the swarm is not ready: " + String.join("; ", board.unready(wanted)));
+            }
+        }
+    }
+
+    private void startForReading() throws InterruptedException {
         try {
-            start(false);
+            start(usualLifetime(), false);
+        } catch (SwarmException e) {
+            if (!e.code().equals(ExitCode.HAS_OPEN_WORK)) {
+                throw e;
+            }
+            context.terminal().say("No agent is started, because " + e.getMessage() + ".");
+            start(Lifetime.FOR_READING, true);
+        }
+    }
+
+    private void startWhole() throws InterruptedException {
+        try {
+            startUnlessReading(false);
         } catch (SwarmException e) {
             if (!e.code().equals(ExitCode.HAS_OPEN_WORK)) {
                 throw e;
@@ -63,42 +123,70 @@ public record AutoStart(CommandContext context, DataDirectory data) {
                                 + "; choose another swarm with --swarm NAME, or resume them with: swarm up --detach",
                         e);
             }
-            start(true);
+            startUnlessReading(true);
         }
     }
 
-    private void start(boolean resume) throws InterruptedException {
-        DataFolder.make(data);
-        try (var _ = StartLock.acquire(data, context.terminal())) {
-            if (RunRecord.running(data.runRecord()).isEmpty()) {
-                launch(resume);
+    /** A swarm that only serves reading commands has to end first. */
+    private void startUnlessReading(boolean resume) throws InterruptedException {
+        start(usualLifetime(), resume);
+        var reading = RunRecord.running(data.runRecord())
+                .filter(_ -> Lifetime.of(data) == Lifetime.FOR_READING)
+                .flatMap(RunRecord::process);
+        if (reading.isPresent()) {
+            new Clients(data).leave();
+            if (!Processes.awaitEnd(reading.get(), AWAKE_WITHIN, () -> false)) {
+                throw new SwarmException(ErrorCode.UNAVAILABLE,
+                        "the swarm runs without agents for a command that reads it; end that, or resume the stored work with: swarm up --detach");
             }
-            new Clients(data).join();
-            try (var api = KubeApi.open(KubeTarget.local(data))) {
-                if (new OpenWork(api).clusters().isEmpty()) {
-                    var _ = new Applier(api).apply(
-                            ManifestReader.parse("the default swarm", DEFAULT_CLUSTER).getFirst(), api.namespace(),
-                            false);
-                }
+            startUnlessReading(resume);
+        }
+    }
+
+    private Lifetime usualLifetime() {
+        return context.inCi() ? Lifetime.WITH_COMMANDS : Lifetime.UNTIL_IDLE;
+    }
+
+    private void start(Lifetime lifetime, boolean resume) throws InterruptedException {
+        DataFolder.make(data);
+        var clients = new Clients(data);
+        try (var _ = StartLock.acquire(data, context.terminal())) {
+            boolean stopped = RunRecord.running(data.runRecord()).isEmpty();
+            if (stopped) {
+                // A swarm that was killed has left process IDs, which other programs may have now.
+                clients.close();
+                clients.track();
+            }
+            // Before the launch, so that the swarm never finds itself without this command.
+            clients.join();
+            if (clients.tracked()) {
+                ProcessEnd.last(data.path(), () -> LastCommandStop.leave(context, data));
+            }
+            if (stopped) {
+                launch(lifetime, resume);
             }
         } catch (IOException e) {
             throw DataFolder.unwritable(data, e);
         }
     }
 
-    private void launch(boolean resume) throws IOException, InterruptedException {
-        var idle = idleTimeout();
+    private void launch(Lifetime lifetime, boolean resume) throws IOException, InterruptedException {
+        var idle = lifetime == Lifetime.UNTIL_IDLE ? idleTimeout() : null;
         if (Files.exists(data.path().resolve("kube-apiserver"))) {
             throw new SwarmException(ErrorCode.UNAVAILABLE, "the swarm in " + data.path()
                     + " has its state in etcd; start it with: swarm up --detach --api-server kube-apiserver");
         }
         context.terminal()
-                .say("Starting the local swarm. It stops after " + Durations.format(idle) + " without work, or with: "
-                        + context.command() + " down" + data.option());
+                .say(idle != null
+                        ? "Starting the local swarm. It stops after " + Durations.format(idle)
+                                + " without work, or with: " + context.command() + " down" + data.option()
+                        : lifetime == Lifetime.FOR_READING
+                                ? "Starting its ledger and its memory for this command. Phases and conditions are those of its last run."
+                                : "Starting the local swarm. In CI, it stops when this command ends.");
         // The swarm serves later jobs too, so it must not depend on the folder of this one.
         var workspace = Files.createDirectories(data.path().resolve("workspace"));
-        var request = new UpRequest(List.of(), data, Isolation.THREAD, ApiServerKind.EMBEDDED, null, false, idle,
-                resume);
+        var request = new UpRequest(List.of(), data, Isolation.THREAD, ApiServerKind.EMBEDDED, null, false, lifetime,
+                idle, resume);
         new Detached(new CommandContext(context.terminal(), context.variables(), workspace), request, MAIN_CLASS)
                 .serve();
     }
@@ -114,18 +202,28 @@ public record AutoStart(CommandContext context, DataDirectory data) {
 
     /** Blocks until that cluster is ready, unless the swarm has been running for longer than a start may take. */
     public void awaitReady(KubeApi api, KubeObject cluster) throws InterruptedException {
-        var run = RunRecord.running(data.runRecord())
-                .filter(found -> found.started().plus(READY_WITHIN).isAfter(Instant.now()));
+        var run = RunRecord.running(data.runRecord()).filter(found -> isStarting(found, READY_WITHIN));
         if (run.isEmpty() || !new Clients(data).tracked()) {
             return;
         }
         var board = new Board(new Readiness(run.get().terms()), run.get().started());
-        var wanted = List.of(cluster.namespace() + "/" + cluster.name());
-        var nowhere = new PrintStream(OutputStream.nullOutputStream());
-        if (!new LiveDisplay(api, new Terminal(nowhere, nowhere, false, false, 24, 80), board, System.nanoTime())
-                .until(wanted, READY_WITHIN)) {
+        var wanted = List.of(place(cluster));
+        if (!silent(api, board).until(wanted, READY_WITHIN)) {
             throw new SwarmException(ErrorCode.INDETERMINATE,
                     "the swarm is not ready: " + String.join("; ", board.unready(wanted)) + "; see: swarm status");
         }
+    }
+
+    private static boolean isStarting(RunRecord run, Duration time) {
+        return run.started().plus(time).isAfter(Instant.now());
+    }
+
+    private static String place(KubeObject cluster) {
+        return cluster.namespace() + "/" + cluster.name();
+    }
+
+    private static LiveDisplay silent(KubeApi api, Board board) {
+        var nowhere = new PrintStream(OutputStream.nullOutputStream());
+        return new LiveDisplay(api, new Terminal(nowhere, nowhere, false, false, 24, 80), board, System.nanoTime());
     }
 }

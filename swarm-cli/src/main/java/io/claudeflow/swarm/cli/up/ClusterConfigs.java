@@ -4,6 +4,7 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.image.ImageTable;
 import io.claudeflow.swarm.cli.image.agent.LocalAgent;
 import io.claudeflow.swarm.cli.local.KubeTarget;
+import io.claudeflow.swarm.cli.local.Lifetime;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.local.LocalCluster;
@@ -36,11 +37,11 @@ final class ClusterConfigs {
         var arguments = ProcessHandle.current().info().arguments().map(List::of).orElse(List.of());
         var java = new JavaCommand(Path.of(System.getProperty("java.home"), "bin", "java"),
                 System.getProperty("java.class.path"), SearchPath.parse(path));
+        var images = ImageTable.of(
+                new LocalAgent(context.directory().toString(), path, context.home() + ":" + request.data().path()),
+                programs, request.data().path().resolve("programs"), arguments);
         return new LocalClusterConfig(NAME, request.data().path(), request.apiServer(), programs,
-                request.isolation(),
-                ImageTable.of(new LocalAgent(context.directory().toString(), path,
-                        context.home() + ":" + request.data().path()), programs,
-                        request.data().path().resolve("programs"), arguments),
+                request.isolation(), request.lifetime() == Lifetime.FOR_READING ? ImageTable.stores(images) : images,
                 java, access -> {
                     if (!request.resume()) {
                         try (var api = KubeApi.open(new KubeTarget(request.data().kubeconfig(),

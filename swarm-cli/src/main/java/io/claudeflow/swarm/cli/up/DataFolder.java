@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.up;
 
 import io.claudeflow.swarm.cli.local.Clients;
 import io.claudeflow.swarm.cli.local.DataDirectory;
+import io.claudeflow.swarm.cli.local.Lifetime;
 import io.claudeflow.swarm.cli.local.RunRecord;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -46,14 +47,24 @@ final class DataFolder {
     }
 
     /** Records that this process runs the swarm, for other commands. */
-    static void record(DataDirectory data, Map<String, Long> terms, boolean stopsWhenIdle) {
+    static void record(DataDirectory data, Map<String, Long> terms, Lifetime lifetime) {
         try {
-            if (stopsWhenIdle) {
+            lifetime.write(data);
+            if (lifetime != Lifetime.UNTIL_DOWN) {
                 new Clients(data).track();
             } else {
                 new Clients(data).close();
             }
             RunRecord.ofThisProcess(terms).write(data.runRecord());
+        } catch (IOException e) {
+            throw unwritable(data, e);
+        }
+    }
+
+    /** From now on, only a job or {@code swarm up} starts the swarm. */
+    static void stayDown(DataDirectory data) {
+        try {
+            Lifetime.UNTIL_DOWN.write(data);
         } catch (IOException e) {
             throw unwritable(data, e);
         }

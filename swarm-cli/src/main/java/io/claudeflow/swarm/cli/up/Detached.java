@@ -2,10 +2,13 @@ package io.claudeflow.swarm.cli.up;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
+import io.claudeflow.swarm.cli.local.DataDirectory;
 import io.claudeflow.swarm.cli.local.KubeTarget;
+import io.claudeflow.swarm.cli.local.Lifetime;
 import io.claudeflow.swarm.cli.local.RunRecord;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.ProcessEnd;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.process.NewSession;
@@ -71,15 +74,19 @@ final class Detached {
     /** Starts the process, and returns as soon as its API server answers. Prints nothing. */
     void serve() throws InterruptedException {
         var process = start();
-        var abandon = new Thread(process::destroy, "abandon");
-        Runtime.getRuntime().addShutdownHook(abandon);
-        try {
+        try (var _ = ProcessEnd.onSignal(() -> abandon(process))) {
             var _ = served(process);
         } catch (SwarmException e) {
-            process.destroy();
+            abandon(process);
             throw e;
-        } finally {
-            Runtime.getRuntime().removeShutdownHook(abandon);
+        }
+    }
+
+    private void abandon(Process process) {
+        try {
+            new SwarmShutdown(request.data(), context).end(process.toHandle(), GRACE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -102,7 +109,7 @@ final class Detached {
         var command = new ArrayList<String>();
         command.addAll(NewSession.prefix(SearchPath.parse(context.variables().getOrDefault("PATH", ""))::find));
         // A job's process has the options and the class cache of a client. The launcher knows those of a swarm.
-        var launcher = request.idleTimeout() == null ? null : context.variable("SWARM_LAUNCHER");
+        var launcher = request.lifetime() == Lifetime.UNTIL_DOWN ? null : context.variable("SWARM_LAUNCHER");
         command.addAll(launcher == null ? ownProgram() : List.of(launcher));
         command.addAll(List.of("up", "--serve"));
         command.addAll(request.options());
@@ -142,14 +149,20 @@ final class Detached {
                 + SERVED_WITHIN.toSeconds() + " s; the start was given up, see " + request.data().log());
     }
 
+    /** What the process of a swarm has told its user. */
+    static List<String> messages(DataDirectory data) throws IOException {
+        return Files.readAllLines(data.console())
+                .stream()
+                .filter(line -> line.startsWith("swarm: "))
+                .map(line -> line.substring(7))
+                .toList();
+    }
+
     /** Output of the process before it ended: its error messages, else its last lines. */
     private String lastWords() {
         try {
             var lines = Files.readAllLines(request.data().console());
-            var sentences = lines.stream()
-                    .filter(line -> line.startsWith("swarm: "))
-                    .map(line -> line.substring(7))
-                    .toList();
+            var sentences = messages(request.data());
             var words = sentences.isEmpty()
                     ? lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size())
                     : sentences;

@@ -8,6 +8,8 @@ import io.claudeflow.swarm.cli.terminal.Age;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Runs a swarm in this process until Ctrl-C or SIGTERM. */
 final class Foreground {
@@ -22,8 +24,7 @@ final class Foreground {
     /** Starts the swarm, shows its progress, and blocks while it runs. */
     public int run(List<Manifest> files) throws InterruptedException {
         long begin = System.nanoTime();
-        try (var serving = LocalSwarmServer.start(context, request)) {
-            stopOnSignal(serving);
+        try (var serving = start()) {
             arrive(serving, files, begin);
             serving.awaitEnd();
         }
@@ -44,9 +45,13 @@ final class Foreground {
 
     /** Runs the swarm for a background process: without files and without display. */
     public int serve() throws InterruptedException {
-        try (var serving = LocalSwarmServer.start(context, request)) {
-            stopOnSignal(serving);
-            if (request.idleTimeout() != null) {
+        try (var serving = start()) {
+            if (request.lifetime().endsWithCommands()) {
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("last command stop")
+                        .start(new LastCommandStop(serving, request.data(), context.terminal()));
+            } else if (request.idleTimeout() != null) {
                 Thread.ofPlatform()
                         .daemon()
                         .name("idle stop")
@@ -65,14 +70,24 @@ final class Foreground {
         return request.files().isEmpty() ? List.of() : new ManifestReader(context::resolve).read(request.files());
     }
 
-    private void stopOnSignal(LocalSwarmServer serving) {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            var terminal = context.terminal();
-            long begin = System.nanoTime();
-            serving.close();
-            terminal.line(
-                    "stopped after " + Age.waited(Duration.ofNanos(System.nanoTime() - begin)) + "; state is kept in "
-                            + request.data().path());
-        }, "stop"));
+    /** A signal during the start waits for its end, because Redis may run already, and would be left behind. */
+    private LocalSwarmServer start() throws InterruptedException {
+        var started = new CompletableFuture<Optional<LocalSwarmServer>>();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> started.join().ifPresent(this::stop), "stop"));
+        try {
+            var serving = LocalSwarmServer.start(context, request);
+            started.complete(Optional.of(serving));
+            return serving;
+        } finally {
+            started.complete(Optional.empty());
+        }
+    }
+
+    private void stop(LocalSwarmServer serving) {
+        long begin = System.nanoTime();
+        serving.close();
+        context.terminal()
+                .line("stopped after " + Age.waited(Duration.ofNanos(System.nanoTime() - begin)) + "; state is kept in "
+                        + request.data().path());
     }
 }

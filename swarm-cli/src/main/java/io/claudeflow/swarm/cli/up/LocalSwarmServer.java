@@ -63,7 +63,7 @@ final class LocalSwarmServer implements AutoCloseable {
             }
             new Installation(api, new OperatorManifests()).run();
             took("definitions and operator installed", begin);
-            DataFolder.record(data, terms, request.idleTimeout() != null);
+            DataFolder.record(data, terms, request.lifetime());
             return new LocalSwarmServer(context.terminal(), data, cluster, api, terms, prometheus);
         } catch (RuntimeException | InterruptedException e) {
             if (prometheus != null) {

@@ -8,12 +8,16 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.concurrent.Semaphore;
 
 /** Lets one process at a time start a swarm for a job, take it over, or stop it for being idle. The end of a process releases it. */
 final class StartLock implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final int SILENT_POLLS = 40;
+
+    /** A file lock belongs to the whole process, in which the calls of the MCP server overlap. */
+    private static final Semaphore IN_PROCESS = new Semaphore(1);
 
     private final FileChannel channel;
 
@@ -22,6 +26,16 @@ final class StartLock implements AutoCloseable {
     }
 
     static StartLock acquire(DataDirectory data, Terminal terminal) throws IOException, InterruptedException {
+        IN_PROCESS.acquire();
+        try {
+            return lockFile(data, terminal);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            IN_PROCESS.release();
+            throw e;
+        }
+    }
+
+    private static StartLock lockFile(DataDirectory data, Terminal terminal) throws IOException, InterruptedException {
         var channel = FileChannel.open(data.path().resolve("start.lock"), StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE);
         try {
@@ -44,6 +58,10 @@ final class StartLock implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        channel.close();
+        try {
+            channel.close();
+        } finally {
+            IN_PROCESS.release();
+        }
     }
 }

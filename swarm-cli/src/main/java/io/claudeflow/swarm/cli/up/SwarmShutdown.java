@@ -1,6 +1,8 @@
 package io.claudeflow.swarm.cli.up;
 
 import io.claudeflow.swarm.cli.local.DataDirectory;
+import io.claudeflow.swarm.cli.local.Lifetime;
+import io.claudeflow.swarm.cli.local.Processes;
 import io.claudeflow.swarm.cli.local.RunRecord;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.terminal.Age;
@@ -8,9 +10,6 @@ import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Stops the process of a local swarm, by force if necessary. */
 final class SwarmShutdown {
@@ -28,11 +27,16 @@ final class SwarmShutdown {
 
     /** Blocks until the process has ended. */
     public void run(Duration patience) throws InterruptedException {
+        if (Lifetime.of(data) != Lifetime.UNTIL_DOWN && RunRecord.running(data.runRecord()).isEmpty()) {
+            terminal.line("the swarm in " + data.path() + " has already stopped. Its state is kept.");
+            return;
+        }
         var process = RunRecord.running(data.runRecord())
                 .flatMap(RunRecord::process)
                 .orElseThrow(() -> new SwarmException(ErrorCode.UNAVAILABLE, "no local swarm runs in " + data.path()));
         long begin = System.nanoTime();
         end(process, patience);
+        DataFolder.stayDown(data);
         terminal.line("the swarm in " + data.path() + " has stopped after "
                 + Age.waited(Duration.ofNanos(System.nanoTime() - begin))
                 + ".\nIts state is kept. To start it again:\n  " + command + " up"
@@ -54,13 +58,6 @@ final class SwarmShutdown {
     }
 
     private static boolean ended(ProcessHandle process, Duration patience) throws InterruptedException {
-        try {
-            process.onExit().get(patience.toMillis(), TimeUnit.MILLISECONDS);
-            return true;
-        } catch (TimeoutException e) {
-            return !process.isAlive();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
-        }
+        return Processes.awaitEnd(process, patience, () -> false);
     }
 }

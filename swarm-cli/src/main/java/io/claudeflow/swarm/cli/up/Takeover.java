@@ -4,6 +4,7 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
 import io.claudeflow.swarm.cli.local.Clients;
 import io.claudeflow.swarm.cli.local.KubeTarget;
+import io.claudeflow.swarm.cli.local.Lifetime;
 import io.claudeflow.swarm.cli.local.RunRecord;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -60,12 +61,14 @@ record Takeover(CommandContext context, UpRequest request) {
             var run = RunRecord.running(data.runRecord());
             var process = run.flatMap(RunRecord::process);
             if (process.isEmpty() || !clients.tracked()) {
+                DataFolder.stayDown(data);
                 return Optional.empty();
             }
             var _ = clients.sweep();
-            if (!hasWork() && clients.closeIfEmpty()) {
+            if (Lifetime.of(data) == Lifetime.FOR_READING || !hasWork() && clients.closeIfEmpty()) {
                 context.terminal().say("Taking over the swarm that has started by itself.");
                 new SwarmShutdown(data, context).end(process.get(), GRACE);
+                DataFolder.stayDown(data);
                 return Optional.empty();
             }
             if (request.monitoring() || request.isolation() != Isolation.THREAD
@@ -73,6 +76,7 @@ record Takeover(CommandContext context, UpRequest request) {
                 throw new SwarmException(ErrorCode.INVALID,
                         "--monitoring, --isolation and --api-server need a restart, but the swarm is in use; leave them out, or first run: swarm down");
             }
+            DataFolder.stayDown(data);
             clients.close();
             return run;
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.up;
 
+import io.claudeflow.swarm.cli.local.Lifetime;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.SwarmOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -47,6 +48,9 @@ public final class UpCommand implements Callable<Integer> {
 
     @Option(names = "--serve", hidden = true)
     private boolean serve;
+    @Option(names = "--lifetime", hidden = true)
+    private Lifetime lifetime = Lifetime.UNTIL_DOWN;
+
     @Option(names = "--idle-timeout", hidden = true, converter = DurationConverter.class)
     private @Nullable Duration idleTimeout;
     @Option(names = "--resume", hidden = true, arity = "1")
@@ -61,8 +65,8 @@ public final class UpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var limit = timeout == null && detach ? Duration.ofMinutes(5) : timeout;
-        var request = new UpRequest(files, swarm.data(context), isolation, apiServer, limit, monitoring, idleTimeout,
-                resume);
+        var request = new UpRequest(files, swarm.data(context), isolation, apiServer, limit, monitoring,
+                idleTimeout == null ? lifetime : Lifetime.UNTIL_IDLE, idleTimeout, resume);
         if (serve) {
             return new Foreground(context, request).serve();
         }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.up;
 
 import io.claudeflow.swarm.cli.local.DataDirectory;
+import io.claudeflow.swarm.cli.local.Lifetime;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.local.LocalClusterConfig.ApiServerKind;
 import io.claudeflow.swarm.local.kubelet.Isolation;
@@ -16,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param files as given on the command line
  * @param limit how long to wait until everything is ready; null: no limit
  * @param monitoring whether to run a Prometheus
- * @param idleTimeout how long the swarm runs without work; null: until it is stopped
+ * @param idleTimeout how long the swarm runs without work; null unless that is its lifetime
  * @param resume whether it may start with stored schedules or unfinished tasks
  */
 public record UpRequest(List<String> files, DataDirectory data, Isolation isolation, ApiServerKind apiServer,
-        @Nullable Duration limit, boolean monitoring, @Nullable Duration idleTimeout, boolean resume) {
+        @Nullable Duration limit, boolean monitoring, Lifetime lifetime, @Nullable Duration idleTimeout,
+        boolean resume) {
     public UpRequest {
         files = List.copyOf(files);
     }
@@ -28,14 +30,15 @@ public record UpRequest(List<String> files, DataDirectory data, Isolation isolat
     /** For a swarm that resumes its work, and runs until it is stopped. */
     public UpRequest(List<String> files, DataDirectory data, Isolation isolation, ApiServerKind apiServer,
             @Nullable Duration limit, boolean monitoring) {
-        this(files, data, isolation, apiServer, limit, monitoring, null, true);
+        this(files, data, isolation, apiServer, limit, monitoring, Lifetime.UNTIL_DOWN, null, true);
     }
 
     /** Options with which a separate process runs the same cluster. */
     List<String> options() {
         var options = new ArrayList<>(
                 List.of("--data-dir", data.path().toString(), "--isolation", word(isolation), "--api-server",
-                        word(apiServer), "--monitoring=" + monitoring, "--resume=" + resume));
+                        word(apiServer), "--monitoring=" + monitoring, "--resume=" + resume,
+                        "--lifetime=" + lifetime));
         if (idleTimeout != null) {
             options.add("--idle-timeout=" + Durations.format(idleTimeout));
         }

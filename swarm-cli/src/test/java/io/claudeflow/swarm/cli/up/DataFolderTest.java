@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.claudeflow.swarm.cli.local.DataDirectory;
+import io.claudeflow.swarm.cli.local.Lifetime;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ class DataFolderTest {
     void aSecondSwarmIsRefusedWithTheFirstOnesNumber() {
         DataFolder.make(data());
         DataFolder.requireFree(data());
-        DataFolder.record(data(), Map.of(), false);
+        DataFolder.record(data(), Map.of(), Lifetime.UNTIL_DOWN);
         var failure = assertThrows(SwarmException.class, () -> DataFolder.requireFree(data()));
         assertEquals("a swarm already runs in " + data().path() + " (process " + ProcessHandle.current().pid()
                 + "); end it with: swarm down, or start another beside it with --swarm NAME",

@@ -85,6 +85,15 @@ public final class Board {
         return wanted.stream().allMatch(name -> clusters.containsKey(name) && ready(clusters.get(name)));
     }
 
+    /** Whether the ledgers and the memories of these clusters serve. It needs no operator, because it reads no status that one writes. */
+    public synchronized boolean readable(Collection<String> wanted) {
+        return wanted.stream()
+                .map(clusters::get)
+                .allMatch(cluster -> cluster != null && serves(cluster, "hivemind")
+                        && (!cluster.map("status.endpoints").containsKey("memory")
+                                || serves(cluster, "memory") && serves(cluster, "memory-gateway")));
+    }
+
     /** The conditions of services may still be those of the previous run; a pod that has become ready in this one serves. */
     private boolean ready(KubeObject cluster) {
         return readiness.ready(cluster) && (!cluster.holds("MemoryReady") || serves(cluster, "memory-gateway"))

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the state of a swarm until it is ready. Each watch has a thread; the caller's thread draws. */
@@ -41,6 +42,11 @@ public final class LiveDisplay {
      * @return whether they are ready
      */
     public boolean until(Collection<String> wanted, @Nullable Duration limit) throws InterruptedException {
+        return until(() -> board.ready(wanted), limit);
+    }
+
+    /** The same for any state of the board. */
+    public boolean until(BooleanSupplier reached, @Nullable Duration limit) throws InterruptedException {
         var view = new BoardView(terminal);
         var watches = new ArrayList<KubeWatch>();
         for (var part : Board.Part.values()) {
@@ -57,7 +63,7 @@ public final class LiveDisplay {
                 if (failed != null) {
                     throw failed;
                 }
-                boolean ready = board.ready(wanted);
+                boolean ready = reached.getAsBoolean();
                 if (changed || terminal.interactive() || ready) {
                     view.show(board.rows(), Duration.ofNanos(System.nanoTime() - begin));
                 }

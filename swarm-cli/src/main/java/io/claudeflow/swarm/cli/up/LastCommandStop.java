@@ -1,0 +1,94 @@
+package io.claudeflow.swarm.cli.up;
+
+import io.claudeflow.swarm.cli.local.Clients;
+import io.claudeflow.swarm.cli.local.DataDirectory;
+import io.claudeflow.swarm.cli.local.Lifetime;
+import io.claudeflow.swarm.cli.local.Processes;
+import io.claudeflow.swarm.cli.local.RunRecord;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.io.IOException;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stops a swarm as soon as its last command has ended. It runs on a thread in the swarm's own process, so that it also works if that command is
+ * killed.
+ */
+record LastCommandStop(LocalSwarmServer server, DataDirectory data, Terminal terminal) implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(LastCommandStop.class);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration GRACE = Duration.ofSeconds(45);
+
+    @Override
+    public void run() {
+        var clients = new Clients(data);
+        while (clients.tracked() && !server.closed()) {
+            try {
+                Thread.sleep(POLL_INTERVAL);
+                if (!clients.sweep()) {
+                    stop(clients);
+                }
+            } catch (IOException | SwarmException e) {
+                LOG.atInfo().setCause(e).log("cannot tell whether a command uses the swarm");
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
+            }
+        }
+        // A job of CI that removes its folder must not leave the swarm behind.
+        if (RunRecord.running(data.runRecord()).isEmpty()) {
+            server.close();
+        }
+    }
+
+    private void stop(Clients clients) throws IOException, InterruptedException {
+        try (var _ = StartLock.acquire(data, terminal)) {
+            if (clients.closeIfEmpty()) {
+                LOG.atInfo().log("stopping the swarm after its last command");
+                try {
+                    if (Lifetime.of(data) == Lifetime.WITH_COMMANDS) {
+                        settle();
+                    }
+                } finally {
+                    server.close();
+                }
+            }
+        }
+    }
+
+    private void settle() {
+        var work = new OpenWork(server.api());
+        work.note(data);
+        DataFolder.forget(data);
+        try {
+            work.refuse(data);
+        } catch (SwarmException e) {
+            terminal.say("swarm: " + e.getMessage() + ". They rest until you run: swarm up --detach" + data.option());
+        }
+    }
+
+    /** The part of a command: it stops using the swarm, and blocks until that has ended, unless another command uses it. */
+    static void leave(CommandContext context, DataDirectory data) {
+        var clients = new Clients(data);
+        var swarm = RunRecord.running(data.runRecord()).flatMap(RunRecord::process);
+        clients.leave();
+        if (swarm.isEmpty() || !Lifetime.of(data).endsWithCommands()) {
+            return;
+        }
+        try {
+            if (!Processes.awaitEnd(swarm.get(), GRACE, () -> clients.any() || !Lifetime.of(data).endsWithCommands())) {
+                new SwarmShutdown(data, context).end(swarm.get(), GRACE);
+            }
+            if (!Processes.runs(swarm.get())) {
+                Detached.messages(data).forEach(message -> context.terminal().say("swarm: " + message));
+            }
+        } catch (IOException | SwarmException e) {
+            context.terminal().say("swarm: while the swarm was stopping: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
