@@ -8,6 +8,7 @@ import io.claudeflow.swarm.cli.terminal.Questions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,9 +41,9 @@ public final class ExtractCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        try (var documents = new ExtractDocuments(context.directory(), context.resolve(Path.of(job.output)))) {
+        try (var documents = new ExtractDocuments(context.directory(), context.resolve(Path.of(job.output)));
+                var runner = options.runner(context)) {
             var submission = job.read(context, documents, _ -> {});
-            var runner = options.runner(context);
             if (options.dryRun) {
                 runner.preview(submission);
                 return ExitCode.OK;
@@ -55,7 +56,7 @@ public final class ExtractCommand implements Callable<Integer> {
                 var running = runner.findRunning(ExtractJob.labelSelector(submission));
                 terminal.say(running
                         .map(task -> task
-                                + " still runs with these fields. If it has the same items, this command follows it.")
+                                + " has these fields, and has not ended. If it has the same items, this command goes on with it.")
                         .orElse("A sample of " + SAMPLE_ITEMS + " items runs first; --yes skips it."));
                 int exitCode = running.isPresent() ? ExitCode.OK : runSample(runner, submission);
                 if (!questions.confirm("Go on with all " + count + " items?")) {
@@ -65,6 +66,9 @@ public final class ExtractCommand implements Callable<Integer> {
                     return exitCode;
                 }
             }
+            var ending = new WaitCommand(context).with("--output",
+                    job.output.equals(TableFile.STANDARD_OUTPUT) ? null : Path.of(job.output));
+            runner.jobs().hint(task -> options.waitCommand(task, ending, context));
             return options.finish(JobReport.ofTable(runner.run(submission, options.waitTimeout), terminal), context);
         }
     }
@@ -76,10 +80,13 @@ public final class ExtractCommand implements Callable<Integer> {
         request.labels = Map.of();
         request.items.sample = SAMPLE_ITEMS;
         request.items.output = TableFile.STANDARD_OUTPUT;
-        int exitCode = runner.run(submission, options.waitTimeout).exitCode();
+        // Only the same command goes on from a sample to the table.
+        runner.jobs().hint(_ -> "");
+        var ended = runner.run(submission, options.waitTimeout);
+        runner.jobs().forget(Objects.requireNonNull(ended.task().resource()));
         request.labels = labels;
         request.items.sample = null;
         request.items.output = job.output;
-        return exitCode;
+        return ended.exitCode();
     }
 }

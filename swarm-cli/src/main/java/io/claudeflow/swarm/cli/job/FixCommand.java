@@ -7,6 +7,7 @@ import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.patch.IgnoredFolder;
 import io.claudeflow.swarm.cli.task.submit.Submission;
 import io.claudeflow.swarm.cli.terminal.Questions;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -54,18 +55,24 @@ public final class FixCommand implements Callable<Integer> {
         var questions = new Questions(terminal);
         request.vote.stopIfMissing = questions.possible();
         var submission = new Submission(request, inRoot);
-        var runner = options.runner(context);
-        if (options.dryRun) {
-            runner.preview(submission);
-            return ExitCode.OK;
+        try (var runner = options.runner(context)) {
+            if (options.dryRun) {
+                runner.preview(submission);
+                return ExitCode.OK;
+            }
+            var folder = job.repository == null ? root : null;
+            var ending = new WaitCommand(context).with("--patch", folder == null)
+                    .with("--folder", folder)
+                    .with("--apply", apply);
+            runner.jobs().hint(task -> options.waitCommand(task, ending, context));
+            var ended = runner.run(submission, options.waitTimeout);
+            if (ended.status().stoppedAsMissing() && questions
+                    .confirm("The check may fail only because something is hidden or missing. Call the models anyway?")) {
+                request.vote.stopIfMissing = false;
+                runner.jobs().forget(Objects.requireNonNull(ended.task().resource()));
+                ended = runner.run(submission, options.waitTimeout);
+            }
+            return options.finish(new FixPatch(terminal, folder, apply).finish(ended), context);
         }
-        var ended = runner.run(submission, options.waitTimeout);
-        if (ended.status().stoppedAsMissing() && questions
-                .confirm("The check may fail only because something is hidden or missing. Call the models anyway?")) {
-            request.vote.stopIfMissing = false;
-            ended = runner.run(submission, options.waitTimeout);
-        }
-        return options.finish(new FixPatch(terminal, job.repository == null ? root : null, apply).finish(ended),
-                context);
     }
 }

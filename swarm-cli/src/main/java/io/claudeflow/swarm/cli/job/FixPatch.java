@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.ProcessEnd;
 import io.claudeflow.swarm.cli.task.client.TaskFolder;
 import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import io.claudeflow.swarm.cli.task.patch.TaskChanges;
@@ -28,7 +29,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Scanner;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,15 +138,9 @@ public record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
 
     /** Ctrl-C at the question must not lose a patch that has been paid for. */
     private boolean confirm(Path saved) {
-        var asking = new AtomicBoolean(true);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            if (asking.get()) {
-                terminal.say("\n" + SAVED + saved);
-            }
-        }));
-        boolean confirmed = new Questions(terminal).confirm("Apply this patch?");
-        asking.set(false);
-        return confirmed;
+        try (var _ = ProcessEnd.onSignal(() -> terminal.say("\n" + SAVED + saved))) {
+            return new Questions(terminal).confirm("Apply this patch?");
+        }
     }
 
     private void show(Path patch) throws IOException {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.job;
 
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.local.SwarmSelection;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -15,6 +16,9 @@ import picocli.CommandLine.Option;
 
 /** The options of both commands that say where and how a job runs. */
 final class JobOptions {
+    /** A program sets this variable if it deletes the report when the command has ended. */
+    private static final String TEMPORARY_REPORT = "SWARM_TEMPORARY_REPORT";
+
     @Mixin
     private ModelOptions model = new ModelOptions();
     @Option(names = "--swarm", paramLabel = "NAME", description = "The local swarm, which starts if needed. Default: local. --data-dir, --kubeconfig, --namespace and --cluster work too.")
@@ -43,8 +47,22 @@ final class JobOptions {
         return new JobRunner(context, new SwarmSelection(kubeconfig, swarm, dataDirectory, namespace, cluster), model);
     }
 
+    /** The command that ends the job as this one would have. */
+    String waitCommand(KubeObject task, WaitCommand ending, CommandContext context) {
+        return ending.with("--report", report == null || context.variable(TEMPORARY_REPORT) != null ? null : report)
+                .with("--swarm", swarm)
+                .with("--data-dir", dataDirectory)
+                .with("--kubeconfig", kubeconfig)
+                .with("--namespace", namespace)
+                .of(task);
+    }
+
     /** Writes the report if one was asked for, and returns the exit code. */
     int finish(JobReport ended, CommandContext context) {
+        return finish(ended, report, context);
+    }
+
+    static int finish(JobReport ended, @Nullable Path report, CommandContext context) {
         if (report != null) {
             try {
                 ended.write(context.resolve(report));

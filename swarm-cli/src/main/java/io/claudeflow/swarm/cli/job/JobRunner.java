@@ -7,6 +7,7 @@ import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.cli.local.SwarmSelection;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.client.Clusters;
+import io.claudeflow.swarm.cli.task.client.FollowedJobs;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.TaskEnd;
 import io.claudeflow.swarm.cli.task.client.TaskPaths;
@@ -22,17 +23,27 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Creates and awaits the tasks of one job. Its first use of the swarm starts that and connects the model, if they need it. Blocks. */
-public final class JobRunner {
+/**
+ * Creates and awaits the tasks of one job. Its first use of the swarm starts that and connects the model, if they need it. Until it is closed, a signal
+ * suspends its tasks. Blocks.
+ */
+public final class JobRunner implements AutoCloseable {
     private final CommandContext context;
     private final SwarmSelection where;
     private final ModelOptions model;
     private final List<String> selected;
+    private final FollowedJobs jobs;
     private ModelOptions.@Nullable Prepared prepared;
 
     /** A task that has ended, and whose result has been printed. */
     public record Ended(KubeTarget target, NamedTask task, TaskStatus status, int exitCode,
-            TaskOutput.PrintedTable table) {}
+            TaskOutput.PrintedTable table) {
+        static Ended of(KubeTarget target, KubeObject swarm, TaskOutput.Printed printed) {
+            var task = printed.task();
+            return new Ended(target, new NamedTask(task.name(), task.resource(), swarm), task.status(),
+                    printed.exitCode(), printed.table());
+        }
+    }
 
     public JobRunner(CommandContext context, SwarmSelection where, ModelOptions model) {
         this(context, where, model, List.of());
@@ -44,6 +55,16 @@ public final class JobRunner {
         this.context = context;
         this.where = where;
         this.model = model;
+        jobs = new FollowedJobs(context.terminal());
+    }
+
+    public FollowedJobs jobs() {
+        return jobs;
+    }
+
+    @Override
+    public void close() {
+        jobs.close();
     }
 
     private KubeTarget target() throws InterruptedException {
@@ -115,16 +136,14 @@ public final class JobRunner {
     private Submission.Submitted submit(Submission submission, KubeApi api) throws InterruptedException {
         submission.request().cluster = where.cluster();
         submission.request().model.names = prepared().models();
-        var submitted = submission.submit(target(), api, where.namespaceOr(api.namespace()));
+        var submitted = submission.submit(target(), api, where.namespaceOr(api.namespace()), jobs);
         context.terminal().say("task: " + submitted.task().name());
         return submitted;
     }
 
     private Ended await(KubeObject task, KubeObject swarm, TaskOutput output, @Nullable Duration timeout)
             throws InterruptedException {
-        var printed = output.awaitJob(new NamedTask(task.name(), task, swarm), timeout);
-        return new Ended(target(), new NamedTask(task.name(), printed.task().resource(), swarm),
-                printed.task().status(),
-                printed.exitCode(), printed.table());
+        var printed = output.awaitJob(new NamedTask(task.name(), task, swarm), timeout, jobs);
+        return Ended.of(target(), swarm, printed);
     }
 }

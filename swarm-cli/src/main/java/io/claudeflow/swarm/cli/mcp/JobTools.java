@@ -73,19 +73,20 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
     SwarmTools.Result fix(Arguments arguments) {
         var call = new Call("fix", arguments);
         return call.run("apply", context -> {
-            var runner = new JobRunner(context, where, model, arguments.texts("models"));
-            if (call.task == null) {
-                require(arguments.has("check"), "give check, the command that has to pass");
-                var request = fixJob(arguments).request(context);
-                limits.applyTo(request);
-                call.task = runner.create(new Submission(request, context));
+            try (var runner = new JobRunner(context, where, model, arguments.texts("models"))) {
+                if (call.task == null) {
+                    require(arguments.has("check"), "give check, the command that has to pass");
+                    var request = fixJob(arguments).request(context);
+                    limits.applyTo(request);
+                    call.task = runner.create(new Submission(request, context));
+                }
+                call.report = new FixPatch(context.terminal(), limits.folder(), arguments.flag("apply"))
+                        .finish(runner.follow(call.task, null, arguments.timeLeft()));
+                // The report has the outcome and the model's reason, so the call itself has not failed.
+                return call.report.json().path("outcome").asText().equals(FixPatch.NO_CHANGES)
+                        ? ExitCode.OK
+                        : call.report.exitCode();
             }
-            call.report = new FixPatch(context.terminal(), limits.folder(), arguments.flag("apply"))
-                    .finish(runner.follow(call.task, null, arguments.timeLeft()));
-            // The report has the outcome and the model's reason, so the call itself has not failed.
-            return call.report.json().path("outcome").asText().equals(FixPatch.NO_CHANGES)
-                    ? ExitCode.OK
-                    : call.report.exitCode();
         });
     }
 
@@ -111,15 +112,16 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
         return call.run("output", context -> {
             var name = arguments.text("output");
             var file = name == null ? new TableFile(Path.of(TableFile.STANDARD_OUTPUT)) : limits.output(name);
-            var runner = new JobRunner(context, where, model, arguments.texts("models"));
-            if (call.task == null) {
-                try (var documents = new ExtractDocuments(limits.folder(), context.resolve(file.path()))) {
-                    call.task = runner.create(extractJob(arguments, file).read(context, documents, limits::applyTo));
+            try (var runner = new JobRunner(context, where, model, arguments.texts("models"))) {
+                if (call.task == null) {
+                    try (var documents = new ExtractDocuments(limits.folder(), context.resolve(file.path()))) {
+                        call.task = runner.create(extractJob(arguments, file).read(context, documents, limits::applyTo));
+                    }
                 }
+                call.report = JobReport.ofTable(runner.follow(call.task, file, arguments.timeLeft()), context.terminal());
+                summarizeRows(call.report);
+                return call.report.exitCode();
             }
-            call.report = JobReport.ofTable(runner.follow(call.task, file, arguments.timeLeft()), context.terminal());
-            summarizeRows(call.report);
-            return call.report.exitCode();
         });
     }
 

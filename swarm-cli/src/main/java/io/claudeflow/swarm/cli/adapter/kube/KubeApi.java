@@ -43,6 +43,7 @@ public final class KubeApi implements AutoCloseable {
     private final String baseUrl;
     private final String unreachableMessage;
     private final String targetOption;
+    private final KubeTarget target;
     private @Nullable String person;
 
     private KubeApi(Kubeconfig kubeconfig, KubeTarget target) {
@@ -53,6 +54,7 @@ public final class KubeApi implements AutoCloseable {
         this.baseUrl = kubeconfig.server();
         unreachableMessage = target.unreachable();
         targetOption = target.option();
+        this.target = target;
     }
 
     /** Reads the kubeconfig; does not connect yet. */
@@ -63,6 +65,18 @@ public final class KubeApi implements AutoCloseable {
             throw new SwarmException(ErrorCode.INVALID, target.kubeconfigs().getFirst()
                     + " is not a kubeconfig that can be used: " + e.getMessage(), e);
         }
+    }
+
+    /** Returns a client of the same server, which the caller closes. */
+    public synchronized KubeApi another() {
+        var other = new KubeApi(kubeconfig, target);
+        other.person = person;
+        return other;
+    }
+
+    /** Whether only the processes of this machine reach the server. */
+    public boolean isLocal() {
+        return transport instanceof UnixSocketTransport;
     }
 
     /** Namespace of the kubeconfig's context. */
@@ -76,7 +90,7 @@ public final class KubeApi implements AutoCloseable {
      */
     public synchronized String person() {
         if (person == null) {
-            var name = transport instanceof UnixSocketTransport
+            var name = isLocal()
                     ? ""
                     : authenticatedUser("v1").or(() -> authenticatedUser("v1beta1")).orElse(kubeconfig.user());
             person = PersonName.printable(name.isEmpty() ? System.getProperty("user.name", "") : name);

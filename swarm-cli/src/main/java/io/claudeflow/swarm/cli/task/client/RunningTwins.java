@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the running tasks that keep their results under the same name as a new one, or that fix the same folder for the same person. Ctrl-C ends
- * only the waiting, so the same command again would otherwise pay a second time for what has not completed yet.
+ * Finds the unfinished tasks that keep their results under the same name as a new one, or that fix the same folder for the same person, so that the
+ * same command again does not pay a second time. A task also counts if it has a patch which its command has not lived to hand over.
  */
 public final class RunningTwins {
     /** A hash of {@code spec.reuse}, which may be too long for a label. */
@@ -54,8 +54,10 @@ public final class RunningTwins {
         annotations.put(SPEC_ANNOTATION, digest);
         var running = api.list(TaskPaths.all(namespace) + KubeApi.query(Map.of("labelSelector", key + "=" + label)))
                 .stream()
-                .filter(other -> TaskEnd.of(other).isEmpty() && other.refusal().isEmpty()
-                        && !other.json().at("/spec/cancel").asBoolean()
+                .filter(other -> Interrupted.isOpen(other) || !reuses && hasUndeliveredPatch(other))
+                // Nobody but its owner resumes an interrupted job.
+                .filter(other -> !Interrupted.is(other) || Interrupted.isOwn(api, other))
+                .filter(other -> other.refusal().isEmpty()
                         && other.text("metadata.deletionTimestamp").isEmpty())
                 .toList();
         var name = task.at("/metadata/name").asText();
@@ -64,13 +66,30 @@ public final class RunningTwins {
                         && (name.isEmpty() || name.equals(other.name())))
                 .findFirst();
         found = twin.isPresent();
-        twin.ifPresent(same -> terminal
-                .say("swarmtask/" + same.name() + " is doing the same work already, so no second task is created"));
-        if (reuses && !found) {
-            running.forEach(other -> terminal.warn("swarmtask/" + other.name()
-                    + " still runs with the same --reuse, so both may pay for the same items; to stop it: swarm task cancel "
-                    + other.name()));
+        twin.filter(same -> !Interrupted.is(same))
+                .ifPresent(same -> terminal.say("swarmtask/" + same.name()
+                        + (Interrupted.isOpen(same) ? " is doing" : " has done")
+                        + " the same work already, so no second task is created"));
+        if (!found) {
+            running.forEach(other -> tellOfRelative(other, reuses));
         }
         return twin;
+    }
+
+    private static boolean hasUndeliveredPatch(KubeObject task) {
+        var status = TaskView.ofResource(task).status();
+        return status.phase().equals("Completed") && status.result().hasChanges() && Interrupted.isUndelivered(task);
+    }
+
+    private void tellOfRelative(KubeObject other, boolean reuses) {
+        var cancel = "swarm task cancel " + other.name() + api.selection(other.namespace());
+        if (Interrupted.is(other)) {
+            terminal.say("swarmtask/" + other.name()
+                    + " was interrupted, but has other files or options, so it stays suspended; to give it up: "
+                    + cancel);
+        } else if (reuses) {
+            terminal.warn("swarmtask/" + other.name()
+                    + " still runs with the same --reuse, so both may pay for the same items; to stop it: " + cancel);
+        }
     }
 }

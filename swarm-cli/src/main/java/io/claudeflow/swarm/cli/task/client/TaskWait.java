@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.kube.KubeWatch;
+import io.claudeflow.swarm.cli.process.ProcessEnd;
 import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.config.Durations;
@@ -35,6 +36,7 @@ public final class TaskWait {
     private Consumer<TaskView> observer = _ -> {};
     private volatile String lastLine = "";
     private boolean brief;
+    private @Nullable FollowedJobs jobs;
     private volatile boolean over;
     private int loggedTenths;
 
@@ -46,6 +48,12 @@ public final class TaskWait {
     /** With brief progress, a terminal gets one line that is redrawn. A log gets each tenth of the work, and the reason of a wait that lasts. */
     public TaskWait brief(boolean wanted) {
         brief = wanted;
+        return this;
+    }
+
+    /** @param followed has the task, and acts on a signal; null: the task is no job, and goes on after a signal */
+    public TaskWait followedBy(@Nullable FollowedJobs followed) {
+        jobs = followed;
         return this;
     }
 
@@ -111,12 +119,11 @@ public final class TaskWait {
 
     private TaskView await(CompletableFuture<TaskView> ended, String kind, String namespace, String name,
             @Nullable Duration limit) throws InterruptedException {
-        var interrupted = new Thread(() -> terminal.say(
+        Runnable farewell = () -> terminal.say(
                 "\nswarm: " + kind + name + " goes on, and so do its calls of models. To stop it: swarm task cancel "
                         + name + api.selection(namespace) + "\nTo follow it again: swarm task wait " + name
-                        + api.selection(namespace)));
-        Runtime.getRuntime().addShutdownHook(interrupted);
-        try {
+                        + api.selection(namespace));
+        try (var _ = jobs == null ? ProcessEnd.onSignal(farewell) : null) {
             return limit == null ? ended.get() : ended.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             throw new SwarmException(NOT_ENDED,
@@ -129,7 +136,6 @@ public final class TaskWait {
             throw e.getCause() instanceof SwarmException failure ? failure : new IllegalStateException(e.getCause());
         } finally {
             over = true;
-            Runtime.getRuntime().removeShutdownHook(interrupted);
         }
     }
 
@@ -161,11 +167,15 @@ public final class TaskWait {
     }
 
     private void changed(TaskView task, CompletableFuture<TaskView> ended) {
+        var resource = task.resource();
+        if (jobs != null && resource != null) {
+            jobs.observe(resource);
+        }
         observer.accept(task);
         if (task.status().hasEnded()) {
             ended.complete(task);
         } else {
-            Optional.ofNullable(task.resource())
+            Optional.ofNullable(resource)
                     .flatMap(TaskEnd::refusal)
                     .ifPresentOrElse(ended::completeExceptionally, () -> say(task));
         }

@@ -5,6 +5,8 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.task.client.FollowedJobs;
+import io.claudeflow.swarm.cli.task.client.Jobs;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.TaskEnd;
 import io.claudeflow.swarm.cli.task.client.TaskStatus;
@@ -124,13 +126,19 @@ public final class TaskOutput {
     private int await(@Nullable KubeObject resource, NamedTask.Lookup task, @Nullable Duration timeout)
             throws InterruptedException {
         var progress = new CandidateProgress(api, task, terminal, this::warn);
-        return print(task, follow(resource, task, progress, timeout, false), progress, false).exitCode();
+        try (var jobs = resource != null && Jobs.kind(resource).isPresent() ? new FollowedJobs(terminal) : null) {
+            if (jobs != null && file != null) {
+                jobs.hint(job -> withFile("wait", job.name(), file) + api.selection(job.namespace()));
+            }
+            return print(task, follow(resource, task, progress, timeout, false, jobs), progress, false).exitCode();
+        }
     }
 
     /** Waits like {@link #await}, with less progress, and with the tokens at the end. The job itself says what becomes of a patch. */
-    public Printed awaitJob(NamedTask task, @Nullable Duration timeout) throws InterruptedException {
+    public Printed awaitJob(NamedTask task, @Nullable Duration timeout, FollowedJobs jobs) throws InterruptedException {
         var progress = new CandidateProgress(api, () -> task, terminal, this::warn).brief();
-        var ended = follow(task.resource(), () -> task, progress, timeout, true);
+        var ended = follow(task.resource(), () -> task, progress, timeout, true, jobs);
+        jobs.requireNotInterrupted();
         var printed = print(() -> task, ended, progress, true);
         var usage = ended.status().usage();
         if (!ended.status().hasCandidates()) {
@@ -140,13 +148,16 @@ public final class TaskOutput {
     }
 
     private TaskView follow(@Nullable KubeObject resource, NamedTask.Lookup task, CandidateProgress progress,
-            @Nullable Duration timeout, boolean job) throws InterruptedException {
+            @Nullable Duration timeout, boolean job, @Nullable FollowedJobs jobs) throws InterruptedException {
         if (resource != null) {
             Templates.refuseEndless(resource);
         }
+        if (resource != null && jobs != null) {
+            jobs.follow(api, resource);
+        }
         TaskView ended;
         try (progress) {
-            var wait = new TaskWait(api, terminal).brief(job).observedBy(progress::observe);
+            var wait = new TaskWait(api, terminal).brief(job).followedBy(jobs).observedBy(progress::observe);
             if (resource == null) {
                 var named = task.get();
                 ended = wait.await(named, () -> ServiceOptions.hivemind(api, named.swarm()), timeout);

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.client.Clusters;
+import io.claudeflow.swarm.cli.task.client.FollowedJobs;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.RunningTwins;
 import io.claudeflow.swarm.cli.task.client.Tasks;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,6 +129,12 @@ public final class Submission {
 
     /** Uploads the files, and creates the task. */
     public Submitted submit(KubeTarget target, KubeApi api, String namespace) throws InterruptedException {
+        return submit(target, api, namespace, null);
+    }
+
+    /** @param jobs follows the task from the moment of its creation; null: it is no job */
+    public Submitted submit(KubeTarget target, KubeApi api, String namespace, @Nullable FollowedJobs jobs)
+            throws InterruptedException {
         var terminal = context.terminal();
         var running = new RunningTwins(api, terminal);
         var tasks = new Tasks(api, namespace, request.allLabels(), running);
@@ -175,10 +183,13 @@ public final class Submission {
         var sources = request.repositories.fields(repositories, secret.orElse(null), parallelism);
         sources.writeTo(original == null ? fields : original.json().withObject("/spec"));
         sources.addSchedule(fields);
-        var annotating = tasks.annotating(annotations(original));
-        var task = original == null
+        var annotations = annotations(original);
+        annotations.putAll(jobs == null ? Map.of() : jobs.annotations());
+        var annotating = tasks.annotating(annotations);
+        Supplier<KubeObject> creation = () -> original == null
                 ? annotating.submit(request.draft(text), fields)
                 : annotating.copy(original, request.draft(text), fields.put("clusterRef", swarm.name()));
+        var task = jobs == null ? creation.get() : jobs.create(api, creation);
         Spending.of(task, swarm).ifPresent(terminal::say);
         var output = new TaskOutput(api, terminal, sample, request.items.outputFile(context));
         if (target.localSwarm().isPresent()) {

@@ -1,0 +1,124 @@
+package io.claudeflow.swarm.cli.job;
+
+import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.local.RunRecord;
+import io.claudeflow.swarm.cli.options.DurationConverter;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.cli.task.client.Clusters;
+import io.claudeflow.swarm.cli.task.client.FollowedJobs;
+import io.claudeflow.swarm.cli.task.client.Jobs;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.TaskFolder;
+import io.claudeflow.swarm.cli.task.client.Tasks;
+import io.claudeflow.swarm.cli.task.result.TaskOutput;
+import io.claudeflow.swarm.cli.task.table.TableFile;
+import io.claudeflow.swarm.cli.up.AutoStart;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code swarm task wait}. */
+@Command(name = "wait", description = {
+    "Wait until a task has ended. It prints the result and exits as 'swarm task submit --wait' does.",
+    "It resumes your interrupted 'swarm fix' or 'swarm extract', and starts the local swarm for that."})
+public final class TaskWaitCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
+
+    @Parameters(paramLabel = "TASK", description = "Its name or its UID.")
+    private String name = "";
+
+    @Option(names = "--wait-timeout", paramLabel = "TIME", description = "Maximum time to wait for the task. Default: no limit.", converter = DurationConverter.class)
+    private @Nullable Duration timeout;
+
+    @Option(names = "--output", paramLabel = "FILE", description = "Write the table of the items to this .csv, .xlsx or .jsonl file.")
+    private @Nullable Path output;
+
+    @Option(names = "--patch", description = "End as 'swarm fix' does, with the patch.")
+    private boolean patch;
+
+    @Option(names = "--folder", paramLabel = "DIR", description = "The folder that 'swarm fix' has worked on. Default: the current one. It implies --patch.")
+    private @Nullable Path folder;
+
+    @Option(names = "--apply", description = "Write the patch to the files of that folder without asking. It implies --patch.")
+    private boolean apply;
+
+    @Option(names = "--report", paramLabel = "FILE", description = "Also write the outcome of a job to this file, as JSON for programs.")
+    private @Nullable Path report;
+
+    public TaskWaitCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var table = output == null ? null : new TableFile(context.resolve(output));
+        if (report != null) {
+            Usage.requireWritable("--report", context.resolve(report));
+        }
+        var stopped = where.selection()
+                .localData(context)
+                .filter(data -> Files.exists(data.kubeconfig()) && RunRecord.running(data.runRecord()).isEmpty());
+        if (stopped.isPresent()) {
+            new AutoStart(context, stopped.get()).ensureRunning();
+        }
+        try (var api = where.api(context)) {
+            if (stopped.isPresent()) {
+                for (var cluster : api.list("apis/swarm.claudeflow.io/v1alpha1/namespaces/" + where.namespace(api) + "/swarmclusters")) {
+                    new AutoStart(context, stopped.get()).awaitReady(api, cluster);
+                }
+            }
+            return patch || folder != null || apply || report != null
+                    ? endJob(api, table)
+                    : new TaskOutput(api, context.terminal(), null, table).await(where, name, timeout);
+        }
+    }
+
+    private int endJob(KubeApi api, @Nullable TableFile table) throws InterruptedException {
+        var terminal = context.terminal();
+        var task = new Tasks(api, where.namespace(api)).get(name);
+        var job = Jobs.kind(task).orElse("");
+        boolean fixes = job.equals(JobLabel.FIX);
+        Usage.require(fixes || !patch && folder == null && !apply,
+                "--patch, --folder and --apply need a task of 'swarm fix'; for the changes of another one, run: swarm task diff "
+                        + task.name());
+        Usage.require(!job.isEmpty(), "--report needs a task of 'swarm fix' or 'swarm extract'");
+        Usage.require(!fixes || table == null, "--output needs a task with items, and 'swarm fix' has none");
+        var root = task.map("metadata.annotations").containsKey(TaskFolder.ANNOTATION)
+                ? context.resolve(Objects.requireNonNullElse(folder, Path.of("")))
+                : null;
+        Usage.require(root != null || folder == null && !apply,
+                task.name() + " has not got the files of a folder, so --folder and --apply do not go with it; use --patch");
+        if (root != null) {
+            TaskFolder.requireSame(task, root);
+        }
+        var ending = new WaitCommand(context).with("--patch", fixes && root == null)
+                .with("--folder", root)
+                .with("--apply", apply)
+                .with("--output", output)
+                .with("--report", report);
+        try (var jobs = new FollowedJobs(terminal)) {
+            jobs.hint(_ -> ending.of(task) + api.selection(task.namespace()));
+            var swarm = new Clusters(api, task.namespace()).of(task);
+            var file = fixes || table != null ? table : new TableFile(Path.of(TableFile.STANDARD_OUTPUT));
+            var ended = JobRunner.Ended.of(where.selection().target(context), swarm,
+                    new TaskOutput(api, terminal, null, file).awaitJob(new NamedTask(task.name(), task, swarm), timeout,
+                            jobs));
+            return JobOptions.finish(
+                    fixes ? new FixPatch(terminal, root, apply).finish(ended) : JobReport.ofTable(ended, terminal),
+                    report, context);
+        }
+    }
+}
