@@ -33,6 +33,8 @@ final class Pictures {
     /** Anthropic's limits are the lowest: 8,000 pixels a side, and 5 MB in Base64. */
     private static final int MAX_SIDE = 8_000;
     private static final long MAX_BYTES = 3_750_000;
+    /** The photo of a phone may be followed by a video of a few seconds. */
+    private static final long MAX_TAGGED_BYTES = 32 << 20;
     /** Providers scale larger pictures down themselves, so a picture that is written again needs no more. */
     private static final double MAX_WRITTEN_PIXELS = 8e6;
     /** A larger picture is decoded with only every second or third pixel, so that it fits the heap. */
@@ -123,6 +125,14 @@ final class Pictures {
                         .allMatch(kind -> tags.getDirectoriesOfType(kind).isEmpty())) {
             return "image/" + format;
         }
+        if (format.equals("jpeg") && Math.max(width, height) <= MAX_SIDE && orientation(tags).isEmpty()
+                && Files.size(input) <= MAX_TAGGED_BYTES) {
+            var plain = JpegTags.removed(Files.readAllBytes(input)).filter(bytes -> bytes.length <= MAX_BYTES);
+            if (plain.isPresent()) {
+                Files.write(output, plain.get());
+                return "image/jpeg";
+            }
+        }
         if (frames > 1) {
             warnings.accept("the model got only the first of the " + frames
                     + " pages or frames of the picture; it reads all pages of a PDF");
@@ -188,12 +198,16 @@ final class Pictures {
     }
 
     private static BufferedImage upright(BufferedImage picture, Metadata tags) {
+        return orientation(tags).map(turn -> ExifFilterUtils.getFilterForOrientation(turn).apply(picture))
+                .orElse(picture);
+    }
+
+    /** Empty: the picture is upright. */
+    private static Optional<Orientation> orientation(Metadata tags) {
         return Optional.ofNullable(tags.getFirstDirectoryOfType(ExifIFD0Directory.class))
                 .map(exif -> exif.getInteger(ExifDirectoryBase.TAG_ORIENTATION))
                 .map(Orientation::typeOf)
-                .filter(orientation -> orientation != Orientation.TOP_LEFT)
-                .map(orientation -> ExifFilterUtils.getFilterForOrientation(orientation).apply(picture))
-                .orElse(picture);
+                .filter(orientation -> orientation != Orientation.TOP_LEFT);
     }
 
     /** Returns whether the file is small enough. */

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.convert;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -91,6 +92,28 @@ class PicturesTest {
     void aTallPictureIsScaledWithAWarning() throws IOException {
         assertEquals("image/png 80x8000", prepare(picture(100, 10_000, "png")));
         assertEquals(List.of("the picture was scaled down to 80 % of its 100 x 10000 pixels"), warnings);
+    }
+
+    @Test
+    void anUprightPhotoLosesItsTagsAndWhatFollowsItButKeepsEveryPixel() throws IOException {
+        var plain = picture(4_000, 3_000, "jpeg");
+        var upright = TURNED.replace("00060000", "00010000");
+        var tagged = HexFormat.of().formatHex(plain).replaceFirst("ffdb", upright + "fffe00046869ffdb");
+
+        assertEquals("image/jpeg 4000x3000", prepare(HexFormat.of().parseHex(tagged + "ffd8" + TURNED)));
+        assertArrayEquals(plain, Files.readAllBytes(folder.resolve("output")));
+        assertEquals(List.of(), warnings);
+    }
+
+    @Test
+    void aPhotoWithoutItsEndIsDecodedAndHasAWarning() throws IOException {
+        var tagged = HexFormat.of()
+                .formatHex(picture(300, 200, "jpeg"))
+                .replaceFirst("ffdb", TURNED.replace("00060000", "00010000") + "ffdb");
+
+        assertEquals("image/jpeg 300x200",
+                prepare(HexFormat.of().parseHex(tagged.substring(0, tagged.length() - 400))));
+        assertEquals("the picture is damaged, and a part of it is missing", warnings.getFirst());
     }
 
     @Test
