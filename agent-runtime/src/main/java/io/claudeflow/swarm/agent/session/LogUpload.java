@@ -23,13 +23,18 @@ final class LogUpload {
     private final StepKey attempt;
     private final LogBuffer buffer;
     private final @Nullable LogStore store;
+    private final boolean onlyOnFailure;
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private Future<?> sending = Future.succeededFuture();
     private long timer = -1;
     private boolean ended;
 
-    /** @param store null: the swarm has no shared memory */
-    LogUpload(Context context, StepKey attempt, LogBuffer buffer, @Nullable LogStore store) {
+    /**
+     * @param store null: the swarm has no shared memory
+     * @param onlyOnFailure the log is stored once, at the end of an attempt that has not succeeded
+     */
+    LogUpload(Context context, StepKey attempt, LogBuffer buffer, @Nullable LogStore store, boolean onlyOnFailure) {
+        this.onlyOnFailure = onlyOnFailure;
         this.context = context;
         this.attempt = attempt;
         this.buffer = buffer;
@@ -44,7 +49,7 @@ final class LogUpload {
 
     private void schedule() {
         var target = store;
-        if (target != null && scheduled.compareAndSet(false, true)) {
+        if (target != null && !onlyOnFailure && scheduled.compareAndSet(false, true)) {
             context.runOnContext(_ -> sending.onComplete(_ -> {
                 if (!ended) {
                     timer = context.owner()
@@ -63,7 +68,7 @@ final class LogUpload {
     Future<?> finish(boolean failed, RunOutput output) {
         ended = true;
         context.owner().cancelTimer(timer);
-        if (buffer.size() == 0) {
+        if (buffer.size() == 0 || onlyOnFailure && !failed) {
             return Future.succeededFuture();
         }
         var target = store;

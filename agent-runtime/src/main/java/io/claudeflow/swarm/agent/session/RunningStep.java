@@ -26,6 +26,7 @@ import io.claudeflow.swarm.agent.script.ScriptCalls;
 import io.claudeflow.swarm.agent.script.StepInfo;
 import io.claudeflow.swarm.agent.script.Submission;
 import io.claudeflow.swarm.agent.workspace.InputSources;
+import io.claudeflow.swarm.agent.workspace.LateRows;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -95,7 +96,8 @@ final class RunningStep implements ScriptCalls {
         this.activity = LastActivity.of(Frames.duration(assign.getHeartbeatTimeoutMillis()));
         this.reports = new StepReports(context, step,
                 new StepLog(context, assign.getLabel(), assign.getName(), step.getAttempt()),
-                new LogUpload(context, key, new LogBuffer(agent, assign.getLabel()), tools.logs()),
+                new LogUpload(context, key, new LogBuffer(agent, assign.getLabel()), tools.logs(),
+                        LateRows.include(assign)),
                 assign.getLastPercent(), out);
         this.output = reports.output();
         this.checkpoints = new StepCheckpoints(context, assign, folders(tools, assign), out, output, counts);

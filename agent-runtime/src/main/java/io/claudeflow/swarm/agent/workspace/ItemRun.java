@@ -81,6 +81,11 @@ public final class ItemRun {
                 && assign.getLabel().contains("/");
     }
 
+    /** See {@link LateRows}. */
+    public boolean isLateRow() {
+        return LateRows.include(assign);
+    }
+
     public boolean reuses() {
         return isItem() && settings.reuse() != null;
     }

@@ -100,7 +100,7 @@ final class LlmRun implements StepRun {
         Thread.ofVirtual().name("llm-" + request.task() + "-" + request.attempt()).start(() -> {
             var ended = run();
             closeFolders();
-            agent.run(() -> archive()
+            agent.run(() -> archive(ended)
                     .onFailure(
                             cause -> listener
                                     .output()
@@ -347,10 +347,11 @@ final class LlmRun implements StepRun {
     }
 
     /** Leaves the conversation where it can be read after the task's end. */
-    private Future<?> archive() {
+    private Future<?> archive(StepOutcome ended) {
         var last = checkpoint;
         var key = step.calls().gateway().step();
-        if (last == null || parts.entries() == null) {
+        if (last == null || parts.entries() == null
+                || ended.end() == StepOutcome.End.SUCCEEDED && files.items().isLateRow()) {
             return Future.succeededFuture();
         }
         var json = Json.write(new ConversationPart.Archived(key.taskUid(), request.task(), key.path(), key.attempt(),
