@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,24 +42,31 @@ public final class ExtractCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        try (var documents = new ExtractDocuments(context.directory(), context.resolve(Path.of(job.output)));
-                var runner = options.runner(context)) {
-            var submission = job.read(context, documents, _ -> {});
+        try (var runner = options.runner(context); var input = job.read(context, _ -> {})) {
+            var terminal = context.terminal();
             if (options.dryRun) {
-                runner.preview(submission);
+                runner.preview(input.firstTask(input.widestLimits()));
+                int parts = input.items().cut(input.widestLimits()).size();
+                if (parts > 1) {
+                    terminal.say("It is the first of at least " + parts + " tasks, which share one budget.");
+                }
                 return ExitCode.OK;
             }
-            var terminal = context.terminal();
+            var limits = input.limits(runner, terminal);
+            boolean oneTask = input.items().cut(limits).size() == 1;
             var questions = new Questions(terminal);
-            int count = submission.itemCount();
+            int count = input.items().count();
             if (count > MAX_ITEMS_WITHOUT_QUESTION && !yes && questions.possible()) {
                 // After Ctrl-C, a sample would pay again for items that the first task is working on.
-                var running = runner.findRunning(ExtractJob.labelSelector(submission));
+                var unfinished = oneTask ? Optional.<String>empty() : TableJob.unfinished(context, runner, input);
+                var running = unfinished.isPresent() ? unfinished : runner.findRunning(ExtractJob.labelSelector(input.question()));
                 terminal.say(running
                         .map(task -> task
                                 + " has these fields, and has not ended. If it has the same items, this command goes on with it.")
                         .orElse("A sample of " + SAMPLE_ITEMS + " items runs first; --yes skips it."));
-                int exitCode = running.isPresent() ? ExitCode.OK : runSample(runner, submission);
+                int exitCode = running.isPresent() ? ExitCode.OK : runSample(runner, oneTask
+                        ? input.firstTask(limits)
+                        : input.question().withItems(input.items().sample(SAMPLE_ITEMS, limits)), count);
                 if (!questions.confirm("Go on with all " + count + " items?")) {
                     terminal.say(
                             "No file was written. " + running.map(task -> "To stop the task: swarm task cancel " + task)
@@ -69,16 +77,20 @@ public final class ExtractCommand implements Callable<Integer> {
             var ending = new WaitCommand(context).with("--output",
                     job.output.equals(TableFile.STANDARD_OUTPUT) ? null : Path.of(job.output));
             runner.jobs().hint(task -> options.waitCommand(task, ending, context));
-            return options.finish(JobReport.ofTable(runner.run(submission, options.waitTimeout), terminal), context);
+            var ended = oneTask
+                    ? runner.run(input.firstTask(limits), options.waitTimeout)
+                    : TableJob.run(context, runner, input, limits, options.waitTimeout);
+            return options.finish(JobReport.ofTable(ended, terminal), context);
         }
     }
 
     /** A sample prints its rows, and lacks the label of the tasks that have all items. */
-    private int runSample(JobRunner runner, Submission submission) throws InterruptedException {
+    private int runSample(JobRunner runner, Submission submission, int allItems) throws InterruptedException {
         var request = submission.request();
         var labels = request.labels;
         request.labels = Map.of();
         request.items.sample = SAMPLE_ITEMS;
+        request.items.sampleOf = allItems;
         request.items.output = TableFile.STANDARD_OUTPUT;
         // Only the same command goes on from a sample to the table.
         runner.jobs().hint(_ -> "");

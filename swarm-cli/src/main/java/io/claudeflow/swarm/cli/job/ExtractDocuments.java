@@ -1,32 +1,31 @@
 package io.claudeflow.swarm.cli.job;
 
-import io.claudeflow.swarm.cli.task.client.Duplicates;
-import io.claudeflow.swarm.cli.task.table.ItemList;
 import io.claudeflow.swarm.cli.task.table.ItemPattern;
 import io.claudeflow.swarm.cli.task.table.WrittenTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.workspace.files.FileVersion;
-import io.claudeflow.swarm.workspace.files.SameContent;
 import io.claudeflow.swarm.workspace.files.ZipArchive;
 import io.claudeflow.swarm.workspace.input.InputFiles;
 import io.claudeflow.swarm.workspace.input.SwarmIgnore;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -38,7 +37,9 @@ import org.jspecify.annotations.Nullable;
  * The files of a zip file can be read until this is closed.
  */
 public final class ExtractDocuments implements Closeable {
+    /** A zip file may unpack to more only if it is no bomb, which {@link #MAX_PACKING} tells. */
     private static final long MAX_UNPACKED_BYTES = 1L << 30;
+    private static final int MAX_PACKING = 100;
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[{]");
     private static final String HIDDEN = "hidden and system files";
 
@@ -48,10 +49,10 @@ public final class ExtractDocuments implements Closeable {
     private final Map<String, List<String>> leftOutByKind = new TreeMap<>();
     private final Set<Path> seen = new HashSet<>();
     private final List<ZipArchive> archives = new ArrayList<>();
-    private long unpackedBytes;
+    private byte[] fingerprint = {};
 
     /** @param output the file that will get the table */
-    public ExtractDocuments(Path directory, @Nullable Path output) {
+    ExtractDocuments(Path directory, @Nullable Path output) {
         this.directory = directory;
         this.output = output;
     }
@@ -61,29 +62,9 @@ public final class ExtractDocuments implements Closeable {
         return files;
     }
 
-    /** The documents as the items of a task. Of those with the same bytes, only one is an item. Throws Invalid. */
-    ItemList items(Consumer<String> warnings) {
-        try {
-            var groups = SameContent.groups(files);
-            var duplicates = Duplicates.ofGroups(groups);
-            var named = duplicates.originals()
-                    .entrySet()
-                    .stream()
-                    .map(one -> one.getKey() + " (as " + one.getValue() + ")")
-                    .toList();
-            if (!named.isEmpty()) {
-                warnings.accept("files with the same content as another get its answer, and cost nothing: "
-                        + InputFiles.some(InputFiles.NAMED, named));
-            }
-            int others = groups.stream().mapToInt(group -> group.size() - 1).sum() - named.size();
-            if (others > 0) {
-                warnings.accept("one task cannot list more of them, so " + others
-                        + " further ones may be paid for, and their rows name no other file; run the command for each subfolder");
-            }
-            return ItemList.ofDocuments(files, duplicates);
-        } catch (IOException e) {
-            throw new SwarmException(ErrorCode.INVALID, "a document cannot be read: " + e.getMessage(), e);
-        }
+    /** A digest of the documents' names, sizes and times of change. */
+    String fingerprint() {
+        return HexFormat.of().formatHex(fingerprint);
     }
 
     /** One warning for each kind of files that get no row. */
@@ -198,7 +179,7 @@ public final class ExtractDocuments implements Closeable {
         } else if (isZip(name)) {
             addZip(real, name);
         } else {
-            put(files.containsKey(name) ? path.toString() : name, FileVersion.of(real));
+            put(files.containsKey(name) ? path.toString() : name, FileVersion.of(real), real);
         }
     }
 
@@ -211,12 +192,12 @@ public final class ExtractDocuments implements Closeable {
         try {
             archives.add(new ZipArchive(file));
         } catch (IOException damaged) {
-            put(zipName, FileVersion.of(file));
+            put(zipName, FileVersion.of(file), file);
             return;
         }
         var members = archives.getLast().members();
-        if (members.stream().mapToDouble(member -> member.file().size()).sum() > MAX_UNPACKED_BYTES) {
-            put(zipName, FileVersion.of(file));
+        if (members.stream().mapToDouble(member -> member.file().size()).sum() > Math.max(MAX_UNPACKED_BYTES, MAX_PACKING * Files.size(file))) {
+            put(zipName, FileVersion.of(file), file);
             return;
         }
         if (members.isEmpty()) {
@@ -224,37 +205,33 @@ public final class ExtractDocuments implements Closeable {
         }
         for (var member : members) {
             var name = zipName + "/" + member.name();
-            if (member.file().size() > MAX_UNPACKED_BYTES - unpackedBytes) {
-                throw invalid("with " + zipName + ", the zip files have more than 1 GiB when they are unpacked;"
-                        + " unpack them yourself, and name the folder");
-            }
-            unpackedBytes += member.file().size();
             if (("/" + plain(member.name())).contains("/.")) {
                 leaveOut(HIDDEN, name);
                 continue;
             }
             try {
                 member.file().copyTo(OutputStream.nullOutputStream());
-                put(name, member.file());
+                put(name, member.file(), file);
             } catch (IOException e) {
                 leaveOut("files that cannot be unpacked", name + " (" + e.getMessage() + ")");
             }
         }
     }
 
-    private void put(String name, FileVersion file) {
+    /** @param origin the file itself, or its zip file */
+    private void put(String name, FileVersion file, Path origin) throws IOException {
         if (ItemPattern.isMetadata(name)) {
             leaveOut(HIDDEN, name);
         } else if (file.size() == 0) {
             leaveOut("empty files", name);
-        } else if (files.size() == ItemList.MAX_ITEMS) {
-            throw invalid("there are more than " + ItemList.MAX_ITEMS
-                    + " documents, which is the most for one table; run the command for each subfolder or pattern");
         } else {
             var unique = plain(name);
             for (int copy = 2; files.putIfAbsent(unique, file) != null; copy++) {
                 unique = plain(name).replaceFirst("(\\.[^./]*)?$", " (" + copy + ")$1");
             }
+            var digest = Sha256.digest();
+            digest.update(fingerprint);
+            fingerprint = digest.digest((unique + "\n" + file.size() + "\n" + Files.getLastModifiedTime(origin)).getBytes(StandardCharsets.UTF_8));
         }
     }
 

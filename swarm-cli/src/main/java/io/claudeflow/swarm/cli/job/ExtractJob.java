@@ -3,6 +3,8 @@ package io.claudeflow.swarm.cli.job;
 import static io.claudeflow.swarm.cli.process.Usage.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.client.JobSource;
@@ -14,6 +16,7 @@ import io.claudeflow.swarm.cli.task.table.TableFile;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,17 +61,19 @@ public final class ExtractJob {
     public @Nullable BigDecimal maxCost;
     @Option(names = "--tokens", paramLabel = "N", description = "The budget in tokens. The default is printed at the start.")
     public @Nullable Long tokens;
+    @Option(names = "--items-per-task", hidden = true)
+    int itemsPerTask = ItemList.MAX_ITEMS;
+
     /** The same as {@link #schemaFile}, for a caller that has no file. */
     public @Nullable JsonNode schema;
 
     /**
-     * Reads the inputs, and returns the task. Throws Invalid.
+     * Reads the inputs. Throws Invalid.
      *
-     * @param documents collects the job's documents, and has to stay open until the task is submitted
      * @param limits may restrict the request before anything is read for it
      */
-    public Submission read(CommandContext context, ExtractDocuments documents, Consumer<TaskRequest> limits)
-            throws InterruptedException {
+    public ExtractInput read(CommandContext context, Consumer<TaskRequest> limits) throws InterruptedException, IOException {
+        require(itemsPerTask > 0 && itemsPerTask <= ItemList.MAX_ITEMS, "--items-per-task needs a number from 1 to " + ItemList.MAX_ITEMS);
         boolean hasSchema = schemaFile != null || schema != null;
         require(fields != null || hasSchema || prompt != null,
                 "say what to extract, as in: --fields 'payer, amount:number, due:date'");
@@ -92,15 +97,49 @@ public final class ExtractJob {
             request.items.sources = true;
         }
         request.items.rows = isTable ? inputs.getFirst() : null;
-        request.items.documents = isTable ? null : collect(documents, context.terminal());
+        request.items.collected = ItemList.of(List.of());
         limits.accept(request);
         var submission = new Submission(request, context);
-        if (isTable) {
-            context.terminal().say("items: each row of " + inputs.getFirst() + "; --each reads it as one document");
-        }
         request.items.reuse = ItemSettings.EXTRACT_PREFIX + submission.questionDigest();
         request.labels = Map.of(LABEL, submission.questionDigest());
-        return submission;
+        var items = isTable ? RowItems.read(context, inputs.getFirst(), sheet) : collect(context);
+        try {
+            if (isTable) {
+                context.terminal().say("items: each row of " + inputs.getFirst() + "; --each reads it as one document");
+            }
+            Objects.requireNonNull(request.items.outputFile(context)).requireRoom(items.rows());
+            return new ExtractInput(this, items, submission);
+        } catch (RuntimeException e) {
+            items.close();
+            throw e;
+        }
+    }
+
+    /** What {@link #ofRecord} needs to read the same table again, without standard input and without the file of a schema. */
+    ObjectNode recorded(Submission question) {
+        var request = question.request();
+        var json = JsonNodeFactory.instance.objectNode()
+                .put("prompt", question.text())
+                .put("rows", request.items.rows != null)
+                .put("sheet", sheet)
+                .put("explode", request.items.explode)
+                .put("sources", request.items.sources != null)
+                .put("sandbox", request.sandbox != null);
+        inputs.forEach(json.putArray("inputs")::add);
+        return json.<ObjectNode>set("schema", question.schema()).removeNulls();
+    }
+
+    static ExtractJob ofRecord(JsonNode json) {
+        var job = new ExtractJob();
+        job.inputs = json.path("inputs").valueStream().map(JsonNode::asText).toList();
+        job.prompt = json.path("prompt").asText();
+        job.schema = json.get("schema");
+        job.rows = json.path("rows").asBoolean();
+        job.each = !job.rows;
+        job.sheet = json.path("sheet").textValue();
+        job.explode = json.path("explode").textValue();
+        job.sources = json.path("sources").asBoolean();
+        return job;
     }
 
     /** Selects the tasks that ask the same question of all their items. */
@@ -120,7 +159,17 @@ public final class ExtractJob {
         return isTable;
     }
 
-    private ItemList collect(ExtractDocuments documents, Terminal terminal) {
+    private TableItems collect(CommandContext context) throws IOException {
+        var documents = new ExtractDocuments(context.directory(), context.resolve(Path.of(output)));
+        try {
+            return collect(documents, context.terminal());
+        } catch (RuntimeException e) {
+            documents.close();
+            throw e;
+        }
+    }
+
+    private TableItems collect(ExtractDocuments documents, Terminal terminal) {
         inputs.forEach(documents::add);
         documents.notices().forEach(terminal::warn);
         int count = documents.files().size();
@@ -130,7 +179,7 @@ public final class ExtractJob {
                 ? "; for an answer to each of its rows, save it as .xlsx or .csv"
                 : single.matches("(?is).*\\.(json|txt)") ? "; --rows reads the file as a table" : "";
         terminal.say("items: " + Phrases.counted(count, "document") + hint);
-        return documents.items(terminal::warn);
+        return new DocumentItems(documents, terminal::warn);
     }
 
     private @Nullable String explodedList(List<String> lists, Terminal terminal) {

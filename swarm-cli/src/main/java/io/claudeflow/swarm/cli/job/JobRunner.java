@@ -9,6 +9,7 @@ import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.client.Clusters;
 import io.claudeflow.swarm.cli.task.client.FollowedJobs;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.TaskEnd;
 import io.claudeflow.swarm.cli.task.client.TaskPaths;
 import io.claudeflow.swarm.cli.task.client.TaskStatus;
@@ -16,6 +17,7 @@ import io.claudeflow.swarm.cli.task.client.TaskWait;
 import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.cli.task.submit.Submission;
+import io.claudeflow.swarm.cli.task.submit.TaskRequest;
 import io.claudeflow.swarm.cli.task.table.TableFile;
 import java.time.Duration;
 import java.util.List;
@@ -128,8 +130,23 @@ public final class JobRunner implements AutoCloseable {
         try (var api = KubeApi.open(target())) {
             var namespace = where.namespaceOr(api.namespace());
             var task = new Tasks(api, namespace).get(name);
+            if (file != null && TablePart.of(task).isPresent()) {
+                return TableJob.follow(context, new JobSwarm(target(), api, new Clusters(api, namespace).of(task), jobs), task, file, timeout);
+            }
             return await(task, new Clusters(api, namespace).of(task),
                     new TaskOutput(api, context.terminal(), null, file), timeout);
+        }
+    }
+
+    /** Connects to the swarm, and gives the request the job's models. The caller closes the client. */
+    JobSwarm connect(TaskRequest request) throws InterruptedException {
+        request.model.names = prepared().models();
+        var api = KubeApi.open(target());
+        try {
+            return new JobSwarm(target(), api, new Clusters(api, where.namespaceOr(api.namespace())).choose(where.cluster()), jobs);
+        } catch (RuntimeException e) {
+            api.close();
+            throw e;
         }
     }
 

@@ -11,6 +11,7 @@ import io.claudeflow.swarm.cli.task.client.Clusters;
 import io.claudeflow.swarm.cli.task.client.FollowedJobs;
 import io.claudeflow.swarm.cli.task.client.Jobs;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.TaskFolder;
 import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
@@ -81,6 +82,7 @@ public final class TaskWaitCommand implements Callable<Integer> {
                 }
             }
             return patch || folder != null || apply || report != null
+                    || new Tasks(api, where.namespace(api)).find(name).flatMap(TablePart::of).isPresent()
                     ? endJob(api, table)
                     : new TaskOutput(api, context.terminal(), null, table).await(where, name, timeout);
         }
@@ -113,7 +115,10 @@ public final class TaskWaitCommand implements Callable<Integer> {
             jobs.hint(_ -> ending.of(task) + api.selection(task.namespace()));
             var swarm = new Clusters(api, task.namespace()).of(task);
             var file = fixes || table != null ? table : new TableFile(Path.of(TableFile.STANDARD_OUTPUT));
-            var ended = JobRunner.Ended.of(where.selection().target(context), swarm,
+            var target = where.selection().target(context);
+            var ended = file != null && TablePart.of(task).isPresent()
+                    ? TableJob.follow(context, new JobSwarm(target, api, swarm, jobs), task, file, timeout)
+                    : JobRunner.Ended.of(target, swarm,
                     new TaskOutput(api, terminal, null, file).awaitJob(new NamedTask(task.name(), task, swarm), timeout,
                             jobs));
             return JobOptions.finish(

@@ -114,8 +114,8 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
             var file = name == null ? new TableFile(Path.of(TableFile.STANDARD_OUTPUT)) : limits.output(name);
             try (var runner = new JobRunner(context, where, model, arguments.texts("models"))) {
                 if (call.task == null) {
-                    try (var documents = new ExtractDocuments(limits.folder(), context.resolve(file.path()))) {
-                        call.task = runner.create(extractJob(arguments, file).read(context, documents, limits::applyTo));
+                    try (var input = extractJob(arguments, file).read(context, limits::applyTo)) {
+                        call.task = input.create(runner, context);
                     }
                 }
                 call.report = JobReport.ofTable(runner.follow(call.task, file, arguments.timeLeft()), context.terminal());

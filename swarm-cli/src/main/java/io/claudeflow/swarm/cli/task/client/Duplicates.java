@@ -28,25 +28,25 @@ public record Duplicates(NavigableMap<String, String> originals) {
     public static final Duplicates NONE = new Duplicates(new TreeMap<>());
     private static final String ANNOTATION = "swarm.claudeflow.io/duplicates";
     /** All annotations of an object may have 256 KiB. */
-    private static final int MAX_BYTES = 192 << 10;
+    public static final int MAX_BYTES = 192 << 10;
 
-    /** Takes as many as fit the annotation. The others stay items. */
-    public static Duplicates ofGroups(List<List<String>> groups) {
-        var originals = new TreeMap<String, String>();
-        long bytes = 0;
-        for (var group : groups) {
-            bytes += storedBytes(group.getFirst());
-            for (var name : group.subList(1, group.size())) {
-                bytes += storedBytes(name);
-                if (bytes <= MAX_BYTES) {
-                    originals.put(name, group.getFirst());
-                }
+    /** Splits the names of equal documents into groups that each fit the annotation of one task. */
+    public static List<List<String>> fitting(List<String> names) {
+        var groups = new ArrayList<List<String>>();
+        long bytes = MAX_BYTES;
+        for (var name : names) {
+            if (bytes + storedBytes(name) > MAX_BYTES) {
+                groups.add(new ArrayList<>());
+                bytes = 0;
             }
+            bytes += storedBytes(name);
+            groups.getLast().add(name);
         }
-        return new Duplicates(originals);
+        return groups;
     }
 
-    private static int storedBytes(String name) {
+    /** How much of the annotation a name takes at most. */
+    public static int storedBytes(String name) {
         return Json.bytes(TextNode.valueOf(name)).length + ":[],".length();
     }
 

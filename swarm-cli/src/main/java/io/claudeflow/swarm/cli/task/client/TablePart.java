@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.task.client;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import java.util.Comparator;
@@ -19,6 +20,8 @@ public record TablePart(String table, int number, int count) {
     public static final String LABEL = "swarm.claudeflow.io/table";
     /** Such as 2/10. */
     public static final String ANNOTATION = "swarm.claudeflow.io/part";
+    /** Tells the command that submits the parts of a cancellation, because none of them may be running at that moment. */
+    private static final String CANCELLED = "swarm.claudeflow.io/table-cancelled";
     private static final Pattern PLACE = Pattern.compile("([1-9][0-9]{0,8})/([1-9][0-9]{0,8})");
 
     /** Empty if the task is no part. */
@@ -45,6 +48,21 @@ public record TablePart(String table, int number, int count) {
                 .filter(task -> of(task).isPresent())
                 .sorted(Comparator.comparingInt(task -> of(task).orElseThrow().number))
                 .toList();
+    }
+
+    /** Whether somebody has cancelled this part or its table. */
+    public static boolean isCancelled(KubeObject task) {
+        return task.map("metadata.annotations").containsKey(CANCELLED) || task.text("status.phase").equals("Cancelled")
+                || task.json().at("/spec/cancel").asBoolean() && TaskEnd.of(task).isEmpty();
+    }
+
+    /** Notes on one part that no further part of its table is to be submitted, or takes that back. */
+    public static void markCancelled(KubeApi api, KubeObject task, boolean cancelled) {
+        if (task.map("metadata.annotations").containsKey(CANCELLED) != cancelled) {
+            var patch = JsonNodeFactory.instance.objectNode();
+            patch.withObject("/metadata/annotations").put(CANCELLED, cancelled ? "true" : null);
+            api.patch(TaskPaths.one(task.namespace(), task.name()), patch);
+        }
     }
 
     public String taskName() {

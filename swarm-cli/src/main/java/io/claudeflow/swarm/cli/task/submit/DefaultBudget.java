@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.documents.DocumentLength;
 import io.claudeflow.swarm.documents.TokenEstimate;
 import io.claudeflow.swarm.workspace.files.FileVersion;
-import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The tokens that a job or a task from an assistant may spend if nobody has given a budget. It reads the items, and blocks. */
@@ -27,11 +27,11 @@ final class DefaultBudget {
      * @param items the content of each item
      * @param schema that of an item's answer; null: any text
      */
-    static long of(int candidates, List<FileVersion> items, boolean itemsAreFiles, String prompt,
+    static long of(int candidates, Stream<FileVersion> items, boolean itemsAreFiles, String prompt,
             @Nullable JsonNode schema) {
         long question = TokenEstimate.tokens(prompt + (schema == null ? "" : schema));
         int readings = schema != null && hasList(schema) ? READINGS_FOR_A_LIST : READINGS;
-        long forItems = items.stream()
+        long forItems = items
                 .mapToLong(item -> Math.max(itemsAreFiles ? PER_DOCUMENT : PER_ROW,
                         READINGS * question + readings * Math.min(MAX_ITEM_TOKENS, DocumentLength.tokens(item))))
                 .sum();

@@ -8,7 +8,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Reads and checks the option {@code --max-cost}. */
 public final class MaxCost implements ITypeConverter<BigDecimal> {
-    private static final BigDecimal LEAST = new BigDecimal("0.000001");
+    public static final BigDecimal LEAST = new BigDecimal("0.000001");
     private static final BigDecimal MOST = BigDecimal.valueOf(1_000_000);
 
     @Override

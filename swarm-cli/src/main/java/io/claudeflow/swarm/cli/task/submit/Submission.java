@@ -15,6 +15,7 @@ import io.claudeflow.swarm.cli.task.client.Clusters;
 import io.claudeflow.swarm.cli.task.client.FollowedJobs;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.RunningTwins;
+import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.input.InputOptions;
 import io.claudeflow.swarm.cli.task.repository.RepositoryList;
@@ -24,6 +25,7 @@ import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.cli.task.table.ItemList;
 import io.claudeflow.swarm.cli.task.table.ItemOptions;
 import io.claudeflow.swarm.cli.task.table.Sample;
+import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
@@ -36,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +55,8 @@ public final class Submission {
     private final ItemList items;
     private final @Nullable JsonNode schema;
     private final RepositoryList repositories;
+    /** The budget of a part of a table; null: it follows from the request. */
+    private final @Nullable TaskBudget share;
 
     /** @param created false if an equal task was running already */
     public record Submitted(KubeObject swarm, KubeObject task, boolean created, TaskOutput output) {}
@@ -69,6 +74,44 @@ public final class Submission {
         items = request.items.read(context, files);
         schema = request.model.readSchema(context);
         repositories = request.repositories.read(context);
+        share = null;
+    }
+
+    private Submission(Submission other, CommandContext context, ItemList items, @Nullable TaskBudget share) {
+        this.context = context;
+        this.items = items;
+        this.share = share;
+        request = other.request;
+        text = other.text;
+        files = other.files;
+        schema = other.schema;
+        repositories = other.repositories;
+        request.items.collected = items;
+    }
+
+    /** The same task with other items. Both share the request, so only the latest one may be submitted. */
+    public Submission withItems(ItemList other) {
+        return new Submission(this, context, other, null);
+    }
+
+    /** The same for one part of a table. It prints nothing, because the table has one budget and one progress. */
+    public Submission asPart(ItemList other, TablePart part, TaskBudget budget) {
+        request.name = part.taskName();
+        request.labels = new HashMap<>(request.labels);
+        request.labels.put(TablePart.LABEL, part.table());
+        request.annotations = new HashMap<>(request.annotations);
+        request.annotations.put(TablePart.ANNOTATION, part.place());
+        return new Submission(this, new CommandContext(Terminal.silent(), context.variables(), context.directory()), other, budget);
+    }
+
+    /** The script or the prompt. */
+    public String text() {
+        return text;
+    }
+
+    /** That of the answer; null: any text. */
+    public @Nullable JsonNode schema() {
+        return schema;
     }
 
     public TaskRequest request() {
@@ -86,13 +129,23 @@ public final class Submission {
 
     /** @param swarm null in a dry run */
     private TaskBudget budget(@Nullable KubeObject swarm) {
-        if (!request.alwaysBudgeted) {
+        if (share != null) {
+            return share;
+        } else if (!request.alwaysBudgeted) {
             return new TaskBudget(request.model.tokens, null, request.model.maxCost);
         }
         var names = items.sample(Objects.requireNonNullElse(request.items.sample, itemCount()));
+        return budget(names.stream().map(this::content), items.documents() || request.items.each != null, swarm);
+    }
+
+    /** Prints and returns the budget of a job with all these items, however many tasks they need. */
+    public TaskBudget budgetOfTable(Stream<FileVersion> contents, KubeObject swarm) {
+        return budget(contents, request.items.rows == null, swarm);
+    }
+
+    private TaskBudget budget(Stream<FileVersion> contents, boolean areFiles, @Nullable KubeObject swarm) {
         var limits = new RequestBudget(request, DefaultBudget.of(request.vote.count(request.hasFiles()),
-                request.model.tokens == null ? names.stream().map(this::content).toList() : List.of(),
-                items.documents() || request.items.each != null, text, schema));
+                request.model.tokens == null ? contents : Stream.of(), areFiles, text, schema));
         if (swarm == null) {
             return limits.withoutPrices();
         }
@@ -178,7 +231,7 @@ public final class Submission {
             request.inputs.borrow(files, fields, runsCommands && listed.names().isEmpty(), target, context);
         }
         request.model.hintAtUnreadInput(terminal);
-        var sample = request.items.sample == null ? null : new Sample(step.path("items").size(), listed.names().size());
+        var sample = request.items.sample == null ? null : new Sample(step.path("items").size(), Objects.requireNonNullElse(request.items.sampleOf, listed.names().size()));
         var secret = token.map(found -> RepositoryOptions.store(found, api, swarm, terminal));
         var sources = request.repositories.fields(repositories, secret.orElse(null), parallelism);
         sources.writeTo(original == null ? fields : original.json().withObject("/spec"));

@@ -11,9 +11,8 @@ import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -30,27 +29,22 @@ public record ItemList(List<String> names, NavigableMap<String, FileVersion> dat
         Duplicates duplicates) {
     public static final int MAX_ITEMS = 10_000;
     private static final int MAX_NAME_LENGTH = 253;
-    private static final int MAX_BYTES_OF_NAMES = 1 << 20;
+    public static final int MAX_BYTES_OF_NAMES = 1 << 20;
 
     /** Throws Invalid if there are too many. */
     public static ItemList of(List<String> texts) {
         Usage.require(texts.size() <= MAX_ITEMS,
                 "there are " + texts.size() + " items, and a task takes at most " + MAX_ITEMS
-                        + "; split them, or use map in Python, which takes any number");
+                        + "; split them, or use swarm extract or map in Python, which take any number");
         return fit(texts) ? new ItemList(texts, new TreeMap<>(), false, Duplicates.NONE) : numbered(texts);
     }
 
-    /** Throws Invalid if their paths are too long for names. */
-    public static ItemList ofDocuments(NavigableMap<String, FileVersion> files, Duplicates duplicates) {
-        var paths = List.copyOf(files.keySet());
-        if (!fit(paths)) {
+    /** Throws Invalid if the path of a document is too long for the name of an item. */
+    public static void requireDocumentName(String path) {
+        if (path.length() > MAX_NAME_LENGTH) {
             throw new SwarmException(ErrorCode.INVALID, "the path of a document may have " + MAX_NAME_LENGTH
-                    + " characters, and all paths 1 MiB; run the command in a folder nearer to them. The longest is "
-                    + Collections.max(paths, Comparator.comparingInt(String::length)));
+                    + " characters; rename it, or run the command in a folder nearer to it: " + path);
         }
-        return new ItemList(paths.stream().filter(path -> !duplicates.originals().containsKey(path)).toList(), files,
-                true,
-                duplicates);
     }
 
     private static boolean fit(List<String> texts) {
@@ -62,18 +56,33 @@ public record ItemList(List<String> names, NavigableMap<String, FileVersion> dat
     }
 
     public static ItemList of(InputTable table) {
-        var list = numbered(table.rows());
+        return numbered(table.rows()).withForm(table.columns(), table.semicolons(), table.typedRows());
+    }
+
+    /**
+     * Some rows of a table. The other arguments are as in {@link InputTable}.
+     *
+     * @param rows by their numbers, in their order
+     */
+    public static ItemList ofRows(Map<String, FileVersion> rows, Map<String, String> columns, boolean semicolons,
+            List<String> typedRows) {
+        var list = new ItemList(List.copyOf(rows.keySet()), new TreeMap<>(), false, Duplicates.NONE);
+        rows.forEach((name, row) -> list.data.put(ItemSettings.TEXTS + name, row));
+        return list.withForm(columns, semicolons, typedRows);
+    }
+
+    private ItemList withForm(Map<String, String> headings, boolean semicolons, List<String> typedRows) {
         var columns = JsonNodeFactory.instance.objectNode();
-        table.columns().forEach(columns::put);
-        list.data.put(ItemSettings.COLUMNS, FileVersion.of(Json.bytes(columns)));
-        if (!table.typedRows().isEmpty()) {
-            list.data.put(ItemSettings.TYPED_CELLS,
-                    FileVersion.of(String.join("\n", table.typedRows()).getBytes(StandardCharsets.UTF_8)));
+        headings.forEach(columns::put);
+        data.put(ItemSettings.COLUMNS, FileVersion.of(Json.bytes(columns)));
+        if (!typedRows.isEmpty()) {
+            data.put(ItemSettings.TYPED_CELLS,
+                    FileVersion.of(String.join("\n", typedRows).getBytes(StandardCharsets.UTF_8)));
         }
-        if (table.semicolons()) {
-            list.data.put(ItemSettings.SEPARATOR, FileVersion.of(";".getBytes(StandardCharsets.UTF_8)));
+        if (semicolons) {
+            data.put(ItemSettings.SEPARATOR, FileVersion.of(";".getBytes(StandardCharsets.UTF_8)));
         }
-        return list;
+        return this;
     }
 
     private static ItemList numbered(List<String> texts) {

@@ -80,11 +80,14 @@ public final class ItemOptions {
     @Option(names = "--reuse", paramLabel = "NAME", description = "Keep the items' results under this name for 30 days, and run only the items that are new, changed or have failed.")
     public @Nullable String reuse;
 
-    /** The documents that {@code swarm extract} has collected. They are both the items and the task's inputs. */
-    public @Nullable ItemList documents;
+    /** The documents or rows that {@code swarm extract} has read for this task. */
+    public @Nullable ItemList collected;
+
+    /** With {@link #sample}: the number of all items, if those of this task are only the sample. */
+    public @Nullable Integer sampleOf;
 
     public boolean given() {
-        return documents != null || each != null || rows != null || !texts.isEmpty();
+        return collected != null || each != null || rows != null || !texts.isEmpty();
     }
 
     /** Returns {@code --parallelism} for a task with repositories. It then no longer applies to items. */
@@ -129,7 +132,7 @@ public final class ItemOptions {
     /** What a task keeps about its table. */
     public Map<String, String> annotations(@Nullable KubeObject original) {
         var annotations = new HashMap<>(explode(original).annotations());
-        annotations.putAll((documents == null ? Duplicates.NONE : documents.duplicates()).annotations());
+        annotations.putAll((collected == null ? Duplicates.NONE : collected.duplicates()).annotations());
         return annotations;
     }
 
@@ -143,8 +146,8 @@ public final class ItemOptions {
 
     /** The items that the options name; empty if they name none. */
     public ItemList read(CommandContext context, @Nullable InputFiles files) {
-        if (documents != null) {
-            return documents;
+        if (collected != null) {
+            return collected;
         } else if (rows == null) {
             return ItemList.of(each == null || files == null
                     ? texts
@@ -160,13 +163,16 @@ public final class ItemOptions {
         }
         try {
             var table = InputTable.read(context.read(rows, MAX_TABLE_BYTES), sheet, ItemList.MAX_ITEMS, notices);
-            context.terminal()
-                    .say("rows: " + Phrases.counted(table.rows().size(), "row") + " with the columns "
-                            + String.join(", ", table.columns().keySet()).replaceAll("\\p{Cc}", " "));
+            sayRows(table.rows().size(), table.columns(), context.terminal());
             return ItemList.of(table);
         } catch (IllegalArgumentException e) {
             throw new SwarmException(ErrorCode.INVALID, "--rows " + rows + ": " + e.getMessage(), e);
         }
+    }
+
+    public static void sayRows(int count, Map<String, String> columns, Terminal terminal) {
+        terminal.say("rows: " + Phrases.counted(count, "row") + " with the columns "
+                + String.join(", ", columns.keySet()).replaceAll("\\p{Cc}", " "));
     }
 
     /** The items of a copy for which the options name none. New inputs are matched with the original's pattern. */
@@ -209,12 +215,11 @@ public final class ItemOptions {
         try (var memory = ServiceOptions.memory(api, swarm)) {
             return new Uploader(memory, swarm, terminal).upload(items.data());
         } catch (SwarmException e) {
-            if (items.documents() && e.code().equals(Usage.UPLOAD_OVER_LIMIT)) {
-                throw new SwarmException(ErrorCode.INVALID, "the documents have "
+            if (items.documents() && items.data().size() == 1 && e.code().equals(Usage.UPLOAD_OVER_LIMIT)) {
+                throw new SwarmException(e.code(), "the document " + items.names().getFirst() + " has "
                         + Progress.size(items.data().values().stream().mapToLong(FileVersion::size).sum())
-                        + ", and this swarm takes at most 64 MiB at once, after compression. Run the command for each"
-                        + " subfolder, or for patterns such as 'scans/[a-m]*', each with its own --output. For one"
-                        + " table of all, set spec.artifacts.path of the SwarmCluster to a folder in S3", e);
+                        + ", which is more than this swarm takes at once. Make it smaller, or give the SwarmCluster"
+                        + " more room with spec.artifacts", e);
             }
             throw e;
         }

@@ -50,7 +50,7 @@ public record TableFile(Path path, boolean replaces) {
         return TableFormat.of(name).isPresent();
     }
 
-    boolean isStandardOutput() {
+    public boolean isStandardOutput() {
         return path.endsWith(STANDARD_OUTPUT);
     }
 

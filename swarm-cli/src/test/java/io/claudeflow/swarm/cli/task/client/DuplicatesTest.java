@@ -11,6 +11,7 @@ import io.claudeflow.swarm.workspace.files.SameContent;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -27,11 +28,16 @@ class DuplicatesTest {
         return JsonNodeFactory.instance.objectNode().put("item", item).put("phase", phase);
     }
 
+    private static Map<String, String> annotations(List<String> group) {
+        var originals = new TreeMap<String, String>();
+        group.stream().skip(1).forEach(name -> originals.put(name, group.getFirst()));
+        return new Duplicates(originals).annotations();
+    }
+
     @Test
     void theShortestNameOfEqualFilesIsTheItem() throws IOException {
-        assertEquals(STORED, Duplicates.ofGroups(SameContent
-                .groups(Map.of("a copy.pdf", file(1), "b.pdf", file(1), "c.pdf", file(2), "z/b.pdf", file(1))))
-                .annotations());
+        assertEquals(STORED, annotations(SameContent
+                .groups(Map.of("a copy.pdf", file(1), "b.pdf", file(1), "c.pdf", file(2), "z/b.pdf", file(1))).getFirst()));
     }
 
     @Test
@@ -50,9 +56,10 @@ class DuplicatesTest {
 
     @Test
     void theAnnotationFitsAnObjectOfKubernetes() {
-        var duplicates = Duplicates
-                .ofGroups(List.of(IntStream.range(0, 10_000).mapToObj(at -> "x".repeat(90) + at).toList()));
-        int length = String.join("", duplicates.annotations().values()).length();
+        var names = IntStream.range(0, 10_000).mapToObj(at -> "x".repeat(90) + at).toList();
+        var groups = Duplicates.fitting(names);
+        assertEquals(names, groups.stream().flatMap(List::stream).toList());
+        int length = String.join("", annotations(groups.getFirst()).values()).length();
         assertTrue(length > 150_000 && length < 200_000, "" + length);
     }
 }

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.task;
+package io.claudeflow.swarm.cli.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -9,7 +9,10 @@ import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.cli.task.TaskRetry;
+import io.claudeflow.swarm.cli.task.client.FollowedJobs;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.task.repository.PullRequests;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
@@ -21,6 +24,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import io.claudeflow.swarm.taskjson.SpecScripts;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -89,12 +93,19 @@ public final class TaskRetryCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws InterruptedException, IOException {
         MaxCost.check(maxCost);
         var table = output == null ? null : new TableFile(context.resolve(output));
         try (var api = where.api(context)) {
             var task = where.named(api, name);
             var retry = retry(task);
+            if (task.resource() != null && TablePart.of(task.resource()).isPresent()) {
+                try (var jobs = new FollowedJobs(context.terminal())) {
+                    jobs.hint(part -> new WaitCommand(context).with("--output", output).of(part) + api.selection(part.namespace()));
+                    return TableRetry.run(context, new JobSwarm(where.selection().target(context), api, task.swarm(), jobs),
+                            task.resource(), retry, table == null && wait ? new TableFile(Path.of(TableFile.STANDARD_OUTPUT)) : table);
+                }
+            }
             if (task.resource() == null) {
                 try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
                     retry.send(hivemind, task);

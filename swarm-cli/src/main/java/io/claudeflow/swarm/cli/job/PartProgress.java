@@ -1,0 +1,84 @@
+package io.claudeflow.swarm.cli.job;
+
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.task.client.TaskStatus;
+import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.mesh.codes.TaskCodes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/** Shows one progress for all parts of a table. A terminal gets a line that is redrawn, and a log each tenth. Any thread. */
+final class PartProgress {
+    private static final Duration STALLED = Duration.ofSeconds(10);
+
+    private final Terminal terminal;
+    private final int count;
+    private final List<TableItems.Part> parts;
+    private int loggedTenths;
+    private String line = "";
+    private String waiting = "";
+    private long waitingSince;
+    private boolean saidWaiting;
+
+    /** @param parts empty: their sizes are not known, and all count alike */
+    PartProgress(Terminal terminal, int count, List<TableItems.Part> parts) {
+        this.terminal = terminal;
+        this.count = count;
+        this.parts = parts;
+    }
+
+    /** How many items of the task have not ended, which is the largest number until it has begun. */
+    static int openItems(KubeObject task) {
+        var done = task.json().at("/status/subtasks/0/done").asText().split("/", -1);
+        return done.length == 2 ? Integer.parseInt(done[1]) - Integer.parseInt(done[0]) : Integer.MAX_VALUE;
+    }
+
+    synchronized void show(Map<Integer, KubeObject> tasks) {
+        double done = 0;
+        int current = 0;
+        var reason = "";
+        for (var task : tasks.entrySet()) {
+            var status = TaskStatus.ofResource(task.getValue());
+            int weight = parts.isEmpty() || task.getKey() > count ? 1 : parts.get(task.getKey() - 1).rows();
+            done += weight * (status.hasEnded() ? 1 : Objects.requireNonNullElse(status.progress(), 0) / 100.0);
+            if (!status.hasEnded() && current == 0) {
+                current = task.getKey();
+                boolean works = status.phase().equals("Running") && !status.execution().agents().isEmpty()
+                        && !status.codes().contains(TaskCodes.WAITING_FOR_SERVICE);
+                reason = works ? "" : "swarmtask/" + task.getValue().name() + ": " + (status.phase().isEmpty() ? "Pending" : status.phase())
+                        + (status.message().isEmpty() ? "" : ": " + status.message());
+            }
+        }
+        int total = parts.isEmpty() ? count : parts.stream().mapToInt(TableItems.Part::rows).sum();
+        int percent = (int) (100 * done / total);
+        line = percent + " %  " + (parts.isEmpty() ? "" : String.format(Locale.ROOT, "%,d of %,d items, ", Math.round(done), total))
+                + "part " + (current == 0 ? Math.max(1, tasks.size()) : current) + " of " + count;
+        if (!reason.equals(waiting)) {
+            waiting = reason;
+            waitingSince = System.nanoTime();
+            saidWaiting = false;
+        }
+        if (terminal.interactive()) {
+            terminal.show(List.of(line));
+        } else if (percent / 10 > loggedTenths && percent < 100) {
+            loggedTenths = percent / 10;
+            terminal.say(line);
+        }
+    }
+
+    /** Says once why the first open part does not work, if that has lasted. */
+    synchronized void sayIfStalled() {
+        if (!waiting.isEmpty() && !saidWaiting && System.nanoTime() - waitingSince > STALLED.toNanos()) {
+            saidWaiting = true;
+            terminal.say(Phrases.printable(waiting));
+        }
+    }
+
+    synchronized String line() {
+        return line;
+    }
+}

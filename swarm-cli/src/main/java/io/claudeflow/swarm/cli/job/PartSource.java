@@ -1,0 +1,58 @@
+package io.claudeflow.swarm.cli.job;
+
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.adapter.kube.KubeRefusal;
+import io.claudeflow.swarm.cli.task.client.TablePart;
+import io.claudeflow.swarm.cli.task.table.ItemList;
+import io.claudeflow.swarm.cli.task.table.ItemOptions;
+import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.llm.TaskBudget;
+import java.util.List;
+
+/**
+ * Submits the parts of a table, which are numbered from 1. Blocks.
+ *
+ * @param table see {@link TablePart#table}
+ */
+record PartSource(JobSwarm swarm, ExtractInput input, String table, List<TableItems.Part> parts) {
+    PartSource(JobSwarm swarm, ExtractInput input, TableRecord record) {
+        this(swarm, input, record.table(), input.items().cut(record.limits()));
+        var request = input.question().request();
+        request.cluster = swarm.cluster().name();
+        request.model.names = record.models();
+    }
+
+    TableItems.Part part(int number) {
+        return parts.get(number - 1);
+    }
+
+    ItemList items(int number) {
+        return input.items().list(part(number));
+    }
+
+    /** Uploads the part, and creates its task. */
+    KubeObject create(int number, TaskBudget budget) throws InterruptedException {
+        var place = new TablePart(table, number, parts.size());
+        try {
+            return input.question()
+                    .asPart(items(number), place, budget)
+                    .submit(swarm.target(), swarm.api(), swarm.namespace(), swarm.jobs())
+                    .task();
+        } catch (SwarmException e) {
+            if (!e.code().equals(KubeRefusal.CONFLICT)) {
+                throw e;
+            }
+            // Another command goes on with the same table.
+            return swarm.tasks().get(place.taskName());
+        }
+    }
+
+    /** The documents of an ended task may have given way to others. The same bytes get the same name again. */
+    void uploadAgain(int number) throws InterruptedException {
+        var items = items(number);
+        if (items.documents()) {
+            var _ = ItemOptions.upload(items, swarm.api(), swarm.cluster(), Terminal.silent());
+        }
+    }
+}
