@@ -20,6 +20,7 @@ import io.claudeflow.swarm.memory.taskdata.Logs;
 import io.claudeflow.swarm.memory.taskdata.Results;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
+import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.claudeflow.swarm.mesh.token.Caller;
@@ -136,6 +137,11 @@ abstract class TwoGatewaysContract {
                     return Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE, "the operator is down"));
                 }
                 return Future.succeededFuture(taskUids.stream().filter(deleted::contains).collect(Collectors.toSet()));
+            }
+
+            @Override
+            public Future<List<SpareUploads.Upload>> spareUploads(Set<String> names) {
+                return Future.succeededFuture(List.of());
             }
 
             @Override

@@ -43,6 +43,7 @@ import io.claudeflow.swarm.operator.mesh.memory.ArtifactSweep;
 import io.claudeflow.swarm.operator.mesh.memory.MemoryEntrySync;
 import io.claudeflow.swarm.operator.mesh.memory.SwarmMemoryReconciler;
 import io.claudeflow.swarm.operator.mesh.memory.SwarmMemoryReconciler.SwarmMemoryParts;
+import io.claudeflow.swarm.operator.mesh.memory.UploadUse;
 import io.claudeflow.swarm.operator.mesh.memory.WriteWatch;
 import io.claudeflow.swarm.operator.mesh.report.MeshReportReconciler;
 import io.claudeflow.swarm.operator.mesh.report.MeshReportReconciler.MeshReportParts;
@@ -163,7 +164,9 @@ final class MeshOperator {
                 this::heard);
         this.entrySync = new MemoryEntrySync(memory,
                 () -> memories.list(swarm.namespace()), () -> clusterSignals.one(swarm.namespace(), swarm.cluster()));
-        this.artifacts = new ArtifactSweep(memory, hivemind, () -> ArtifactSweep.owners(tasks.list(swarm.namespace())),
+        var uploads = new UploadUse(() -> tasks.list(swarm.namespace()), clock);
+        tasks.listen(uploads::changed);
+        this.artifacts = new ArtifactSweep(memory, hivemind, uploads,
                 () -> clusterSignals.one(swarm.namespace(), swarm.cluster()));
         this.writes = new WriteWatch(memory, () -> clusterSignals.one(swarm.namespace(), swarm.cluster()));
         this.deletedTasks = new DeletedTasksServer(bus, swarm.clusterUid(), artifacts, threads);

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.hivemind.leader.decisions.DecisionService;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
 import io.claudeflow.swarm.hivemind.leader.dispatch.PlacementReport;
 import io.claudeflow.swarm.hivemind.leader.llm.GatewayRequests;
+import io.claudeflow.swarm.hivemind.leader.tasks.RunArchive;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskChangeFeed;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskSubmissions;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
@@ -26,6 +27,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.token.Trust;
 import io.claudeflow.swarm.taskjson.TaskPlan;
 import io.claudeflow.swarm.taskjson.TaskPlanner;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -118,7 +121,11 @@ final class BusCommandHandler {
             case HivemindCommand.CheckHolder(var uid, var agent) -> present(() -> writers.checkHolder(uid, agent));
             case HivemindCommand.CheckLogWriter(var uid, var agent) ->
                 present(() -> writers.checkLogWriter(uid, agent));
-            case HivemindCommand.FindTasks(var uids) -> present(() -> Future.succeededFuture(found(uids)));
+            case HivemindCommand.FindTasks(var uids) -> present(() -> Future.succeededFuture(found(uids, _ -> true)));
+            case HivemindCommand.FindUploadsInUse(var names) -> present(() -> Future.succeededFuture(
+                    found(names, task -> !task.terminal() || task.about().origin() != TaskOrigin.KUBERNETES)));
+            case HivemindCommand.ReadRuns(var uid, var after, var whole) ->
+                read(uid, task -> RunArchive.page(task, after, whole));
             case HivemindCommand.ReadRegister(var name) -> present(() -> registers.read(name));
             case HivemindCommand.WriteRegister(var name, var expected, var value) ->
                 registers.write(new LedgerCommand.WriteRegister(name, expected, value));
@@ -152,9 +159,10 @@ final class BusCommandHandler {
                 : Future.succeededFuture(query.apply(task)));
     }
 
-    private HivemindReply found(Set<String> taskUids) {
+    private HivemindReply found(Set<String> taskUids, Predicate<Task> counts) {
         return new HivemindReply.FoundTasks(view.tasks()
                 .stream()
+                .filter(counts)
                 .flatMap(task -> Stream.concat(Stream.of(task.uid().split("/", 2)[0]),
                         Stream.concat(task.spec().workspace().uploads(),
                                 Stream.ofNullable(ItemSettings.of(task.spec().agentFields()).each().data()))))

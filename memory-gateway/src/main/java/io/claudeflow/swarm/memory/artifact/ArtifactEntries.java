@@ -13,6 +13,7 @@ import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,16 @@ final class ArtifactEntries {
                         new Change(before -> new Value("application/octet-stream", content.apply(before)), type, null,
                                 null, null, 0, null, null),
                         condition)
+                .mapEmpty();
+    }
+
+    /** Writes an empty entry that expires. */
+    Future<Void> mark(String key, String type, Duration lifetime) {
+        return memory
+                .write(WRITER, id(key),
+                        new Change(_ -> new Value("application/octet-stream", new byte[0]), type, lifetime, null, null, 0,
+                                null, null),
+                        Condition.NONE)
                 .mapEmpty();
     }
 

@@ -15,7 +15,6 @@ import io.claudeflow.swarm.memory.port.Bucket;
 import io.claudeflow.swarm.memory.port.TaskDirectory;
 import io.claudeflow.swarm.memory.store.Batches;
 import io.claudeflow.swarm.memory.store.Memory;
-import io.claudeflow.swarm.memory.taskdata.DataKind;
 import io.claudeflow.swarm.memory.taskdata.Room;
 import io.claudeflow.swarm.memory.taskdata.TaskEntries;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
@@ -42,18 +41,19 @@ import org.jspecify.annotations.Nullable;
  * <li>{@code steps/UID/STEP} says that an archive is complete. Its type is {@code ATTEMPT.PARTS.BYTES}, so that a listing needs no further reads.
  * <li>{@code uploads/UID/STEP/ATTEMPT} exists while an archive is incomplete. Its type is {@value #REFUSED} once a part was refused.
  * <li>{@code pins/UID/NAME} has a value that all steps of a task share.
+ * <li>{@link Claims} has two more kinds of entries.
  * </ul>
  * Used on the memory's context.
  */
-public final class Artifacts implements DataKind {
+public final class Artifacts {
     /** The most bytes of one task in the memory: 64 MiB of files, and room for their names. */
     static final long TASK_BYTES = 68L << 20;
 
     public static final String NAMESPACE = "swarm.artifacts";
-    private static final String TASKS = "tasks/";
+    static final String TASKS = "tasks/";
     private static final String PARTS = Parts.PREFIX;
     private static final String STEPS = "steps/";
-    private static final String UPLOADS = "uploads/";
+    static final String UPLOADS = "uploads/";
     private static final String PINS = "pins/";
     private static final String REFUSED = "refused";
     /** An upload without a new part for this long is abandoned. Agents give up after about two minutes. */
@@ -300,25 +300,8 @@ public final class Artifacts implements DataKind {
                 .andThen(_ -> deleting.keySet().remove(taskUid));
     }
 
-    @Override
-    public TaskEntries.Range index() {
-        return new TaskEntries.Range(NAMESPACE, TASKS, WRITER.account());
-    }
-
-    @Override
-    public String taskUid(Listed task) {
-        return segment(task, 1);
-    }
-
-    @Override
-    public Future<Long> drop(List<Listed> deleted) {
-        return TaskEntries.freeEach(
-                deleted.stream().filter(task -> !Uploads.awaitsTask(task, clock.instant())).toList(),
-                task -> delete(taskUid(task)));
-    }
-
-    @Override
-    public Future<Long> dropAbandoned() {
+    /** Deletes the archives whose writer has not finished them, and never will. */
+    Future<Long> dropAbandoned() {
         return entries.list(UPLOADS)
                 .compose(uploads -> TaskEntries.freeEach(uploads.stream().filter(this::timedOut).toList(), upload -> {
                     var run = Run.of(upload);

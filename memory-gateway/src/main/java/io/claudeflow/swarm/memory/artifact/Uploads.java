@@ -3,36 +3,42 @@ package io.claudeflow.swarm.memory.artifact;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
-import io.claudeflow.swarm.memory.entry.Listed;
+import io.claudeflow.swarm.memory.entry.MemoryCodes;
+import io.claudeflow.swarm.memory.store.Batches;
+import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.vertx.core.Future;
 import java.security.MessageDigest;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Users' archives, named by their digests, which readers verify too. One stays as long as a task names it. Used on the memory's context. */
-public record Uploads(Artifacts artifacts) {
-    /** The time from an upload, or from the question whether it exists, to the task that names it. */
-    private static final Duration GRACE = Duration.ofMinutes(15);
+/** Users' archives, named by their digests, which readers verify too. {@link UploadEviction} deletes them. Used on the memory's context. */
+public final class Uploads {
+    private static final String OPERATOR = "operator";
+
+    private final Artifacts artifacts;
+    private final Claims claims;
+
+    public Uploads(Artifacts artifacts, Memory memory) {
+        this.artifacts = artifacts;
+        this.claims = new Claims(new ArtifactEntries(memory));
+    }
 
     public static Artifacts.Run run(String name) {
         return new Artifacts.Run(name, StoredArchive.step(""), 1);
     }
 
-    static boolean awaitsTask(Listed indexed, Instant now) {
-        return ArtifactEntries.segment(indexed, 1).startsWith(StoredArchive.UPLOAD)
-                && indexed.stored().entry().updated().plus(GRACE).isAfter(now);
-    }
-
-    /** Renews its grace period. Fails with NotFound unless it is whole, and it can then be stored again. */
+    /** Fails with NotFound unless it is whole, and it can then be stored again. */
     public Future<StoredArchive> find(String name) {
-        var missing = new SwarmException(ErrorCode.NOT_FOUND,
-                "the shared memory does not have the upload " + name + "; upload the files again with --input");
+        var missing = new SwarmException(ErrorCode.NOT_FOUND, "the swarm no longer has the upload " + name
+                + ", because the inputs of ended jobs give way to newer ones, or because the memory has lost it;"
+                + " run the job's command again, or upload the files again with --input");
         return artifacts.archives(name).compose(found -> {
             var stored = found.stream().findFirst().orElseThrow(() -> missing);
-            return artifacts.count(name, 0)
-                    .compose(_ -> artifacts.isWhole(run(name), stored.parts()))
+            return artifacts.isWhole(run(name), stored.parts())
                     .compose(whole -> whole
                             ? Future.succeededFuture(new StoredArchive(stored.step(), 1, stored.parts(), stored.bytes(),
                                     name.substring(StoredArchive.UPLOAD.length()), null))
@@ -40,14 +46,48 @@ public record Uploads(Artifacts artifacts) {
         });
     }
 
-    /** Makes an upload visible. Fails with Invalid if it has another digest than its name says, and with NotFound if a part is missing. */
-    public Future<Void> complete(String name, int parts, long bytes) {
+    /** As {@link #find}, and the upload then stays for the task that the holder is about to create. Also fails with Unavailable. */
+    public Future<StoredArchive> claim(String name, String holder) {
+        // A gateway of release 0.5.0 goes by the time of the entry that is counted.
+        return claims.add(name, holder, true).compose(_ -> find(name)).compose(found -> artifacts.count(name, 0).map(found));
+    }
+
+    /** Keeps the uploads of a task that runs again, and completes with those that are gone. Fails with Unavailable. */
+    public Future<List<String>> claimForRetry(List<String> names) {
+        return Batches
+                .<String, Optional<String>>run(names,
+                        name -> claims.add(name, OPERATOR, false)
+                                .compose(_ -> find(name))
+                                .map(Optional.<String>empty())
+                                .recover(cause -> ArtifactEntries.has(cause, ErrorCode.NOT_FOUND)
+                                        ? Future.succeededFuture(Optional.of(name))
+                                        : Future.failedFuture(cause)))
+                .map(gone -> gone.stream().flatMap(Optional::stream).toList());
+    }
+
+    /** Stores a part. A command whose part is refused creates no task, so its other uploads need not wait for one. */
+    public Future<Void> put(String name, int number, byte[] content, @Nullable String holder) {
+        return artifacts.put(run(name), number, content)
+                .recover(cause -> holder != null && Stream.of(MemoryCodes.FULL, MemoryCodes.DISK_FULL, ErrorCode.TOO_LARGE)
+                        .anyMatch(code -> ArtifactEntries.has(cause, code))
+                                ? claims.release(holder).transform(_ -> Future.failedFuture(cause))
+                                : Future.failedFuture(cause));
+    }
+
+    /**
+     * Makes an upload visible, and claims it. Fails with NotFound if a part is missing.
+     *
+     * @param verify whether to fail with Invalid if it has another digest than its name says
+     */
+    public Future<Void> complete(String name, int parts, long bytes, String holder, boolean verify) {
         var run = run(name);
-        return digest(run, 0, parts, bytes, Sha256.digest()).compose(found -> name.equals(found)
-                ? artifacts.complete(run, parts, bytes)
-                : artifacts.discard(run)
-                        .compose(_ -> Future.failedFuture(new SwarmException(ErrorCode.INVALID,
-                                "upload: the parts have the digest " + found + "; upload them under that name"))));
+        return claims.add(name, holder, true)
+                .compose(_ -> verify ? digest(run, 0, parts, bytes, Sha256.digest(bytes)) : Future.succeededFuture(name))
+                .compose(found -> name.equals(found)
+                        ? artifacts.complete(run, parts, bytes)
+                        : artifacts.discard(run)
+                                .compose(_ -> Future.failedFuture(new SwarmException(ErrorCode.INVALID,
+                                        "upload: the parts have the digest " + found + "; upload them under that name"))));
     }
 
     /** Holds one part at a time. */

@@ -1,7 +1,9 @@
 package io.claudeflow.swarm.memory.port;
 
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -9,6 +11,9 @@ import java.util.Set;
 public interface TaskDirectory {
     /** Those of the tasks that no longer exist. Fails with Unavailable if that is not certain. */
     Future<Set<String>> deleted(Set<String> taskUids);
+
+    /** Those of the uploads that no task needs any more. Fails with Unavailable if that is not certain. */
+    Future<List<SpareUploads.Upload>> spareUploads(Set<String> names);
 
     /**
      * The ledger's record of a task's artifacts; empty if it has none. Fails with Unavailable.

@@ -17,9 +17,11 @@ import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -27,7 +29,9 @@ import java.util.Set;
  * the namespace {@value #OWNERS}.
  *
  * <p>A writer records the owner and then writes the value. The sweep reads the value's version, then its owners, and deletes only that
- * version. So a value that gains an owner meanwhile stays, whichever gateway writes it.
+whichever gateway writes it.
+ *
+ * <p>Owners and values expire after a week. Those of a job do not expire, and the sweep deletes them after their task.
  */
 public final class Results implements DataKind {
     public static final String OWNERS = "swarm.owners";
@@ -40,6 +44,27 @@ public final class Results implements DataKind {
 
     private final TaskEntries entries;
     private final Room room;
+    private final DataKind keptWithTasks = new DataKind() {
+        @Override
+        public TaskEntries.Range index() {
+            return Results.this.index();
+        }
+
+        @Override
+        public boolean includes(Listed owner) {
+            return lasts(owner);
+        }
+
+        @Override
+        public String taskUid(Listed owner) {
+            return Results.this.taskUid(owner);
+        }
+
+        @Override
+        public Future<Long> drop(List<Listed> owners) {
+            return Results.this.drop(owners);
+        }
+    };
 
     public Results(TaskEntries entries, Room room) {
         this.entries = entries;
@@ -55,9 +80,44 @@ public final class Results implements DataKind {
         checkKey(id, wanted.value());
         var owner = new EntryId(OWNERS, id + "/" + taskUid);
         return room.write(wanted.value().size(),
-                () -> entries.update(owner, _ -> OWNERSHIP.on(null, TaskEntries.ACCOUNT, now))
+                () -> entries.update(owner, before -> before != null && before.expires() == null ? before : OWNERSHIP.on(null, TaskEntries.ACCOUNT, now))
                         .compose(_ -> entries.update(id,
                                 before -> before == null ? wanted : rewritten(caller, id, before, wanted))));
+    }
+
+    /** Makes a value last until the task is deleted, and completes with it. Empty: it is gone, or is no data of tasks. */
+    public Future<Optional<Entry>> keepWithTask(String taskUid, EntryId id) {
+        var owner = new EntryId(OWNERS, id + "/" + taskUid);
+        return entries.read(id).compose(found -> {
+            var value = found.filter(entry -> entry.owner().equals(TaskEntries.ACCOUNT));
+            if (value.isEmpty()) {
+                return Future.succeededFuture(value);
+            }
+            return entries.read(owner)
+                    .compose(known -> known.isPresent() && known.get().expires() == null && value.get().expires() == null
+                            ? Future.succeededFuture()
+                            : entries.update(owner, _ -> lasting(OWNERSHIP.on(null, TaskEntries.ACCOUNT, entries.now())))
+                                    .compose(_ -> entries.update(id, before -> lasting(before == null ? value.get() : before))))
+                    .map(value);
+        });
+    }
+
+    private static Entry lasting(Entry entry) {
+        return new Entry(entry.value(), entry.labels(), entry.owner(), entry.created(), entry.updated(), null);
+    }
+
+    /** The archived conversations of a task. */
+    public Future<List<EntryId>> conversations(String taskUid) {
+        var ids = new ArrayList<EntryId>();
+        return entries.scan(new TaskEntries.Range(TaskData.CONVERSATIONS, taskUid + "/", TaskEntries.ACCOUNT), "", page -> {
+            page.forEach(listed -> ids.add(listed.id()));
+            return Future.succeededFuture(true);
+        }).map(ids);
+    }
+
+    /** The values of {@link #keepWithTask}, which need a sweep even while the memory has room. */
+    DataKind keptWithTasks() {
+        return keptWithTasks;
     }
 
     /** Stores the result of an item. It belongs to no task, so only its expiry or a person deletes it. Fails with MemoryFull. */
@@ -145,9 +205,23 @@ public final class Results implements DataKind {
             if (found.isEmpty() || !found.get().stored().entry().owner().equals(TaskEntries.ACCOUNT)) {
                 return Future.succeededFuture(0L);
             }
-            return entries.scan(new TaskEntries.Range(OWNERS, id + "/", TaskEntries.ACCOUNT), "",
-                    owners -> Future.succeededFuture(deleted.containsAll(owners)))
-                    .compose(stoppedAt -> entries.delete(stoppedAt.isEmpty() ? List.of(found.get()) : List.of()));
+            var value = found.get();
+            var others = new ArrayList<Listed>();
+            return entries.scan(new TaskEntries.Range(OWNERS, id + "/", TaskEntries.ACCOUNT), "", owners -> {
+                owners.stream().filter(owner -> !deleted.contains(owner)).forEach(others::add);
+                return Future.succeededFuture(others.isEmpty() || lasts(value) && others.stream().noneMatch(Results::lasts));
+            }).compose(_ -> {
+                if (others.isEmpty()) {
+                    return entries.delete(List.of(value));
+                }
+                return lasts(value) && others.stream().noneMatch(Results::lasts)
+                        ? entries.expire(id, value.stored().version(), entries.now().plus(TaskData.RETENTION)).map(0L)
+                        : Future.succeededFuture(0L);
+            });
         });
+    }
+
+    private static boolean lasts(Listed listed) {
+        return listed.stored().entry().expires() == null;
     }
 }

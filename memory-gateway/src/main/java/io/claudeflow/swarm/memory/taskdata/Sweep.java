@@ -8,12 +8,14 @@ import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Deletes tasks' data. Artifacts and logs go soon after their task. Results and conversations of deleted tasks stay for their week unless
- * the room is needed. After them the oldest texts of items go, and then the oldest logs. Nothing else of a task that exists is ever deleted.
+ * Deletes tasks' data. Artifacts, logs and the results of jobs go soon after their task. Other results and conversations of deleted tasks stay for
+ * their week unless the room is needed. After them go the uploads that nobody needs, the oldest texts of items, and the oldest logs. Nothing else of a
+ * task that exists is ever deleted.
  */
 public final class Sweep implements Room.Reclaimer {
     /** The entries of existing tasks that one round examines for each kind. The next round continues after them. */
@@ -25,14 +27,14 @@ public final class Sweep implements Room.Reclaimer {
     private final EntryStore store;
     private final TaskEntries entries;
     private final TaskDirectory tasks;
-    private final DataKind artifacts;
+    private final FileKind artifacts;
     private final Results results;
     private final Logs logs;
     private final ItemTexts texts;
     private final Map<DataKind, String> cursors = new HashMap<>();
     private Future<?> round = Future.succeededFuture();
 
-    public Sweep(EntryStore store, TaskEntries entries, TaskDirectory tasks, DataKind artifacts, Results results,
+    public Sweep(EntryStore store, TaskEntries entries, TaskDirectory tasks, FileKind artifacts, Results results,
             Logs logs, ItemTexts texts) {
         this.store = store;
         this.entries = entries;
@@ -48,25 +50,25 @@ public final class Sweep implements Room.Reclaimer {
         if (round.isComplete()) {
             // A bucket that refuses deletions must not keep the other kinds from being swept.
             round = Future.join(artifacts.dropAbandoned().compose(_ -> resume(artifacts, UNLIMITED)),
-                    resume(logs, UNLIMITED).compose(_ -> store.exactUsage()).compose(this::relieve));
+                    resume(results.keptWithTasks(), UNLIMITED), resume(logs, UNLIMITED).compose(_ -> store.exactUsage()).compose(this::relieve));
         }
         return round;
     }
 
-    /** Results of deleted tasks and texts of items go from three quarters of the limit on, so that they never cause the warning at 80 %. */
+    /** Results of deleted tasks, spare uploads and texts of items go from three quarters of the limit on, so that they never cause the warning at 80 %. */
     private Future<?> relieve(MemoryReply.Usage usage) {
         long wanted = usage.taskLimitBytes() / 4;
         if (usage.taskRoomBytes() >= wanted) {
             return Future.succeededFuture();
         }
-        return free(usage, wanted, List.of(bytes -> resume(results, bytes), texts::evict))
+        return free(usage, wanted, List.of(bytes -> resume(results, bytes), this::evictUploads, texts::evict))
                 .compose(after -> reclaim(after, 0));
     }
 
     @Override
     public Future<MemoryReply.Usage> reclaim(MemoryReply.Usage usage, long bytes) {
         return free(usage, bytes, List.of(_ -> artifacts.dropAbandoned(), wanted -> dropDeleted(artifacts, wanted),
-                wanted -> dropDeleted(logs, wanted), wanted -> dropDeleted(results, wanted), texts::evict,
+                wanted -> dropDeleted(logs, wanted), wanted -> dropDeleted(results, wanted), this::evictUploads, texts::evict,
                 logs::evict));
     }
 
@@ -75,7 +77,14 @@ public final class Sweep implements Room.Reclaimer {
         return artifacts.dropAbandoned()
                 .compose(freed -> freed >= bytes
                         ? Future.succeededFuture(freed)
-                        : dropDeleted(artifacts, bytes - freed).map(more -> freed + more));
+                        : dropDeleted(artifacts, bytes - freed).map(more -> freed + more))
+                .compose(freed -> freed >= bytes
+                        ? Future.succeededFuture(freed)
+                        : artifacts.evictUploads(bytes - freed, true).map(more -> freed + more));
+    }
+
+    private Future<Long> evictUploads(long bytes) {
+        return artifacts.evictUploads(bytes, false);
     }
 
     /**
@@ -123,12 +132,13 @@ public final class Sweep implements Room.Reclaimer {
 
         @Override
         public Future<Boolean> visit(List<Listed> page) {
-            var uids = page.stream()
+            var own = page.stream().filter(kind::includes).toList();
+            var uids = own.stream()
                     .map(kind::taskUid)
                     .filter(uid -> !uid.equals(Results.UNKNOWN_TASK))
                     .collect(Collectors.toSet());
-            return tasks.deleted(uids).compose(deleted -> {
-                var left = page.stream().filter(indexed -> deleted.contains(kind.taskUid(indexed))).toList();
+            return (own.isEmpty() ? Future.succeededFuture(Set.<String>of()) : tasks.deleted(uids)).compose(deleted -> {
+                var left = own.stream().filter(indexed -> deleted.contains(kind.taskUid(indexed))).toList();
                 kept += page.size() - left.size();
                 return kind.drop(left);
             }).map(bytes -> {

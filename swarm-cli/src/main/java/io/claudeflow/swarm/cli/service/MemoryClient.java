@@ -9,6 +9,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.artifact.FileSpace;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
+import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.Arrays;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -27,6 +29,7 @@ public final class MemoryClient implements AutoCloseable {
     public static final int MAX_BATCH = 64;
     private static final int CREATED = 201;
     private static final byte[] NOTHING = {};
+    private static final Map<String, String> CLAIM = Map.of(SpareUploads.CLAIM_HEADER, UUID.randomUUID().toString());
     /** Position from which a watch starts with the existing entries. */
     public static final String BEGINNING = "0";
 
@@ -167,11 +170,24 @@ public final class MemoryClient implements AutoCloseable {
         }
     }
 
+    /** Whether the swarm has an upload. It then stays for the task that this process is about to create, as one does that it stores. */
+    public boolean claim(String upload) throws InterruptedException {
+        try {
+            service.send("GET", StoredArchive.UPLOADS + "/" + upload, CLAIM, NOTHING);
+            return true;
+        } catch (SwarmException e) {
+            if (e.code().equals(ErrorCode.NOT_FOUND)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
     public void putPart(String path, byte[] content) throws InterruptedException {
-        service.send("PUT", path, Map.of(), content);
+        service.send("PUT", path, CLAIM, content);
     }
 
     private byte[] artifact(String path) throws InterruptedException {
-        return service.send("GET", path, Map.of(), NOTHING).body();
+        return service.send("GET", path, Map.of(SpareUploads.CLAIM_HEADER, SpareUploads.NO_CLAIM), NOTHING).body();
     }
 }

@@ -55,7 +55,7 @@ public final class BusMemory implements SharedMemory {
                     || SwarmException.hasCode(cause, ErrorCode.INDETERMINATE) ->
                 TIMEOUT;
             // A swarm without a memory has no gateway, and its clients must not wait for one.
-            case MemoryCommand.ListLogs _,MemoryCommand.ReadLogs _,MemoryCommand.FindMissing _ when unavailable
+            case MemoryCommand.ListLogs _,MemoryCommand.ReadLogs _,MemoryCommand.ReadPart _,MemoryCommand.FindMissing _ when unavailable
                     && !Bus.hadNoHandler(cause) ->
                 CONNECT_TIMEOUT;
             default -> Duration.ZERO;

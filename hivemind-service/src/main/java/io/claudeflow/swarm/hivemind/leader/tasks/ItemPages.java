@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader.tasks;
 
+import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
@@ -11,6 +12,7 @@ import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Divides the runs of a task's subtasks into pages. */
 final class ItemPages {
@@ -19,22 +21,33 @@ final class ItemPages {
 
     private ItemPages() {}
 
-    /** Throws NotFound if the query names a subtask that the task does not have. */
-    static TaskRequests.Items of(Task task, TaskRequests.ItemQuery query) {
-        var workflow = task.spec().workflow();
-        var subtask = query.subtask();
-        var names = task.spec().strategy() == Strategy.CONSENSUS
+    static List<String> subtasks(Task task) {
+        return task.spec().strategy() == Strategy.CONSENSUS
                 ? List.of("candidate", "check")
-                : workflow.subtasks().stream().map(Subtask::name).toList();
+                : task.spec().workflow().subtasks().stream().map(Subtask::name).toList();
+    }
+
+    static void requireSubtask(List<String> names, @Nullable String subtask) {
         if (subtask != null && !names.contains(subtask)) {
             throw new SwarmException(ErrorCode.NOT_FOUND, "subtask: the task has none called '" + subtask + "'; it has "
                     + names);
         }
+    }
+
+    static boolean isRun(Step step) {
+        return step.path().startsWith(StepKey.SUB) || StepKey.isOfVote(step.path());
+    }
+
+    /** Throws NotFound if the query names a subtask that the task does not have. */
+    static TaskRequests.Items of(Task task, TaskRequests.ItemQuery query) {
+        var workflow = task.spec().workflow();
+        var subtask = query.subtask();
+        requireSubtask(subtasks(task), subtask);
         var page = new ArrayList<StepSummary>();
         int chars = 0;
         for (int at = query.after() + 1; at < task.steps().size(); at++) {
             var step = task.steps().get(at);
-            if ((step.path().startsWith(StepKey.SUB) || StepKey.isOfVote(step.path()))
+            if (isRun(step)
                     && (subtask == null || workflow.label(step.path()).split("/", -1)[0].equals(subtask))
                     && (query.phase() == null || query.phase() == StepSummary.phase(step))) {
                 if (page.size() == query.limit() || chars >= RESULT_CHARS) {

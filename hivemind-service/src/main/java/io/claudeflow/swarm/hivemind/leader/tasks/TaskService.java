@@ -204,6 +204,9 @@ public final class TaskService implements TaskRequests {
 
     @Override
     public Future<Items> items(Caller caller, String uid, ItemQuery query) {
+        if (caller.person() && view.task(uid) == null) {
+            return new RunArchive(memory, uid, query).read();
+        }
         return (caller.person() ? ofAnybody(caller, uid) : find(caller, uid)).map(task -> ItemPages.of(task, query));
     }
 

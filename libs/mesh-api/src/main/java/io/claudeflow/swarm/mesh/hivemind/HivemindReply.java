@@ -160,4 +160,14 @@ public sealed interface HivemindReply {
 
     /** The call waits for the rate limit. */
     record CallQueued() implements HivemindReply {}
+
+    /**
+     * A page of a task's runs.
+     *
+     * @param json as a page of {@code ArchivedRuns}
+     * @param resultKeys the keys of their long results and sources in the memory
+     * @param last the position of the last step that the page covers
+     */
+    record Runs(List<String> subtasks, String json, List<String> resultKeys, int last,
+            boolean more) implements HivemindReply {}
 }

@@ -79,6 +79,24 @@ public sealed interface MemoryCommand {
         }
     }
 
+    /** Keeps these uploads from being deleted while a task starts again. Answer: ArtifactOwners, with those that are gone. */
+    record ClaimUploads(List<String> names) implements MemoryCommand {}
+
+    /**
+     * Makes long results last until the task is deleted. Those that are gone are skipped. Answer: Swept.
+     *
+     * @param keys each as {@code NAMESPACE/KEY}
+     * @param conversations whether all conversations of the task stay too
+     */
+    record KeepWithTask(String taskUid, List<String> keys, boolean conversations) implements MemoryCommand {}
+
+    /**
+     * Stores a part of a task's {@code ArchivedRuns}. Part 1 comes first, and replaces an earlier archive. Answer: Swept.
+     *
+     * @param parts with part 0, which comes last, the number of all parts; else 0
+     */
+    record StoreRuns(String taskUid, int number, String json, int parts) implements MemoryCommand {}
+
     /** Reads a long result by its SHA-256. Answer: Result. Fails as NotFound. */
     record ReadResult(String digest) implements MemoryCommand {}
 

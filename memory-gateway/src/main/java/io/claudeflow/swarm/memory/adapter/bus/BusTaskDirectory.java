@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.memory.adapter.bus;
 
 import io.claudeflow.swarm.kit.bus.Bus;
+import io.claudeflow.swarm.kit.bus.Channel;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
@@ -9,6 +10,7 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindLeader;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.memory.DeletedTasks;
+import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -36,11 +38,18 @@ public final class BusTaskDirectory implements TaskDirectory {
 
     @Override
     public Future<Set<String>> deleted(Set<String> taskUids) {
-        return bus
-                .request(DeletedTasks.CHANNEL, new DeletedTasks.Request(clusterUid, taskUids), TraceContext.unsampled())
-                .map(DeletedTasks::taskUids)
+        return askOperator(DeletedTasks.CHANNEL, taskUids).map(DeletedTasks::taskUids);
+    }
+
+    @Override
+    public Future<List<SpareUploads.Upload>> spareUploads(Set<String> names) {
+        return askOperator(SpareUploads.CHANNEL, names).map(SpareUploads::uploads);
+    }
+
+    private <T> Future<T> askOperator(Channel<DeletedTasks.Request, T> channel, Set<String> names) {
+        return bus.request(channel, new DeletedTasks.Request(clusterUid, names), TraceContext.unsampled())
                 .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
-                        "the memory cannot make room until the mesh operator reports which tasks are deleted: "
+                        "the memory cannot make room until the mesh operator reports which data tasks still need: "
                                 + cause.getMessage(),
                         cause)));
     }

@@ -97,6 +97,10 @@ public final class DeclaredEntriesServer {
                 data.recorded().prune(uid, finished).map(MemoryReply.Swept::new);
             case MemoryCommand.FindMissing(var uid, var pieces) ->
                 data.missing(uid, pieces).map(MemoryReply.Missing::new);
+            case MemoryCommand.ClaimUploads(var names) ->
+                data.uploads().claimForRetry(names).map(MemoryReply.ArtifactOwners::new);
+            case MemoryCommand.KeepWithTask keep -> new JobData(data).keep(keep).map(new MemoryReply.Swept(0));
+            case MemoryCommand.StoreRuns runs -> new JobData(data).store(runs).map(new MemoryReply.Swept(0));
             case MemoryCommand.ReadResult(var digest) -> data.results()
                     .read(digest)
                     .map(bytes -> new MemoryReply.Result(new String(bytes, StandardCharsets.UTF_8)));

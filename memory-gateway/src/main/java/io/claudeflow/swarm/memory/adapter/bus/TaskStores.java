@@ -4,6 +4,8 @@ import io.claudeflow.swarm.memory.artifact.Artifacts;
 import io.claudeflow.swarm.memory.artifact.FolderRoom;
 import io.claudeflow.swarm.memory.artifact.FolderUpkeep;
 import io.claudeflow.swarm.memory.artifact.RecordedArtifacts;
+import io.claudeflow.swarm.memory.artifact.UploadEviction;
+import io.claudeflow.swarm.memory.artifact.Uploads;
 import io.claudeflow.swarm.memory.port.Bucket;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.TaskDirectory;
@@ -25,7 +27,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The stores of all kinds of tasks' data, which share one room and one sweep. Used on the memory's context. */
-public record TaskStores(Artifacts artifacts, RecordedArtifacts recorded, Results results, Logs logs, ItemTexts texts,
+public record TaskStores(Artifacts artifacts, Uploads uploads, RecordedArtifacts recorded, Results results, Logs logs, ItemTexts texts,
         Sweep sweep, Supplier<Future<FileSpace>> space) {
     /** How much more than a write needs is moved to the folder, so that the next writes need not wait. */
     private static final long SPARE_BYTES = 32L << 20;
@@ -39,7 +41,7 @@ public record TaskStores(Artifacts artifacts, RecordedArtifacts recorded, Result
         var results = new Results(entries, room);
         var logs = new Logs(entries, room);
         var texts = new ItemTexts(entries, room);
-        var sweep = new Sweep(store, entries, tasks, artifacts, results, logs, texts);
+        var sweep = new Sweep(store, entries, tasks, new UploadEviction(artifacts, memory, tasks, clock), results, logs, texts);
         if (folder == null) {
             room.reclaimWith(sweep);
         } else {
@@ -51,7 +53,7 @@ public record TaskStores(Artifacts artifacts, RecordedArtifacts recorded, Result
                     .compose(after -> sweep.reclaim(after, bytes)));
             folder.reclaimWith(sweep::freeFiles);
         }
-        return new TaskStores(artifacts, new RecordedArtifacts(artifacts, tasks), results, logs, texts, sweep, () -> space(store, bucket, folder));
+        return new TaskStores(artifacts, new Uploads(artifacts, memory), new RecordedArtifacts(artifacts, tasks), results, logs, texts, sweep, () -> space(store, bucket, folder));
     }
 
     private static Future<FileSpace> space(EntryStore store, @Nullable Bucket bucket, @Nullable FolderRoom folder) {

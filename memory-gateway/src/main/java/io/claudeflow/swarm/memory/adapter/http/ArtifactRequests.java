@@ -12,6 +12,7 @@ import io.claudeflow.swarm.memory.port.TaskDirectory;
 import io.claudeflow.swarm.mesh.artifact.FileSpace;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
+import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
@@ -39,18 +40,22 @@ public final class ArtifactRequests {
     private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,8}");
     /** Reading gigabytes back from S3 would outlast the request, so a person's larger upload is verified only by its readers. */
     private static final int VERIFIED_PARTS = 128;
+    /** The holder of the claims of all clients that name none. */
+    private static final String ANYBODY = "anybody";
     static final HttpReply DONE = new HttpReply(204, Map.of(), Buffer.buffer());
 
     private final Artifacts artifacts;
+    private final Uploads uploads;
     private final RecordedArtifacts recorded;
     private final Supplier<Future<FileSpace>> space;
     private final TaskDirectory tasks;
     private final HttpReply completed;
 
     /** @param persistent whether the memory has volumes */
-    public ArtifactRequests(Artifacts artifacts, RecordedArtifacts recorded, Supplier<Future<FileSpace>> space, TaskDirectory tasks, MemoryBackend backend,
+    public ArtifactRequests(Artifacts artifacts, Uploads uploads, RecordedArtifacts recorded, Supplier<Future<FileSpace>> space, TaskDirectory tasks, MemoryBackend backend,
             boolean persistent) {
         this.artifacts = artifacts;
+        this.uploads = uploads;
         this.recorded = recorded;
         this.space = space;
         this.tasks = tasks;
@@ -69,18 +74,35 @@ public final class ArtifactRequests {
                 .map(ArtifactRequests::bytes);
         Endpoint writePart = (routing, _, body) -> artifacts.put(run(routing), number(routing, "part"), body.getBytes())
                 .map(DONE);
-        Endpoint complete = (routing, caller, body) -> complete(caller, run(routing), JsonFields.of(body));
+        Endpoint complete = (routing, caller, body) -> complete(routing, caller, JsonFields.of(body));
+        Endpoint writeUpload = (routing, _, body) -> uploads
+                .put(run(routing).taskUid(), number(routing, "part"), body.getBytes(), holder(routing))
+                .map(DONE);
         var endpoints = new HashMap<>(Map.<String, Endpoint>of("GET " + TASK, (routing, _, _) -> list(routing), //
                 "GET " + PART, readPart, "PUT " + PART, forHolder(writePart), "PUT " + ARCHIVE, forHolder(complete), //
-                "GET " + UPLOAD + "/{part}", readPart, "PUT " + UPLOAD + "/{part}", writePart, "PUT " + UPLOAD,
+                "GET " + UPLOAD + "/{part}", readPart, "PUT " + UPLOAD + "/{part}", writeUpload, "PUT " + UPLOAD,
                 complete, //
                 "GET " + UPLOAD,
-                (routing, _, _) -> new Uploads(artifacts).find(run(routing).taskUid())
-                        .map(found -> HttpReply.json(200, found)), //
+                (routing, caller, _) -> findUpload(routing, caller).map(found -> HttpReply.json(200, found)), //
                 "GET " + PIN, (routing, _, _) -> pin(routing, null), //
                 "PUT " + PIN, forHolder((routing, _, body) -> pin(routing, body.getBytes()))));
         endpoints.put("GET " + StoredArchive.UPLOADS, (_, _, _) -> space.get().map(found -> HttpReply.json(200, found)));
         return endpoints;
+    }
+
+    /** A person who names no holder may have a command of release 0.5.0, which asks in the same way before it creates a task. */
+    private Future<StoredArchive> findUpload(RoutingContext routing, Caller caller) {
+        var name = run(routing).taskUid();
+        var holder = Objects.requireNonNullElse(holder(routing), caller instanceof Caller.Agent ? SpareUploads.NO_CLAIM : ANYBODY);
+        return holder.equals(SpareUploads.NO_CLAIM) ? uploads.find(name) : uploads.claim(name, holder);
+    }
+
+    private static @Nullable String holder(RoutingContext routing) {
+        var holder = routing.request().getHeader(SpareUploads.CLAIM_HEADER);
+        if (holder != null && !NAME.matcher(holder).matches()) {
+            throw new SwarmException(ErrorCode.INVALID, SpareUploads.CLAIM_HEADER + ": '" + holder + "' does not match " + NAME);
+        }
+        return holder;
     }
 
     /** An agent writes only for the tasks that it runs. */
@@ -113,7 +135,8 @@ public final class ArtifactRequests {
     }
 
     /** All parts but the last one are full. */
-    private Future<HttpReply> complete(Caller caller, Artifacts.Run run, JsonFields body) {
+    private Future<HttpReply> complete(RoutingContext routing, Caller caller, JsonFields body) {
+        var run = run(routing);
         body.require("parts", "how many were stored");
         body.require("lastPartBytes", "the length of the last part");
         int parts = Objects.requireNonNullElse(body.number("parts", 0, Integer.MAX_VALUE), 0);
@@ -124,9 +147,9 @@ public final class ArtifactRequests {
         }
         long bytes = (parts - 1L) * StoredArchive.PART_BYTES + last;
         return (run.taskUid().startsWith(StoredArchive.UPLOAD)
-                && (caller instanceof Caller.Agent || parts <= VERIFIED_PARTS)
-                        ? new Uploads(artifacts).complete(run.taskUid(), parts, bytes)
-                        : artifacts.complete(run, parts, bytes))
+                ? uploads.complete(run.taskUid(), parts, bytes, Objects.requireNonNullElse(holder(routing), ANYBODY),
+                        caller instanceof Caller.Agent || parts <= VERIFIED_PARTS)
+                : artifacts.complete(run, parts, bytes))
                 .map(parts == 0 ? DONE : completed);
     }
 

@@ -371,9 +371,13 @@ paths:
   /v1/uploads/{upload}:
     parameters:
       - {name: upload, in: path, required: true, description: The digest of the zip file., schema: {type: string, pattern: '^sha256:[0-9a-f]{64}$'}}
+      - name: Swarm-Claim
+        in: header
+        description: An id of the client, so that each of several clients gets a claim of its own. With `none`, a GET claims nothing.
+        schema: {type: string, pattern: '^[a-z0-9][a-z0-9.-]{0,99}$'}
     get:
       operationId: findUpload
-      summary: Says whether a zip file for the inputs of tasks is stored. It then stays for 15 minutes, and as long as a task names it.
+      summary: Says whether a zip file for the inputs of tasks is stored, and claims it. It then stays until a task names it, or for 15 minutes.
       responses:
         '200':
           description: It is whole.

@@ -2,6 +2,8 @@ package io.claudeflow.swarm.operator.mesh.delivery;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestSpec;
+import io.claudeflow.swarm.api.v1alpha1.task.PullRequestStatus;
+import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -147,6 +149,18 @@ public final class Deliveries implements AutoCloseable {
 
     public void forget(String ledgerUid) {
         Optional.ofNullable(jobs.remove(ledgerUid)).ifPresent(job -> job.cancelled.countDown());
+    }
+
+    /** Whether the pull request that an ended task has delivered, or was to continue, is open. Blocks, and throws a ForgeException. */
+    public boolean isOpen(SwarmTask task) {
+        var spec = task.getSpec();
+        var number = Optional.ofNullable(task.getStatus().pullRequest())
+                .map(PullRequestStatus::number)
+                .or(() -> Optional.ofNullable(spec.pullRequest()).map(PullRequestSpec::number));
+        var git = spec.inputs().isEmpty() ? null : spec.inputs().getFirst().git();
+        return git != null && number.flatMap(found -> parts.access().open(task, git.url()).reviews().find(found))
+                .filter(pull -> pull.state() == Forge.PullRequest.State.OPEN)
+                .isPresent();
     }
 
     @Override

@@ -62,6 +62,10 @@ public enum CommandTrigger {
     TASK_DELIVERED(HivemindCommand.ReadEvidence.class),
     /** The memory has data of tasks that are no SwarmTasks, and may delete it if the ledger does not have them either. */
     DATA_SWEPT(HivemindCommand.FindTasks.class),
+    /** The memory needs room, and may delete uploads that no SwarmTask needs if the ledger does not need them either. */
+    ROOM_NEEDED(HivemindCommand.FindUploadsInUse.class),
+    /** A job has ended, and its results are to last as long as its SwarmTask. */
+    JOB_ENDED(HivemindCommand.ReadRuns.class),
     /** No event: the set of connected agents has changed, or no leader is known. */
     LOOK(ReadPresence.class);
 

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.operator.mesh.memory;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
-import io.claudeflow.swarm.api.v1alpha1.task.EachSpec;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
@@ -9,25 +8,25 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
+import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.retry.SyncLoop;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The operator's part in freeing the memory of artifacts and other data of tasks. It has a gateway sweep periodically, tells gateways which
- * tasks are deleted, and follows the memory's usage.
+ * tasks are deleted and which uploads are spare, and follows the memory's usage.
  */
 public final class ArtifactSweep implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactSweep.class);
@@ -36,35 +35,20 @@ public final class ArtifactSweep implements AutoCloseable {
 
     private final MemoryGateway memory;
     private final HivemindClient hivemind;
-    private final Supplier<Set<String>> swarmTasks;
+    private final UploadUse swarmTasks;
     private final Runnable spaceChanged;
     private final SyncLoop loop = new SyncLoop(this::round);
     private volatile @Nullable ConditionState space;
     private volatile @Nullable ConditionState folder;
     private long rounds;
 
-    /**
-     * @param swarmTasks the {@link #owners} of all of them
-     * @param spaceChanged called when {@link #space} has changed
-     */
-    public ArtifactSweep(MemoryGateway memory, HivemindClient hivemind, Supplier<Set<String>> swarmTasks,
+    /** @param spaceChanged called when {@link #space} has changed */
+    public ArtifactSweep(MemoryGateway memory, HivemindClient hivemind, UploadUse swarmTasks,
             Runnable spaceChanged) {
         this.memory = memory;
         this.hivemind = hivemind;
         this.swarmTasks = swarmTasks;
         this.spaceChanged = spaceChanged;
-    }
-
-    /** The names under which the data of these tasks is stored: their UIDs and their uploads. */
-    public static Set<String> owners(Collection<SwarmTask> tasks) {
-        var owners = new HashSet<String>();
-        for (var task : tasks) {
-            owners.add(task.ledgerUid());
-            Optional.ofNullable(task.getSpec().each()).map(EachSpec::data).ifPresent(owners::add);
-            Optional.ofNullable(task.getSpec().continues()).ifPresent(owners::add);
-            task.getSpec().inputs().forEach(input -> Optional.ofNullable(input.upload()).ifPresent(owners::add));
-        }
-        return owners;
     }
 
     /** The caches must be complete, and a restore must have ended. */
@@ -113,7 +97,7 @@ public final class ArtifactSweep implements AutoCloseable {
     public Set<String> deleted(Set<String> taskUids) {
         requireRunning();
         var deleted = new HashSet<>(taskUids);
-        deleted.removeAll(swarmTasks.get());
+        deleted.removeAll(swarmTasks.owners());
         // The cache is emptied when the operator stops.
         requireRunning();
         if (!deleted.isEmpty()) {
@@ -122,6 +106,24 @@ public final class ArtifactSweep implements AutoCloseable {
             deleted.removeAll(found.taskUids());
         }
         return deleted;
+    }
+
+    /** Those of the uploads that no task needs any more. Blocks, and throws if that is not certain. */
+    public SpareUploads spare(Set<String> names) {
+        requireRunning();
+        var starts = swarmTasks.starts();
+        var spare = swarmTasks.spare(names);
+        requireRunning();
+        if (!spare.isEmpty()) {
+            var used = (HivemindReply.FoundTasks) hivemind.ask(CommandTrigger.ROOM_NEEDED,
+                    new HivemindCommand.FindUploadsInUse(spare.keySet()), TraceContext.unsampled());
+            spare.keySet().removeAll(used.taskUids());
+        }
+        return new SpareUploads(spare.entrySet()
+                .stream()
+                .map(one -> new SpareUploads.Upload(one.getKey(), one.getValue().orElse(null),
+                        swarmTasks.millisAgo(starts.getOrDefault(one.getKey(), List.of()))))
+                .toList());
     }
 
     private void requireRunning() {

@@ -26,6 +26,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,8 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
     private final SwarmTaskParts parts;
     private final TaskBinding binding = new TaskBinding();
     private final TaskEvents news;
-    private final KeptTasks kept = new KeptTasks();
+    private final JobResults results;
+    private final TaskExpiry expiry;
     private final Schedules schedules;
     private final PlacementReasons reasons;
     private final ReadAfterWriteCache<SwarmTask> latest = new ReadAfterWriteCache<>();
@@ -66,6 +68,8 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         this.delivery = new TaskDelivery(parts, status);
         this.sender = new TaskSender(parts, status, pauses, delivery);
         this.schedules = new Schedules(parts.view(), parts.signals(), parts.eventRecorder());
+        this.results = new JobResults(parts);
+        this.expiry = new TaskExpiry(parts, schedules);
         this.templates = new TemplateReconciler(parts, status, schedules);
     }
 
@@ -186,11 +190,11 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         if (!parts.gate().open()) {
             return UpdateControl.noUpdate();
         }
-        kept.forget(task.ledgerUid());
+        results.forget(task.ledgerUid());
         // A cancellation of the rerun has to be sent, even if one of the earlier run was.
         sender.forget(task.ledgerUid());
         var corrections = task.getStatus().corrections();
-        String refusal = null;
+        var refusal = TaskRerun.lostInputs(task, parts.memory());
         try {
             corrections = TaskRerun.corrections(task,
                     name -> context.getClient()
@@ -205,7 +209,7 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
             sender.reopen(task, corrections, context);
             return UpdateControl.noUpdate();
         }
-        boolean corrected = !corrections.equals(task.getStatus().corrections());
+        boolean corrected = refusal == null && !corrections.equals(task.getStatus().corrections());
         // The status has the corrections before the ledger does, because the task's Jobs take them from there.
         if (corrected && !status.writeOnVersion(task, task.getStatus().toBuilder().corrections(corrections).build(),
                 context)) {
@@ -223,8 +227,7 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
 
     /** A final state is in the status. */
     private void keep(SwarmTask task, TaskState state) {
-        kept.keep(state, parts.ledgerLimit())
-                .forEach(dropped -> parts.acknowledgements().add(dropped.taskUid(), dropped.seq()));
+        results.ended(task, state);
         schedules.runEnded(task);
     }
 
@@ -269,7 +272,8 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
                             TraceContext.ofUid(uid));
             parts.states().orphaned(uid);
         }
-        kept.forget(uid);
+        results.forget(uid);
+        expiry.forget(uid);
         forget(uid);
         return UpdateControl.noUpdate();
     }
@@ -286,6 +290,7 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
                             TraceContext.ofUid(state.taskUid()));
         }
         if (state == null) {
+            results.forget(task.ledgerUid());
             schedules.runEnded(task);
         }
         forget(task.ledgerUid());
@@ -293,7 +298,9 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
             status.write(task, TaskStatus.seen(task), context);
         }
         var control = UpdateControl.<SwarmTask>noUpdate();
-        return new TaskExpiry(parts, schedules).removeWhatIsDue(task, context.getClient())
+        return Stream.of(results.preserve(task), expiry.removeWhatIsDue(task, context.getClient()))
+                .flatMap(Optional::stream)
+                .min(Comparator.naturalOrder())
                 .map(control::rescheduleAfter)
                 .orElse(control);
     }

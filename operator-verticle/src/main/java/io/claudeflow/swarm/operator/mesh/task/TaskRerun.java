@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.mesh.task;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -8,10 +9,15 @@ import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
+import io.claudeflow.swarm.mesh.memory.MemoryCommand;
+import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
+import io.claudeflow.swarm.operator.mesh.memory.MemoryGateway;
+import io.claudeflow.swarm.operator.mesh.memory.UploadUse;
 import io.claudeflow.swarm.taskjson.SpecScripts;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -61,6 +67,22 @@ final class TaskRerun {
         var corrections = new HashMap<>(earlier);
         corrections.putAll(SpecScripts.corrections(SpecScripts.corrected(task.getSpec(), earlier), copy.getSpec()));
         return corrections;
+    }
+
+    /** Returns why the rerun is refused if the task's uploads are gone, or null. From then on, they stay until it ends. Blocks. */
+    static @Nullable String lostInputs(SwarmTask task, MemoryGateway memory) {
+        var uploads = List.copyOf(UploadUse.of(task));
+        try {
+            return uploads.isEmpty()
+                    || !(memory.ask(new MemoryCommand.ClaimUploads(uploads)) instanceof MemoryReply.ArtifactOwners(var gone))
+                    || gone.isEmpty() ? null : JobLabel.inputsGone(UploadUse.job(task));
+        } catch (SwarmException e) {
+            // A gateway of release 0.5.0 refuses the command, and deletes no upload that a task names.
+            if (!e.code().equals(ErrorCode.INVALID)) {
+                throw e;
+            }
+            return null;
+        }
     }
 
     /** Blocks. Returns why the rerun is refused, or null. */

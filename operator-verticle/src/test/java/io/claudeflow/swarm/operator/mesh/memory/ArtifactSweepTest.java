@@ -10,6 +10,8 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
 import io.claudeflow.swarm.operator.mesh.ledger.TestLedger;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,8 +22,9 @@ class ArtifactSweepTest {
     void aTaskIsDeletedOnlyWhenNeitherKubernetesNorTheLedgerHasIt() {
         var ledger = new TestLedger(new SwarmId("ns", "c", "uid", ""), () -> 0);
         ledger.answers(new HivemindReply.FoundTasks(Set.of("http")));
+        var resource = UploadUseTest.task("metadata: {uid: resource}\nspec: {task: echo}");
         var all = Set.of("resource", "http", "gone");
-        try (var sweep = new ArtifactSweep(_ -> MemoryReply.Usage.UNKNOWN, ledger, () -> Set.of("resource"),
+        try (var sweep = new ArtifactSweep(_ -> MemoryReply.Usage.UNKNOWN, ledger, new UploadUse(() -> List.of(resource), InstantSource.system()),
                 () -> {})) {
             assertThrows(SwarmException.class, () -> sweep.deleted(all), "the caches are not complete yet");
             sweep.start(Thread.ofVirtual().factory());

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.fake.FakeRepository;
+import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.operator.FakeChanges;
@@ -85,6 +86,38 @@ class PullRequestTasksTest extends ReconcilerFixture {
 
         assertState(Phase.COMPLETED, PullRequestStatus.State.DELIVERED, status);
         assertEquals(repository.pullRequests.getFirst().url(), Objects.requireNonNull(status.pullRequest()).url());
+    }
+
+    private SwarmTask expiredTask(String labels) {
+        var task = task();
+        workEnds(task, TaskPhase.COMPLETED);
+        reconciled(task);
+        TestTasks.patch(swarm, task, "{metadata: {labels: " + labels + "}, spec: {ttlSecondsAfterFinished: 60}}");
+        swarm.ledger.fails(ErrorCode.UNAVAILABLE, "no leader");
+        swarm.pass(Duration.ofSeconds(61));
+        swarm.reconcile(reconciler, task);
+        return task;
+    }
+
+    @Test
+    void aJobExpiresOnlyWhenItsPullRequestIsKnownToBeClosed() {
+        var task = expiredTask("{swarm.claudeflow.io/job: fix}");
+        assertState(Phase.COMPLETED, PullRequestStatus.State.DELIVERED, reconciled(task));
+
+        server.mergePullRequest(repository.url, 1);
+        TestTasks.secret(swarm, "forge", Map.of("token", ""));
+        swarm.pass(Duration.ofDays(1));
+        assertState(Phase.COMPLETED, PullRequestStatus.State.DELIVERED, reconciled(task));
+
+        TestTasks.secret(swarm, "forge", Map.of("token", server.token("swarm")));
+        swarm.pass(Duration.ofDays(1));
+        swarm.reconcile(reconciler, task);
+        assertNull(swarm.now(task));
+    }
+
+    @Test
+    void anotherTaskExpiresAlthoughItsPullRequestIsOpen() {
+        assertNull(swarm.now(expiredTask("{}")));
     }
 
     @Test

@@ -15,7 +15,6 @@ import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.ByteArrayInputStream;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -79,10 +78,9 @@ public record Uploader(MemoryClient memory, KubeObject cluster, Terminal termina
             throws IOException, InterruptedException {
         var name = StoredArchive.UPLOAD + HexFormat.of().formatHex(digest.digest());
         var path = StoredArchive.UPLOADS + "/" + name;
-        try {
-            var _ = memory.part(path);
+        if (memory.claim(name)) {
             terminal.say("the swarm has these files already");
-        } catch (FileNotFoundException e) {
+        } else {
             var progress = new Progress(terminal, "uploaded", bytes);
             long parts = Math.ceilDiv(bytes, StoredArchive.PART_BYTES);
             for (int part = 0; part < parts; part++) {

@@ -25,4 +25,13 @@ public final class JobLabel {
             default -> Optional.empty();
         });
     }
+
+    /** Says why a task whose uploads are gone cannot run again, and what to do. The argument is the result of {@link #of}. */
+    public static String inputsGone(Optional<String> job) {
+        return job
+                .map(kind -> "its inputs were deleted to make room for newer ones, and its results are unchanged; run the same swarm "
+                        + kind + " command again"
+                        + (kind.equals(EXTRACT) ? ", which pays only for the items without a kept answer" : ""))
+                .orElse("the swarm no longer has the files that were uploaded for it; submit it again with its files");
+    }
 }

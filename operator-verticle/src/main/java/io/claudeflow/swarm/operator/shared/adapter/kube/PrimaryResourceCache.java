@@ -52,6 +52,11 @@ public final class PrimaryResourceCache<T extends HasMetadata> {
                 || !matter.apply(before).equals(matter.apply(now));
     }
 
+    /** Tells the listener of each change that matters, on the informer's thread. */
+    public void listen(Consumer<T> listener) {
+        listeners.add(listener);
+    }
+
     /** Event source for the controller of this kind. */
     public EventSource<T, T> source(EventSourceContext<T> context) {
         return new Source(context.getPrimaryCache());

@@ -1,0 +1,130 @@
+package io.claudeflow.swarm.memory.artifact;
+
+import static io.claudeflow.swarm.memory.artifact.ArtifactEntries.segment;
+
+import io.claudeflow.swarm.memory.entry.Listed;
+import io.claudeflow.swarm.memory.port.TaskDirectory;
+import io.claudeflow.swarm.memory.store.Memory;
+import io.claudeflow.swarm.memory.taskdata.FileKind;
+import io.claudeflow.swarm.memory.taskdata.TaskEntries;
+import io.claudeflow.swarm.mesh.artifact.StoredArchive;
+import io.claudeflow.swarm.mesh.memory.SpareUploads;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Deletes files for the sweep: artifacts with their task, and uploads when nobody needs them. Used on the memory's context. */
+public final class UploadEviction implements FileKind {
+    /** A gateway of release 0.5.0 writes no claim, but it touches an upload's entry. The upload then stays this long. */
+    private static final Duration UNRECORDED_CLAIM = Duration.ofMinutes(1);
+
+    private final Artifacts artifacts;
+    private final ArtifactEntries entries;
+    private final Claims claims;
+    private final TaskDirectory tasks;
+    private final InstantSource clock;
+
+    /** @param ended see {@link SpareUploads.Upload} */
+    private record Candidate(String name, Instant touched, @Nullable Instant ended, List<Listed> claims) {}
+
+    public UploadEviction(Artifacts artifacts, Memory memory, TaskDirectory tasks, InstantSource clock) {
+        this.artifacts = artifacts;
+        this.entries = new ArtifactEntries(memory);
+        this.claims = new Claims(entries);
+        this.tasks = tasks;
+        this.clock = clock;
+    }
+
+    @Override
+    public TaskEntries.Range index() {
+        return new TaskEntries.Range(Artifacts.NAMESPACE, Artifacts.TASKS, ArtifactEntries.WRITER.account());
+    }
+
+    @Override
+    public String taskUid(Listed task) {
+        return segment(task, 1);
+    }
+
+    @Override
+    public Future<Long> dropAbandoned() {
+        return artifacts.dropAbandoned();
+    }
+
+    /** An upload that no task names stays until its claims have expired, because the next command may have the same files. */
+    @Override
+    public Future<Long> drop(List<Listed> deleted) {
+        return TaskEntries.freeEach(deleted, task -> {
+            var name = taskUid(task);
+            if (!name.startsWith(StoredArchive.UPLOAD)) {
+                return artifacts.delete(name);
+            }
+            return touchedWithin(task, SpareUploads.CLAIM_LIFETIME) ? Future.succeededFuture(0L) : delete(name, List.of());
+        });
+    }
+
+    private boolean touchedWithin(Listed indexed, Duration time) {
+        return indexed.stored().entry().updated().plus(time).isAfter(clock.instant());
+    }
+
+    private Future<Long> delete(String name, List<Listed> knownClaims) {
+        return claims.deleteUnlessClaimed(name, knownClaims, () -> artifacts.delete(name));
+    }
+
+    @Override
+    public Future<Long> evictUploads(long bytes, boolean inFolder) {
+        Predicate<Listed> helps = inFolder ? Parts::inFolder : Parts::inMemory;
+        return entries.list(Artifacts.TASKS + StoredArchive.UPLOAD)
+                .compose(indexed -> indexed.isEmpty() ? Future.succeededFuture(List.<Candidate>of()) : candidates(indexed))
+                .compose(candidates -> {
+                    Future<Long> freed = Future.succeededFuture(0L);
+                    for (var candidate : candidates) {
+                        freed = freed.compose(before -> before >= bytes
+                                ? Future.succeededFuture(before)
+                                : evict(candidate, helps).map(more -> before + more));
+                    }
+                    return freed;
+                });
+    }
+
+    /** The claims are read before the operator is asked, so a task that it does not know yet has a claim that is unmet or new. */
+    private Future<List<Candidate>> candidates(List<Listed> indexed) {
+        var byName = indexed.stream().collect(Collectors.toMap(this::taskUid, one -> one));
+        return entries.list(Artifacts.UPLOADS + StoredArchive.UPLOAD)
+                .onSuccess(incomplete -> incomplete.forEach(upload -> byName.remove(segment(upload, 1))))
+                .compose(_ -> claims.all())
+                .compose(claimed -> tasks.spareUploads(byName.keySet()).map(spare -> {
+                    var now = clock.instant();
+                    return spare.stream().<Candidate>mapMulti((upload, accept) -> {
+                        var entry = Objects.requireNonNull(byName.get(upload.name()));
+                        var own = claimed.getOrDefault(upload.name(), List.of());
+                        if (own.isEmpty()
+                                ? !touchedWithin(entry, UNRECORDED_CLAIM)
+                                : Claims.areMet(own, upload.startsMillisAgo().stream().map(now::minusMillis).toList())) {
+                            accept.accept(
+                                    new Candidate(upload.name(), entry.stored().entry().updated(), upload.ended(), own));
+                        }
+                    })
+                            .sorted(Comparator
+                                    .comparing((Candidate one) -> Objects.requireNonNullElse(one.ended(), Instant.MIN))
+                                    .thenComparing(Candidate::touched))
+                            .toList();
+                }));
+    }
+
+    /** Deletes an upload only if that frees room where it is needed. */
+    private Future<Long> evict(Candidate upload, Predicate<Listed> helps) {
+        return entries.list(Parts.PREFIX + upload.name() + "/").compose(parts -> {
+            long bytes = parts.stream().filter(helps).mapToLong(Parts::length).sum();
+            return bytes == 0
+                    ? Future.succeededFuture(0L)
+                    : delete(upload.name(), upload.claims()).map(freed -> Math.min(freed, bytes));
+        });
+    }
+}

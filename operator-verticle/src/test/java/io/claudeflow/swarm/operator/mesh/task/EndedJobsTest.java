@@ -1,0 +1,70 @@
+package io.claudeflow.swarm.operator.mesh.task;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
+import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import io.claudeflow.swarm.mesh.memory.MemoryCommand;
+import io.claudeflow.swarm.mesh.memory.MemoryReply;
+import io.claudeflow.swarm.operator.TaskStateBuilder;
+import io.claudeflow.swarm.operator.TestTasks;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What becomes of a job after its end. */
+class EndedJobsTest extends ReconcilerFixture {
+    private static final String UPLOAD = "sha256:" + "a".repeat(64);
+
+    private final SwarmTask task = swarm.apply(SwarmTask.class, "job",
+            "{task: echo, ttlSecondsAfterFinished: 60, inputs: [{upload: '" + UPLOAD + "'}]}");
+    private final List<MemoryCommand> commands = new ArrayList<>();
+
+    private void ends() {
+        TestTasks.patch(swarm, task, "metadata: {labels: {swarm.claudeflow.io/job: extract}}");
+        swarm.ledger.answers(new HivemindReply.Runs(List.of("each"), "", List.of("results/long"), 1, false));
+        swarm.ledger.has(TaskStateBuilder.task(task.ledgerUid(), TaskPhase.FAILED)
+                .named(swarm.namespace, "job")
+                .finished(swarm.clock.instant(), 1, "42", null)
+                .build());
+        swarm.reconcile(reconciler, task);
+    }
+
+    @Test
+    void itsLongResultsAreKeptOnceTheMemoryAnswers() {
+        memory = _ -> {
+            throw new SwarmException(ErrorCode.UNAVAILABLE, "no gateway");
+        };
+        ends();
+        assertEquals(5_000, swarm.reconcile(reconciler, task).getScheduleDelay().orElseThrow());
+
+        memory = command -> {
+            commands.add(command);
+            return new MemoryReply.Swept(0);
+        };
+        swarm.reconcile(reconciler, task);
+        swarm.reconcile(reconciler, task);
+
+        assertEquals(List.of(new MemoryCommand.KeepWithTask(task.ledgerUid(), List.of("results/long"), false)), commands);
+    }
+
+    @Test
+    void aRetryWithoutItsInputsIsRefusedAndLeavesTheResult() {
+        memory = _ -> new MemoryReply.ArtifactOwners(List.of(UPLOAD));
+        ends();
+        TestTasks.patch(swarm, task, "spec: {rerun: {number: 1}}");
+
+        swarm.reconcile(reconciler, task);
+
+        var status = swarm.now(task).getStatus();
+        assertEquals("42", status.result());
+        assertTrue(status.conditions().stream().anyMatch(one -> one.getMessage().contains("run the same swarm extract command")),
+                status::toString);
+        assertEquals(List.of(), swarm.ledger.received(HivemindCommand.RerunTask.class));
+    }
+}
