@@ -4,16 +4,18 @@
 import { html, nothing } from './lib/lit-html.js';
 import { live } from './api.js';
 import { chart } from './chart.js';
+import { jobTable } from './jobs.js';
 import { linkTo, taskLink } from './place.js';
 import { ago, card, counted, grouped, sentence, table, tile, toneOf, verdict } from './widgets.js';
 
 const WINDOW = 15 * 60_000;
 const BUCKET = 10_000;
+const LATEST_JOBS = 5;
 
 /** @param {SwarmState} state @param {Cluster} cluster @param {boolean} current whether the page gets its changes */
 export function overview(state, cluster, current) {
   const { mesh = {}, agents = {} } = cluster.status;
-  const tasks = state.tasks;
+  const tasks = state.tasksWithWholeTables;
   const count = (/** @type {string} */ phase) => tasks.filter(task => task.phase === phase).length;
   const ended = tasks.filter(task => task.ended && Date.parse(task.ended) > Date.now() - WINDOW);
   const failed = ended.filter(task => task.phase === 'Failed').sort((a, b) => Date.parse(b.ended ?? '') - Date.parse(a.ended ?? ''));
@@ -27,15 +29,22 @@ export function overview(state, cluster, current) {
       ${tile('Queue', grouped(Math.max(count('Pending'), state.queue.at(-1)?.[1] ?? 0)), 'steps wait to start', '#/tasks?phase=Pending')}
       ${tile('Failed', grouped(failed.length), `of ${grouped(ended.length)} in 15 minutes`, '#/tasks?phase=Failed')}
     </div>
+    ${latestJobs(state, tasks)}
     <div class="columns">
       <div>
         ${card('Tasks that ended, per 10 seconds', throughput(ended))}
         ${card('Failures of the last 15 minutes', table(['Task', 'Cause', 'Ended'],
-          failed.slice(0, 5).map(task => [html`<a href=${taskLink(task.uid, task.name)}>${task.name}</a>`, task.message, ago(task.ended ?? '')]),
+          failed.slice(0, 5).map(task => [html`<a href=${taskLink(task.uid, task.name)}>${task.name}</a>`, task.job ? `${task.job.place}: ${task.job.outcome.verdict}` : task.message, ago(task.ended ?? '')]),
           'No task has failed.'))}
       </div>
       ${card('Latest events', state.events.length ? html`<ol class="feed">${state.events.map(event)}</ol>` : html`<p class="empty">${state.readsPast ? 'Loading…' : 'Nothing has happened in the last hour.'}</p>`)}
     </div>`;
+}
+
+/** @param {SwarmState} state @param {TaskRow[]} tasks */
+function latestJobs(state, tasks) {
+  const jobs = tasks.filter(task => task.job).sort((a, b) => Number(!b.ended) - Number(!a.ended) || Date.parse(b.submitted) - Date.parse(a.submitted));
+  return jobs.length ? card(html`Latest jobs <a href="#/tasks">All tasks</a>`, jobTable(state, jobs.slice(0, LATEST_JOBS))) : nothing;
 }
 
 /** No event says that the task of a client waits for a person, so the page asks while one is under way. @param {SwarmState} state */

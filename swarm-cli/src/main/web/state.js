@@ -16,6 +16,7 @@ export class SwarmState {
   /** @type {Map<string, Cluster>} */ clusters = new Map();
   /** @type {Map<string, Agent>} */ agents = new Map();
   /** SwarmTasks by UID. @type {Map<string, TaskRow>} */ resources = new Map();
+  /** One row for all parts of a table, by the table's id. @type {Map<string, TaskRow>} */ #tables = new Map();
   /** Tasks that came over HTTP, gRPC or the bus, by UID. @type {Map<string, TaskRow>} */ clientTasks = new Map();
   /** The oldest first. @type {Attempt[]} */ attempts = [];
   /** The attempts that run, by task and then by step. @type {Map<string, Map<string, Attempt>>} */ running = new Map();
@@ -41,6 +42,13 @@ export class SwarmState {
     return [...this.resources.values(), ...ofClients];
   }
 
+  /** The tasks, with one row in place of the parts of a table. */
+  get tasksWithWholeTables() {
+    const tasks = this.tasks;
+    const tables = new Set(tasks.map(task => task.job?.table ?? ''));
+    return [...tasks.filter(task => !task.job?.table), ...[...tables].flatMap(id => this.#tables.get(id) ?? [])];
+  }
+
   /** @param {Change} change */
   apply(change) {
     if ('error' in change) {
@@ -56,6 +64,7 @@ export class SwarmState {
     } else if (change.source === 'cluster') update(this.clusters, change);
     else if (change.source === 'agents') update(this.agents, change);
     else if (change.source === 'tasks') update(this.resources, change);
+    else if (change.source === 'tables') change.items.forEach(row => this.#tables.set(row.job?.table ?? '', row));
     else {
       if (this.#past) this.events = [];
       this.#past?.forEach(event => this.#happened(event));

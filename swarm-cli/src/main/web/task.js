@@ -7,6 +7,7 @@ import { candidates, correction } from './candidates.js';
 import { changes } from './changes.js';
 import { approval, conversations, decidedApprovals, followUp } from './conversation.js';
 import { hasItemTable, itemTable } from './items.js';
+import { aboutJob } from './jobs.js';
 import { linkTo } from './place.js';
 import { pullRequest, repositoryTable, withDelivery } from './repositories.js';
 import { scheduleActions, scheduleRuns } from './schedule.js';
@@ -39,6 +40,7 @@ export function taskScreen(state, place) {
     return html`
       <div class="toolbar"><h2 class="title">${task.status.name ?? place.name} ${badge(spec.schedule && row ? row.phase : phase)}</h2>
         ${spec.schedule ? scheduleActions(path, spec) : actions(path, task)}${artifacts(path, place.name, task)}${task.resource ? deletion(path, spec) : nothing}</div>
+      ${aboutJob(state, row)}
       ${spec.schedule ? scheduleRuns(state, place, task, spec) : html`
         ${approvals.length ? approvals.map(call => approval(path, call)) : summary(path, task, version)}
         ${pullRequest(task)}

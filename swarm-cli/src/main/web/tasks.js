@@ -2,6 +2,7 @@
 /** @import { Place, TaskRow } from './types.js' */
 /** @import { SwarmState } from './state.js' */
 import { html, nothing } from './lib/lit-html.js';
+import { jobTable, searchText } from './jobs.js';
 import { filterBy, linkTo, taskLink, withQuery } from './place.js';
 import { act, ago, badge, card, grouped, onSubmit, paged, span, table, took } from './widgets.js';
 
@@ -11,9 +12,10 @@ const PHASES = ['Pending', 'Running', 'Suspended', 'Completed', 'Failed', 'Refus
 export function taskList(state, place) {
   const [phase, words] = [place.query.get('phase') ?? '', place.query.get('q') ?? ''];
   const by = place.query.get('by') ?? '';
-  const people = [...new Set([by, ...state.tasks.map(task => task.submittedBy ?? '')])].filter(Boolean).sort();
-  const found = state.tasks.filter(task => !by || task.submittedBy === by)
-    .filter(task => `${task.name} ${task.message}`.toLowerCase().includes(words.toLowerCase()));
+  const tasks = state.tasksWithWholeTables;
+  const people = [...new Set([by, ...tasks.map(task => task.submittedBy ?? '')])].filter(Boolean).sort();
+  const found = tasks.filter(task => !by || task.submittedBy === by)
+    .filter(task => searchText(task).toLowerCase().includes(words.toLowerCase()));
   const matching = found.filter(task => !phase || task.phase === phase);
   const { shown, links } = paged(matching.sort((a, b) => a.submitted < b.submitted ? 1 : a.submitted > b.submitted ? -1 : a.name < b.name ? -1 : 1), 50, place);
   const tabs = ['', ...PHASES].map(name => ({ name, count: found.filter(task => !name || task.phase === name).length }));
@@ -21,14 +23,15 @@ export function taskList(state, place) {
     <div class="toolbar">
       <nav class="tabs" aria-label="Phase">${tabs.filter(({ name, count }) => count || name === phase || !name).map(({ name, count }) => html`
         <a href=${withQuery({ phase: name, page: '' })} aria-current=${String(name === phase)}>${name || 'All'} <small>${grouped(count)}</small></a>`)}</nav>
-      <input type="search" aria-label="Search tasks" placeholder="Search names and messages" .value=${words} @input=${filterBy('q')}>
+      <input type="search" aria-label="Search tasks" placeholder="Search names, folders and messages" .value=${words} @input=${filterBy('q')}>
       ${by || people.length > 1 ? html`<select aria-label="Person" @change=${filterBy('by')}><option value="">All people</option>
         ${people.map(name => html`<option value=${name} .selected=${name === by}>${name}</option>`)}</select>` : nothing}
       <a class="button" href="#/submit?prompt=1">New prompt</a>
       <a class="button primary" href="#/submit">New task</a>
     </div>
     <section class="card">
-      ${table(['Name', 'Phase', 'From', 'Submitted', 'Took', 'Message'], shown.map(row), 'There is no such task.')}${links}
+      ${shown.some(task => task.job) ? jobTable(state, shown)
+        : table(['Name', 'Phase', 'From', 'Submitted', 'Took', 'Message'], shown.map(row), 'There is no such task.')}${links}
     </section>`;
 }
 

@@ -3,7 +3,7 @@
 export interface Condition { type: string; status: string; reason: string; message: string }
 
 export interface Cluster {
-  uid: string; name: string; namespace: string; topology: string; problems: Condition[];
+  uid: string; name: string; namespace: string; topology: string; problems: Condition[]; selection: string;
   status: {
     phase?: string; conditions?: Condition[]; endpoints?: Record<string, string>;
     agents?: { connected?: number; wanted?: number };
@@ -16,7 +16,13 @@ export interface Agent { uid: string; name: string; type: string; phase: string;
 
 export interface TaskRow {
   uid: string; name: string; from: string; phase: string; submitted: string; ended?: string; duration: string; message: string; schedule?: string;
-  inputRequired?: boolean; submittedBy?: string;
+  inputRequired?: boolean; submittedBy?: string; job?: Job;
+}
+
+/** What `swarm fix` or `swarm extract` was asked, and how it has ended. `table` is the id of a table of several tasks. */
+export interface Job {
+  place: string; work: string; cost: string; table: string;
+  outcome: { verdict: string; detail: string; interrupted: boolean };
 }
 
 export interface SwarmEvent {
@@ -35,7 +41,7 @@ export type Change =
   | { source: 'events'; latest: SwarmEvent[] }
   | { source: 'cluster'; whole: boolean; items: Cluster[]; removed: string[] }
   | { source: 'agents'; whole: boolean; items: Agent[]; removed: string[] }
-  | { source: 'tasks' | 'events'; whole: boolean; items: TaskRow[]; removed: string[] };
+  | { source: 'tasks' | 'tables' | 'events'; whole: boolean; items: TaskRow[]; removed: string[] };
 
 export interface Task {
   uid: string;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.kube.KubeWatch;
+import io.claudeflow.swarm.cli.adapter.kube.PagedList;
 import io.claudeflow.swarm.cli.service.EventReader;
 import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.cli.status.ConditionSeverity;
@@ -47,15 +48,24 @@ final class ChangeStream {
     /** Holds until the next message of that source. */
     private record Failed(String source, String error) {}
 
-    /** @param problems the conditions that {@code swarm status} would report */
+    /**
+     * @param problems the conditions that {@code swarm status} would report
+     * @param selection the options with which a command reaches this swarm
+     */
     private record Cluster(String uid, String name, String namespace, String topology, JsonNode status,
-            List<KubeObject.Condition> problems) {}
+            List<KubeObject.Condition> problems, String selection) {}
 
     private record Agent(String uid, String name, String type, String phase, String message) {}
 
     @FunctionalInterface
     private interface Source {
         void read() throws InterruptedException;
+    }
+
+    @FunctionalInterface
+    private interface Receiver {
+        /** Returns whether the browser is still there. */
+        boolean changed(boolean whole, List<KubeObject> present, List<KubeObject> removed);
     }
 
     ChangeStream(SwarmConnection swarm, HttpServerResponse response) {
@@ -71,10 +81,9 @@ final class ChangeStream {
         var threads = List.of(
                 follow("cluster",
                         () -> watch("cluster", "swarmclusters", cluster -> cluster.name().equals(swarm.name()),
-                                ChangeStream::cluster)),
+                                this::cluster)),
                 follow("agents", () -> watch("agents", "swarmagents", this::belongs, ChangeStream::agent)),
-                follow("tasks",
-                        () -> watch("tasks", "swarmtasks", this::belongs, task -> TaskRow.ofResource(task, ""))),
+                follow("tasks", this::watchTasks),
                 follow("events", this::readEvents));
         response.closeHandler(_ -> {
             closed = true;
@@ -100,22 +109,40 @@ final class ChangeStream {
     }
 
     private void watch(String source, String plural, Predicate<KubeObject> shown, Function<KubeObject, ?> item) {
+        watch(plural, shown, (whole, present, removed) -> send(source, whole, present, removed, item));
+    }
+
+    /** The page gets each task, and in addition one row for all parts of a table. */
+    private void watchTasks() {
+        var tables = new TableRows();
+        watch("swarmtasks", this::belongs, (whole, present, removed) -> {
+            var changed = tables.update(whole, present, removed);
+            return send("tasks", whole, present, removed, task -> TaskRow.ofResource(task, ""))
+                    && (!whole && changed.isEmpty() || send(new Changed("tables", whole, changed, List.of())));
+        });
+    }
+
+    private boolean send(String source, boolean whole, List<KubeObject> present, List<KubeObject> removed,
+            Function<KubeObject, ?> item) {
+        return send(new Changed(source, whole, present.stream().map(item).toList(),
+                removed.stream().map(KubeObject::ledgerUid).toList()));
+    }
+
+    private void watch(String plural, Predicate<KubeObject> shown, Receiver receiver) {
         clusterUid = swarm.cluster().uid();
         try (var watch = new KubeWatch(swarm.api(), swarm.path(plural), Map.of(), "application/json")) {
             watch.runWithOutlines(new KubeWatch.Listener() {
                 @Override
                 public boolean list(JsonNode list) {
-                    return send(new Changed(source, true,
-                            KubeObject.itemsOf(list).stream().filter(shown).map(item).toList(),
-                            List.of()));
+                    return receiver.changed(true, KubeObject.itemsOf(list).stream().filter(shown).toList(), List.of());
                 }
 
                 @Override
                 public boolean event(String type, JsonNode json) {
-                    var object = new KubeObject(json);
-                    return send(type.equals("DELETED") || !shown.test(object)
-                            ? new Changed(source, false, List.of(), List.of(object.ledgerUid()))
-                            : new Changed(source, false, List.of(item.apply(object)), List.of()));
+                    var object = new KubeObject(PagedList.outline(json));
+                    return type.equals("DELETED") || !shown.test(object)
+                            ? receiver.changed(false, List.of(), List.of(object))
+                            : receiver.changed(false, List.of(object), List.of());
                 }
             });
         }
@@ -128,12 +155,12 @@ final class ChangeStream {
         return uid.isEmpty() ? named.isEmpty() || named.equals(swarm.name()) : uid.equals(clusterUid);
     }
 
-    private static Cluster cluster(KubeObject cluster) {
+    private Cluster cluster(KubeObject cluster) {
         return new Cluster(cluster.uid(), cluster.name(), cluster.namespace(), cluster.text("spec.topology"),
                 cluster.json().path("status").isObject()
                         ? cluster.json().path("status")
                         : JsonNodeFactory.instance.objectNode(),
-                ConditionSeverity.notFine(cluster));
+                ConditionSeverity.notFine(cluster), swarm.api().selection(cluster.namespace()));
     }
 
     private static Agent agent(KubeObject agent) {

@@ -4,12 +4,17 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.kube.PagedList;
 import io.claudeflow.swarm.cli.llm.ModelList;
+import io.claudeflow.swarm.cli.task.client.Interrupted;
+import io.claudeflow.swarm.cli.task.client.Jobs;
+import io.claudeflow.swarm.cli.task.client.TaskEnd;
 import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
+import io.claudeflow.swarm.cli.task.history.TaskTable;
 import io.claudeflow.swarm.cli.terminal.Age;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Paint;
+import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -17,12 +22,14 @@ import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +41,7 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
     private static final String PROVIDERS_READY = "ProvidersReady";
     private static final int MAX_NOTES = 20;
     private static final int MAX_REASONS = 5;
+    private static final int MAX_JOBS = 10;
 
     /** Reads the data; {@code namespace} null: all namespaces. */
     public static Overview read(KubeApi api, @Nullable String namespace, Clock clock) {
@@ -64,14 +72,19 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
         return KubeObject.itemsOf(new PagedList(api, path, query).outlines());
     }
 
-    /** Prints the screen, with the tasks of all submitters. */
-    public void print(Terminal terminal, List<TaskRow> history) {
+    /**
+     * Prints the screen, with the tasks of all submitters.
+     *
+     * @param selection returns the options with which a command reaches a namespace
+     */
+    public void print(Terminal terminal, List<TaskRow> history, UnaryOperator<String> selection) {
         if (clusters.isEmpty()) {
             terminal.line("no SwarmCluster yet; apply one: swarm apply -f examples/hivemind-cluster.yaml");
         } else {
             terminal.line("");
             Columns.printWithHeader(terminal, clusterRows());
-            printModels(terminal);
+            printSection(terminal, "MODELS", cluster -> new ModelList(cluster).summary());
+            printSection(terminal, "FILES", Overview::folderUse);
         }
         if (!agents.isEmpty()) {
             terminal.line("");
@@ -81,6 +94,7 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
             terminal.line("");
             terminal.line("TASKS   " + phases(terminal, history));
             waiting().forEach(reason -> terminal.line("  " + reason));
+            printJobs(terminal, history, selection);
         }
         var notes = new ArrayList<>(notes());
         var resources = tasks.stream().map(KubeObject::ledgerUid).collect(Collectors.toSet());
@@ -107,11 +121,36 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
         }
     }
 
-    private void printModels(Terminal terminal) {
+    /** Shows the latest jobs. Those that have not ended count as the latest, because they may need their owner. */
+    private void printJobs(Terminal terminal, List<TaskRow> history, UnaryOperator<String> selection) {
+        var jobs = history.stream()
+                .filter(task -> task.job() != null)
+                .sorted(Comparator.comparing(task -> task.ended() == null))
+                .toList();
+        if (!jobs.isEmpty()) {
+            terminal.line("");
+            terminal.line("JOBS" + (jobs.size() > MAX_JOBS
+                    ? "    " + MAX_JOBS + " of " + Phrases.grouped(jobs.size()) + "; swarm task list shows all"
+                    : ""));
+            new TaskTable(terminal, selection, clock.instant(), false)
+                    .print(jobs.subList(Math.max(0, jobs.size() - MAX_JOBS), jobs.size()));
+        }
+    }
+
+    /** A folder that is full is among the problems. */
+    private static String folderUse(KubeObject cluster) {
+        return cluster.condition("FolderSpaceAvailable")
+                .filter(condition -> condition.status().equals("True"))
+                .map(KubeObject.Condition::message)
+                .orElse("");
+    }
+
+    /** @param text empty for a cluster that has nothing to say */
+    private void printSection(Terminal terminal, String title, Function<KubeObject, String> text) {
         var lines = clusters.stream()
-                .filter(cluster -> !new ModelList(cluster).summary().isEmpty())
-                .map(cluster -> "MODELS  " + (clusters.size() == 1 ? "" : cluster.name() + ": ")
-                        + new ModelList(cluster).summary())
+                .filter(cluster -> !text.apply(cluster).isEmpty())
+                .map(cluster -> "%-8s".formatted(title) + (clusters.size() == 1 ? "" : cluster.name() + ": ")
+                        + text.apply(cluster))
                 .toList();
         if (!lines.isEmpty()) {
             terminal.line("");
@@ -191,10 +230,18 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
         add(notes, "swarmcluster", clusters);
         add(notes, "swarmagent", agents);
         add(notes, "swarmtask", tasks.stream()
+                .filter(task -> !isSettled(task))
                 .filter(task -> !failedWithAnEarlierKey(TaskRow.ofResource(task, ""), task.text("status.clusterUid")))
                 .toList());
         add(notes, "swarmmemory", memories);
         return notes;
+    }
+
+    /** The end or the interruption of a job is in the list of jobs. A task that has completed or was cancelled needs nobody. */
+    private static boolean isSettled(KubeObject task) {
+        var phase = task.text("status.phase");
+        return phase.equals("Completed") || phase.equals("Cancelled") && task.json().at("/spec/cancel").asBoolean()
+                || Jobs.kind(task).isPresent() && (TaskEnd.of(task).isPresent() || Interrupted.is(task));
     }
 
     /**

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code swarm status}. */
-@Command(name = "status", description = "Show an overview: clusters, agents by type, tasks by phase, and any problems.")
+@Command(name = "status", description = "Show an overview: clusters, agents by type, tasks by phase, jobs, and any problems.")
 public final class StatusCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
@@ -31,7 +31,7 @@ public final class StatusCommand implements Callable<Integer> {
             var overview = read(api);
             var history = new History(overview.tasks(), false);
             var warnings = history.ask(overview.clusters(), swarm -> ServiceOptions.hivemind(api, swarm), null);
-            overview.print(context.terminal(), history.rows());
+            overview.print(context.terminal(), history.rowsWithWholeTables(), api::selection);
             warnings.forEach(warning -> context.terminal().say("swarm: " + warning));
             return ExitCode.OK;
         }

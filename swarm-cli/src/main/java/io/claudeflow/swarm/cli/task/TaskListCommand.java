@@ -16,6 +16,7 @@ import io.claudeflow.swarm.cli.resource.WatchPrinter;
 import io.claudeflow.swarm.cli.status.Overview;
 import io.claudeflow.swarm.cli.task.history.History;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
+import io.claudeflow.swarm.cli.task.history.TaskTable;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,11 +94,11 @@ public final class TaskListCommand implements Callable<Integer> {
                 selector == null ? Map.of() : Map.of("labelSelector", selector)), allNamespaces);
         var warnings = history.ask(selector == null ? Overview.list(api, namespace, "swarmclusters") : List.of(),
                 swarm -> ServiceOptions.hivemind(api, swarm), since);
-        var rows = history.rows().stream().filter(wanted).toList();
+        var rows = (output == Output.WIDE ? history.rows() : history.rowsWithWholeTables()).stream().filter(wanted).toList();
         if (rows.isEmpty()) {
             context.terminal().say("No tasks found.");
         } else {
-            History.print(context.terminal(), rows, now, output == Output.WIDE);
+            new TaskTable(context.terminal(), api::selection, now, output == Output.WIDE).print(rows);
         }
         warnings.forEach(warning -> context.terminal().say("swarm: " + warning));
         return ExitCode.OK;

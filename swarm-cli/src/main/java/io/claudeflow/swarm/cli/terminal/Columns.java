@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.terminal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -13,6 +14,7 @@ public final class Columns {
     private static final String GAP = "   ";
     /** No column is cut below this width. */
     private static final int NARROWEST = 9;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}]+");
 
     private final List<Integer> widths = new ArrayList<>();
     private final boolean colour;
@@ -42,8 +44,13 @@ public final class Columns {
      * @param whole nothing is cut
      */
     public static void printFitting(Terminal terminal, List<List<String>> rows, boolean whole) {
+        fitting(terminal, rows, whole).forEach(terminal::line);
+    }
+
+    /** The lines that {@link #printFitting} prints. */
+    public static List<String> fitting(Terminal terminal, List<List<String>> rows, boolean whole) {
         var plain = rows.stream()
-                .map(row -> row.stream().map(cell -> cell.strip().replaceAll("[\\p{Cc}\\p{Cf}]+", " ")).toList())
+                .map(row -> row.stream().map(cell -> UNPRINTABLE.matcher(cell.strip()).replaceAll(" ")).toList())
                 .toList();
         var columns = new Columns(terminal.colour());
         columns.fit(plain);
@@ -56,9 +63,11 @@ public final class Columns {
                 widths.set(widest, widths.get(widest) - 1);
             }
         }
-        plain.forEach(row -> terminal.line(columns.row(IntStream.range(0, row.size())
-                .mapToObj(at -> cut(row.get(at), widths.get(at), at < row.size() - 1))
-                .toList())));
+        return plain.stream()
+                .map(row -> columns.row(IntStream.range(0, row.size())
+                        .mapToObj(at -> cut(row.get(at), widths.get(at), at < row.size() - 1))
+                        .toList()))
+                .toList();
     }
 
     /** @param middle for names, which often differ only at their end */

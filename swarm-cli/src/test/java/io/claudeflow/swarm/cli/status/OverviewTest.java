@@ -45,6 +45,26 @@ class OverviewTest {
                 new Overview(List.of(), List.of(), tasks, List.of(), Clock.systemUTC()).waiting());
     }
 
+    @Test
+    void aJobThatHasEndedAndATaskThatWasCancelledAreNoProblems() {
+        assertEquals(List.of(0, 0, 1), List.of(notesOfEndedTask("fix-", "Failed"),
+                notesOfEndedTask("task-", "Cancelled"), notesOfEndedTask("task-", "Failed")));
+    }
+
+    private static int notesOfEndedTask(String generateName, String phase) {
+        var task = JsonNodeFactory.instance.objectNode();
+        task.putObject("metadata").put("generateName", generateName);
+        task.putObject("spec").put("executor", "llm").put("cancel", phase.equals("Cancelled"));
+        task.putObject("status")
+                .put("phase", phase)
+                .putArray("conditions")
+                .addObject()
+                .put("type", "Failed")
+                .put("status", "True");
+        return new Overview(List.of(), List.of(), List.of(new KubeObject(task)), List.of(), Clock.systemUTC()).notes()
+                .size();
+    }
+
     private static int notesOfTaskThatFailedAtNoon(String message, String providersReadySince) {
         var task = JsonNodeFactory.instance.objectNode();
         task.putObject("status")

@@ -22,6 +22,14 @@ public final class ReleasedTexts {
     /** The format of the end of a failed check's report. By it, an agent knows whether a stored conversation has that report. It takes the attempt. */
     public static final String CHECK_ATTEMPT_MARKER = "\n(This was attempt %s of the check.)";
 
+    /** Ends the message of a SwarmTask that those releases have completed with warnings. */
+    public static final String SEE_WARNINGS = "; see .status.warnings";
+
+    // Lists of jobs take their figures from these three, in the tasks of today too. A test runs real jobs to keep both sides alike.
+    private static final Pattern FAILED_ITEMS = Pattern.compile("(\\d{1,9}) of \\d+ \\w+ failed \\(");
+    private static final Pattern ITEMS_TO_CHECK = Pattern.compile("to check: (\\d{1,9}) of ");
+    private static final Pattern SPENT_BUDGET = Pattern.compile("the (task|swarm)'s budget of [^;]{1,80} is spent");
+
     private static final String WAIT = "waits for the swarm's ";
     private static final Map<String, Pattern> TASK_CODES = Map.of( //
             TaskCodes.AGENTS_BUSY, Pattern.compile("are busy, "), //
@@ -58,6 +66,25 @@ public final class ReleasedTexts {
 
     public static boolean saysSwarmBudgetIsSpent(String problem) {
         return problem.startsWith("the swarm's budget of ");
+    }
+
+    public static boolean saysBudgetIsSpent(String message) {
+        return SPENT_BUDGET.matcher(message).find();
+    }
+
+    /** How many items have failed according to the message of a task with items; 0 for any other message. */
+    public static int failedItems(String message) {
+        return leadingNumber(FAILED_ITEMS, message);
+    }
+
+    /** How many items are to check according to a task's warning; 0 for any other warning. */
+    public static int itemsToCheck(String warning) {
+        return leadingNumber(ITEMS_TO_CHECK, warning);
+    }
+
+    private static int leadingNumber(Pattern pattern, String text) {
+        var found = pattern.matcher(text);
+        return found.lookingAt() ? Integer.parseInt(found.group(1)) : 0;
     }
 
     public static boolean saysPromptWasCut(String warning) {

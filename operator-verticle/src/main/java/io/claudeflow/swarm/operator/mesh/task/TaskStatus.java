@@ -319,8 +319,12 @@ final class TaskStatus {
             case PENDING -> waits == null ? said : waits;
             case RUNNING -> waits != null && PlacementReasons.betweenSteps(state) ? waits : said;
             case SUSPENDED -> said;
-            case COMPLETED -> state.output().warnings().isEmpty() ? said : said + "; see .status.warnings";
+            case COMPLETED -> withWarnings(said, state.output().warnings().size());
         };
+    }
+
+    private static @Nullable String withWarnings(@Nullable String message, int count) {
+        return count == 0 ? message : message + "; " + count + (count == 1 ? " warning" : " warnings");
     }
 
     private static Phase phase(TaskState state) {

@@ -59,7 +59,8 @@ public record UsageCost(String model, @Nullable BigDecimal amount, CostBasis bas
                         + details + Costs.estimateClause(part.basis));
     }
 
-    private UsageCost plus(UsageCost other) {
+    /** Both need an amount, in the same currency. */
+    public UsageCost plus(UsageCost other) {
         return new UsageCost("", Objects.requireNonNull(amount).add(other.amount), basis.plus(other.basis), List.of());
     }
 }

@@ -3,22 +3,17 @@ package io.claudeflow.swarm.cli.task.history;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.service.EventReader;
 import io.claudeflow.swarm.cli.service.HivemindClient;
-import io.claudeflow.swarm.cli.terminal.Age;
-import io.claudeflow.swarm.cli.terminal.Columns;
-import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +24,19 @@ public final class History {
     private static final Duration EVENTS_KEPT = Duration.ofHours(1);
 
     private final Map<String, TaskRow> byUid = new HashMap<>();
+    private final Map<String, List<KubeObject>> tables = new HashMap<>();
     private final boolean namespaces;
 
     /** @param namespaces whether names begin with their namespace */
     public History(List<KubeObject> swarmTasks, boolean namespaces) {
         this.namespaces = namespaces;
-        swarmTasks.forEach(task -> add(TaskRow.ofResource(task, prefix(task))));
+        for (var task : swarmTasks) {
+            var row = TaskRow.ofResource(task, prefix(task));
+            add(row);
+            if (!row.table().isEmpty()) {
+                tables.computeIfAbsent(task.namespace() + "/" + row.table(), _ -> new ArrayList<>()).add(task);
+            }
+        }
     }
 
     private String prefix(KubeObject object) {
@@ -88,34 +90,18 @@ public final class History {
 
     /** The oldest first. */
     public List<TaskRow> rows() {
-        return byUid.values()
-                .stream()
-                .filter(row -> !row.isPassedModelCheck())
-                .sorted(Comparator.comparing(TaskRow::time).thenComparing(TaskRow::name))
-                .toList();
+        return sorted(byUid.values().stream());
     }
 
-    /** @param wide with the UIDs, and nothing is cut */
-    public static void print(Terminal terminal, List<TaskRow> tasks, Instant now, boolean wide) {
-        var rows = new ArrayList<List<String>>();
-        rows.add(List.of("NAME", "PHASE", "FROM", "AGO", "TOOK", "UID", "BY", "MESSAGE"));
-        tasks.forEach(task -> rows.add(List.of(task.name(), task.phase(), task.from(),
-                Age.of(Duration.between(task.time(), now)), task.duration(), task.uid(), task.submittedBy(),
-                task.message().equalsIgnoreCase(task.phase()) ? "" : task.message())));
-        var header = rows.getFirst();
-        // Names say nothing to a person who has the swarm alone.
-        var omitted = wide
-                ? Set.<String>of()
-                : tasks.stream().map(TaskRow::submittedBy).filter(name -> !name.isEmpty()).distinct().count() > 1
-                        ? Set.of("UID", "FROM")
-                        : Set.of("UID", "BY");
-        Columns.printFitting(terminal,
-                rows.stream()
-                        .map(row -> IntStream.range(0, row.size())
-                                .filter(column -> !omitted.contains(header.get(column)))
-                                .mapToObj(row::get)
-                                .toList())
-                        .toList(),
-                wide);
+    /** Like {@link #rows}, with one row for all parts of a table. */
+    public List<TaskRow> rowsWithWholeTables() {
+        return sorted(Stream.concat(byUid.values().stream().filter(row -> row.table().isEmpty()),
+                tables.values().stream().map(parts -> TaskRow.ofTable(parts, prefix(parts.getFirst())))));
+    }
+
+    private static List<TaskRow> sorted(Stream<TaskRow> rows) {
+        return rows.filter(row -> !row.isPassedModelCheck())
+                .sorted(Comparator.comparing(TaskRow::time).thenComparing(TaskRow::name))
+                .toList();
     }
 }

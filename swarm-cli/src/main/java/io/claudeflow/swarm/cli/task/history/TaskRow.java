@@ -3,11 +3,21 @@ package io.claudeflow.swarm.cli.task.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.llm.ModelCheck;
+import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import io.claudeflow.swarm.cli.task.client.Templates;
+import io.claudeflow.swarm.cli.terminal.Line;
 import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,26 +28,63 @@ import org.jspecify.annotations.Nullable;
  * @param phase {@code Scheduled} for a template, and {@code Refused} for a SwarmTask that the operator does not accept
  * @param ended null: it has not
  * @param schedule the name of the template whose run it is, or empty
+ * @param namespace empty unless it is a SwarmTask
+ * @param job null unless it is one of the two jobs
  */
 public record TaskRow(String name, String uid, String from, String phase, Instant submitted, @Nullable Instant ended,
         String duration, String message, String schedule, boolean inputRequired, String submittedBy,
-        Set<String> codes) {
+        Set<String> codes, String namespace, @Nullable JobSummary job) {
     private static final String CLIENT = "client";
 
     /** @param prefix stands before its name */
     public static TaskRow ofResource(KubeObject task, String prefix) {
-        var phase = task.refusal().isPresent() ? "Refused" : task.text("status.phase");
-        boolean scheduled = !task.text("status.schedule.nextRunAt").isEmpty()
-                || Templates.watchesIssues(task) && phase.equals("Pending");
-        return new TaskRow(prefix + task.name(), task.ledgerUid(), "kubectl",
-                scheduled ? "Scheduled" : phase.isEmpty() ? "Pending" : phase,
+        return new TaskRow(prefix + task.name(), task.ledgerUid(), "kubectl", phaseOf(task),
                 task.instant("metadata.creationTimestamp").orElse(Instant.EPOCH),
                 task.instant("status.finishedAt").orElse(null), task.text("status.duration"),
-                task.refusal().orElse(task.text("status.message")),
+                task.refusal().orElseGet(() -> message(task)),
                 task.json().at("/metadata/ownerReferences/0/name").asText(),
                 task.holds("InputRequired"),
                 PersonName.printable(task.json().at("/metadata/annotations").path(PersonName.ANNOTATION).asText()),
-                TaskStatus.codes(task.json().path("status")));
+                TaskStatus.codes(task.json().path("status")), task.namespace(),
+                JobSummary.of(List.of(task), false).orElse(null));
+    }
+
+    /** One row for the parts of a table, with the name and the UID of the first. */
+    public static TaskRow ofTable(Collection<KubeObject> tasks, String prefix) {
+        var parts = tasks.stream()
+                .sorted(Comparator.comparingInt(task -> TablePart.of(task).orElseThrow().number()))
+                .toList();
+        var first = ofResource(parts.getFirst(), prefix);
+        var job = JobSummary.of(parts, true).orElseThrow();
+        var ends = parts.stream().flatMap(part -> part.instant("status.finishedAt").stream()).toList();
+        var ended = ends.size() < parts.size() || job.outcome().interrupted() ? null : Collections.max(ends);
+        return new TaskRow(first.name, first.uid, first.from, job.outcome().phase(), first.submitted, ended,
+                ended == null || ended.isBefore(first.submitted)
+                        ? ""
+                        : Durations.format(Duration.between(first.submitted, ended).truncatedTo(ChronoUnit.SECONDS)),
+                job.outcome().detail(), "", false, first.submittedBy, first.codes, first.namespace, job);
+    }
+
+    static String phaseOf(KubeObject task) {
+        var phase = task.refusal().isPresent() ? "Refused" : task.text("status.phase");
+        boolean scheduled = !task.text("status.schedule.nextRunAt").isEmpty()
+                || Templates.watchesIssues(task) && phase.equals("Pending");
+        return scheduled ? "Scheduled" : phase.isEmpty() ? "Pending" : phase;
+    }
+
+    /** The message of a completed task only counts its warnings, or points to them. */
+    private static String message(KubeObject task) {
+        var message = task.text("status.message").replace(ReleasedTexts.SEE_WARNINGS, "");
+        var warnings = task.texts("status.warnings");
+        return warnings.isEmpty() || !task.text("status.phase").equals("Completed")
+                ? message
+                : (message.startsWith("completed") ? "" : message + "; ") + "warning: "
+                        + Line.printable(warnings.getFirst());
+    }
+
+    /** The id of the table that this job is a part of; empty for any other task. */
+    public String table() {
+        return job == null ? "" : job.table();
     }
 
     public static TaskRow ofLedger(JsonNode task, String prefix) {
@@ -46,7 +93,8 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
                 Instant.parse(task.path("submittedAt").asText()),
                 task.has("finishedAt") ? Instant.parse(task.path("finishedAt").asText()) : null,
                 task.path("duration").asText(), task.path("message").asText(), "",
-                task.path("inputRequired").asBoolean(), task.path("submittedBy").asText(), TaskStatus.codes(task));
+                task.path("inputRequired").asBoolean(), task.path("submittedBy").asText(), TaskStatus.codes(task), "",
+                null);
     }
 
     /** From the event of its end, which has no duration. Only the UID of a SwarmTask has nothing after its UUID. */
@@ -56,7 +104,7 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
         return new TaskRow(prefix + event.path("subject").asText(), uid, uid.contains(".") ? CLIENT : "kubectl",
                 Phrases.capitalized(event.path("type").asText().substring("swarm.task.".length())), time, time, "",
                 event.at("/data/message").asText(), "", false, event.at("/data/submittedBy").asText(),
-                TaskStatus.codes(event.path("data")));
+                TaskStatus.codes(event.path("data")), "", null);
     }
 
     boolean isPassedModelCheck() {

@@ -35,7 +35,7 @@ public final class EarlierVerdicts {
         }
     }
 
-    private static List<String> recorded(KubeObject task) {
+    public static List<String> recorded(KubeObject task) {
         return task.map("metadata.annotations").getOrDefault(ANNOTATION, "").lines().toList();
     }
 }

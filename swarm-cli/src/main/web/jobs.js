@@ -1,0 +1,53 @@
+// What the jobs of swarm fix and swarm extract were, and how they have ended.
+/** @import { Job, TaskRow } from './types.js' */
+/** @import { SwarmState } from './state.js' */
+import { html, nothing } from './lib/lit-html.js';
+import { taskLink } from './place.js';
+import { ago, badge, took } from './widgets.js';
+
+const COLUMNS = ['Name', 'Phase', 'What', 'Outcome', 'Cost', 'Submitted'];
+
+/** @param {TaskRow} task */
+export const searchText = ({ name, message, job }) => `${name} ${message} ${job ? `${job.place} ${job.work} ${job.outcome.verdict}` : ''}`;
+
+/** A list with at least one job. @param {SwarmState} state @param {TaskRow[]} tasks */
+export function jobTable(state, tasks) {
+  const severalPeople = new Set(tasks.map(task => task.submittedBy).filter(Boolean)).size > 1;
+  return html`
+    <table class="jobs">
+      <thead><tr>${COLUMNS.map(column => html`<th scope="col">${column}</th>`)}</tr></thead>
+      <tbody>${tasks.map(task => html`<tr>
+        <td><a href=${taskLink(task.uid, task.name)}>${task.name}</a>${severalPeople ? html`<p class="muted">${task.submittedBy}</p>` : nothing}</td>
+        <td>${badge(task.phase)}</td>
+        <td>${task.job ? subject(task.job) : html`<span class="muted">a task from ${task.submittedBy || task.from}</span>`}</td>
+        <td>${task.job ? outcome(state, task, task.job) : clamped(task.message)}</td>
+        <td>${task.job?.cost}</td>
+        <td>${ago(task.submitted)}${task.duration ? html` <p class="muted">took ${took(task.duration)}</p>` : nothing}</td></tr>`)}</tbody>
+    </table>`;
+}
+
+/** @param {string} text @param {string} [style] */
+const clamped = (text, style = '') => text ? html`<p class=${style} title=${text}>${text}</p>` : nothing;
+
+/** @param {Job} job */
+const subject = ({ place, work }) => html`${clamped(place)} ${work ? html`<p title=${work}><code>${work}</code></p>` : nothing}`;
+
+/** @param {SwarmState} state @param {TaskRow} task @param {Job} job */
+const outcome = (state, task, { outcome: { verdict, detail, interrupted } }) =>
+  html`<b>${verdict}</b> ${interrupted ? html`<div>${howToGoOn(state, task)}</div>` : clamped(detail, 'muted')}`;
+
+/** @param {SwarmState} state @param {TaskRow} task */
+const howToGoOn = (state, task) => html`To go on, repeat its command, or: <code>swarm task wait ${task.name}${state.cluster?.selection}</code>`;
+
+/** The lines below the title of a job's task. A part of a table links to the other parts. @param {SwarmState} state @param {TaskRow | undefined} task */
+export function aboutJob(state, task) {
+  if (!task?.job) return nothing;
+  const { place, work, table, outcome: { interrupted } } = task.job;
+  const parts = table ? state.tasks.filter(other => other.job?.table === table).sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })) : [];
+  return html`
+    <p class="about-job">${place} <code>${work}</code></p>
+    ${interrupted ? html`<p class="about-job">It was interrupted. ${howToGoOn(state, task)}</p>` : nothing}
+    ${parts.length ? html`<nav class="tabs about-job" aria-label="Parts of the table">${parts.map(part => html`
+      <a href=${taskLink(part.uid, part.name)} aria-current=${String(part === task)} title=${part.job?.outcome.verdict ?? ''}>
+        Part ${part.name.split('-').at(-1)} ${part.phase === 'Completed' ? nothing : badge(part.phase)}</a>`)}</nav>` : nothing}`;
+}
