@@ -9,7 +9,6 @@ import io.claudeflow.swarm.documents.table.CsvWriter;
 import io.claudeflow.swarm.documents.table.OutputTable;
 import io.claudeflow.swarm.documents.table.TableFormat;
 import io.claudeflow.swarm.documents.table.WorkbookEdits;
-import io.claudeflow.swarm.documents.xlsx.Grid;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
@@ -17,7 +16,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A file for the table of a task's items. Its extension chooses the format.
@@ -60,9 +59,10 @@ public record TableFile(Path path, boolean replaces) {
 
     /** Throws Invalid if the file cannot have a row for each of that many items, so that this is known before any model is paid. */
     public void requireRoom(long items) {
-        Usage.require(!isWorkbook() || items < Grid.MAX_ROWS, String.format(Locale.ROOT,
-                "--output: there are %,d items, and a sheet of Excel takes at most %,d rows; use a .csv or .jsonl file",
-                items, Grid.MAX_ROWS - 1));
+        var problem = isWorkbook()
+                ? WorkbookSize.problem(items, Runtime.getRuntime().maxMemory())
+                : Optional.<String>empty();
+        Usage.require(problem.isEmpty(), "--output: " + problem.orElse("") + "; a .csv or .jsonl file has no such limit");
     }
 
     /** Returns what people have corrected or confirmed in the file, if it is a workbook that {@link #write} will update. */
@@ -80,7 +80,14 @@ public record TableFile(Path path, boolean replaces) {
      * @return whether the file has rows to check that the table does not have
      */
     public boolean write(OutputTable table, StoreState store, String task, Terminal terminal) {
-        if (!isStandardOutput()) {
+        var tooLarge = isWorkbook()
+                ? WorkbookSize.problem(table, Runtime.getRuntime().maxMemory())
+                : Optional.<String>empty();
+        if (tooLarge.isPresent()) {
+            var other = new TableFile(Path.of(path + ".csv"), replaces);
+            terminal.warn(path + " was not written, because " + tooLarge.get() + "; the table goes to " + other.path);
+            return other.save(table, store, task, terminal);
+        } else if (!isStandardOutput()) {
             return save(table, store, task, terminal);
         } else if (terminal.interactive()) {
             AlignedTable.print(table, task, terminal);
