@@ -38,6 +38,8 @@ final class FeatureLevels {
             case LedgerCommand.Elect elect when elect.rules().judgedByModels() -> LedgerEntry.DATA_LEVEL;
             case LedgerCommand.WriteRegister write when write.name().equals(Registers.CONVERSATIONS) ->
                 LedgerEntry.DATA_LEVEL;
+            case LedgerCommand.WriteRegister write when write.name().equals(Registers.SUSPENSIONS) ->
+                LedgerEntry.SUSPENSION_LEVEL;
             case LedgerCommand.WriteRegister _ -> LedgerEntry.REGISTER_LEVEL;
             case LedgerCommand.CountUsage _,LedgerCommand.PauseStep _,LedgerCommand.DecideApproval _,LedgerCommand.UseApproval _ ->
                 LedgerEntry.LLM_LEVEL;
@@ -70,6 +72,9 @@ final class FeatureLevels {
 
     /** The feature level that a reader needs for that image. */
     static int level(LedgerImage image) {
+        if (image.registers().stream().anyMatch(register -> register.name().equals(Registers.SUSPENSIONS))) {
+            return LedgerEntry.SUSPENSION_LEVEL;
+        }
         if (image.tasks()
                 .stream()
                 .anyMatch(task -> task.spec().hasTurnFields() || !OlderVotes.lacksGroups(task))

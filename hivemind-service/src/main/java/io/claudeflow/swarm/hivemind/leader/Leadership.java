@@ -336,6 +336,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         polls.tick(now);
         judges.tick(now);
         gateway.tick(now);
+        dispatch.sender().deferred().tick(now, gateway::hasCall, gateway::isHeldBack);
         conversationRules.tick(now);
         members.tick(now);
         log.tick(now);

@@ -32,8 +32,10 @@ public record LedgerEntry(int featureLevel, long epoch, long time, long wallMill
     public static final int PROOF_LEVEL = 10;
     /** The first level whose tasks name their models and limit their cost, and whose votes on patches take turns, have a review and notice a flaky check. */
     public static final int TURN_LEVEL = 11;
+    /** The first level with {@link Registers#SUSPENSIONS}. */
+    public static final int SUSPENSION_LEVEL = 12;
     /** The highest level that this release reads. */
-    public static final int FEATURE_LEVEL = TURN_LEVEL;
+    public static final int FEATURE_LEVEL = SUSPENSION_LEVEL;
     /** The level of entries without newer features, so that replicas of the previous release can read them too. */
     public static final int COMMON_LEVEL = 2;
 

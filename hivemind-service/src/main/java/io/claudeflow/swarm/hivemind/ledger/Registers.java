@@ -16,6 +16,8 @@ public final class Registers {
      * so these rules begin at one place in the log.
      */
     public static final String CONVERSATIONS = "conversations";
+    /** Once it is written, a suspended conversation has the time to finish its call, and the deadline of a suspended judge does not run. */
+    public static final String SUSPENSIONS = "suspensions";
     /** The register in which the leader saves which agents it avoids. */
     public static final String EXPERIENCE = "experience";
     /** The register that exists once the log has an eviction, which shows that absent replicas can read one. */
@@ -70,6 +72,10 @@ public final class Registers {
                     "there are " + MAX + " registers already, and none is ever deleted: use one of them");
         }
         return refusal(write.name());
+    }
+
+    public boolean suspensionRules() {
+        return get(SUSPENSIONS).version() > 0;
     }
 
     public boolean conversationRules() {

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
 import io.claudeflow.swarm.hivemind.ledger.patch.Jury;
 import io.claudeflow.swarm.hivemind.ledger.patch.OlderVotes;
+import io.claudeflow.swarm.hivemind.ledger.task.Suspensions;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
@@ -77,6 +78,9 @@ public final class ModelJudges {
                 .stream()
                 .filter(voter -> !decision.hasVoted(voter.agentUid()) && (voter.lost() || !runs(uid(decision, voter))))
                 .toList();
+        if (task != null) {
+            decision.electorate().forEach(voter -> suspendWith(task, uid(decision, voter)));
+        }
         if (task == null || task.suspended() || due.isEmpty()) {
             return;
         }
@@ -86,6 +90,16 @@ public final class ModelJudges {
             if (writing.add(uid)) {
                 advance(decision, task, jury, voter).onComplete(_ -> writing.remove(uid));
             }
+        }
+    }
+
+    private void suspendWith(Task judged, String uid) {
+        var judge = view.task(uid);
+        if (judge != null && !judge.terminal() && judge.suspended() != judged.suspended() && writing.add(uid)) {
+            submissions
+                    .update(new LedgerCommand.Update(uid, judge.about().generation() + 1, judged.suspended(),
+                            judge.spec().priority()))
+                    .onComplete(_ -> writing.remove(uid));
         }
     }
 
@@ -163,7 +177,7 @@ public final class ModelJudges {
     }
 
     private static String uid(Decision decision, Voter voter) {
-        return decision.id() + "/judge/" + decision.roundId() + "/" + voter.agentUid();
+        return decision.id() + Suspensions.JUDGE + decision.roundId() + "/" + voter.agentUid();
     }
 
     private boolean runs(String uid) {

@@ -25,6 +25,7 @@ public final class StepSender {
     private final AgentFrames frames;
     private final Experience experience;
     private final TopologyPlacement topology;
+    private final DeferredStops deferred;
     /** Attempts that are being handed back because the assigned process was gone: they are not sent to its successor either. */
     private final Set<StepKey> untold = new HashSet<>();
 
@@ -37,6 +38,11 @@ public final class StepSender {
         this.frames = frames;
         this.experience = experience;
         this.topology = topology;
+        deferred = new DeferredStops(view, this::stop);
+    }
+
+    public DeferredStops deferred() {
+        return deferred;
     }
 
     /** Sends a step to the process that it was assigned to; if another process has replaced that one, hands the step back. */
@@ -61,8 +67,12 @@ public final class StepSender {
         }
     }
 
-    /** Tells an agent to stop a step. */
+    /** Tells an agent to stop a step. A suspended conversation finishes its call first. */
     public void cancel(Task task, Step step) {
+        deferred.request(task, step);
+    }
+
+    private void stop(Task task, Step step) {
         var holder = step.holder();
         var termination = task.termination();
         if (holder != null) {

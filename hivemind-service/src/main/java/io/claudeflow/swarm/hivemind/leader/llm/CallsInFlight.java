@@ -82,6 +82,10 @@ final class CallsInFlight {
         return tokensByAccount.getOrDefault(account, 0L);
     }
 
+    boolean has(StepKey step) {
+        return calls.values().stream().anyMatch(call -> call.step().equals(step));
+    }
+
     long count(String provider) {
         return countByProvider.getOrDefault(provider, 0L);
     }

@@ -6,7 +6,9 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.llm.Account;
+import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
+import io.claudeflow.swarm.hivemind.ledger.task.Suspensions;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.UsageView;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -54,6 +56,8 @@ public final class GatewayRequests {
     private final long rateKnownAt;
     /** The gateways whose calls from before this term are counted. */
     private final Set<Long> reportedGateways = new HashSet<>();
+    /** The steps that have asked for a call during a suspension. */
+    private final Set<StepKey> heldBack = new HashSet<>();
     private long limitedUntil = Long.MIN_VALUE;
     private long lastTick = Long.MIN_VALUE;
 
@@ -95,10 +99,14 @@ public final class GatewayRequests {
 
     /**
      * Counts the call as in flight. Returns false instead if the calls already in flight may exhaust a budget or fill the provider's capacity, or if a
-     * new leader does not know them yet.
+     * new leader does not know them yet, or if its task is suspended.
      */
     private boolean start(HivemindCommand.AdmitModelCall call, Task task, int parallelism, long now) {
         var limit = limits.computeIfAbsent(call.provider(), _ -> new CallLimit());
+        if (isSuspended(call.step())) {
+            heldBack.add(call.step());
+            return false;
+        }
         if (inFlight.count(call.provider()) >= limit.allowed(parallelism)
                 || call.budget().requestsPerMinute() != null && now < rateKnownAt
                 || call.slots() > 0 && inFlight.count(call.provider()) >= call.slots()
@@ -112,6 +120,27 @@ public final class GatewayRequests {
             limit.started(call.id(), task.uid(), parallelism, now);
         }
         return true;
+    }
+
+    /** A step that a suspension stops makes no further call, even if its task has been resumed since. A judge follows its task. */
+    private boolean isSuspended(StepKey key) {
+        var task = view.task(key.taskUid());
+        var step = view.held(key);
+        if (task == null || step == null) {
+            return true;
+        }
+        var judged = Suspensions.isJudge(task) ? view.task(Account.of(task.uid())) : null;
+        return step.phase() == StepPhase.CANCELLING && task.termination() == null
+                || judged != null && judged.suspended();
+    }
+
+    public boolean hasCall(StepKey step) {
+        return inFlight.has(step);
+    }
+
+    /** Whether the step waits for a call that it may not make, because its task is suspended. */
+    public boolean isHeldBack(StepKey step) {
+        return heldBack.contains(step);
     }
 
     private void reserve(HivemindCommand.AdmitModelCall call, long now) {
@@ -260,6 +289,7 @@ public final class GatewayRequests {
 
     public void tick(long now) {
         lastTick = now;
+        heldBack.removeIf(step -> view.held(step) == null || !isSuspended(step));
         inFlight.expire(now, step -> view.held(step) != null)
                 .forEach(id -> limits.values().forEach(limit -> limit.forget(id, now)));
         limits.entrySet()

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.Registers;
 import io.claudeflow.swarm.hivemind.ledger.task.LedgerBytes;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskLimits;
@@ -125,6 +126,10 @@ public final class TaskSubmissions {
         var budget = changed(known, update.budget());
         if (isUnreadable(budget)) {
             return Future.failedFuture(needsThisRelease("a changed budget"));
+        }
+        if (update.suspend() && known != null && TaskLimits.needsLlmLevel(known.spec())
+                && !view.registers().suspensionRules() && releases.readSuspensionLevel()) {
+            log.note(new LedgerCommand.WriteRegister(Registers.SUSPENSIONS, 0, "1"));
         }
         var plain = new LedgerCommand.Update(update.taskUid(), update.generation(), update.suspend(), update.priority(),
                 null, budget);

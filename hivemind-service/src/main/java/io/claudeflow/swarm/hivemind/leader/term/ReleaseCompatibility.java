@@ -107,6 +107,11 @@ public final class ReleaseCompatibility {
                 || view.decisions().stream().anyMatch(decision -> decision.rules().usesGroups());
     }
 
+    /** Whether all voters say that they read {@link LedgerEntry#SUSPENSION_LEVEL}. */
+    public boolean readSuspensionLevel() {
+        return List.of().equals(below(LedgerEntry.SUSPENSION_LEVEL));
+    }
+
     /** The error while {@link #readLlm} is false. */
     public static SwarmException llmUnreadable() {
         return new SwarmException(ErrorCode.UNAVAILABLE,

@@ -11,6 +11,7 @@ import io.claudeflow.swarm.hivemind.ledger.swarm.Decisions;
 import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
 import io.claudeflow.swarm.hivemind.ledger.task.Results;
 import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
+import io.claudeflow.swarm.hivemind.ledger.task.Suspensions;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.Task.TerminationRequest;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskLimits;
@@ -275,13 +276,16 @@ final class StepLifecycle implements PatchVote.Lifecycle {
     Step suspend(Task task, Step step) {
         return switch (step.phase()) {
             case ELECTING, WAITING, BACKOFF, JOB_WANTED, JOB_RUNNING -> lost(step).to(StepPhase.SUSPENDED, Step.NEVER);
-            case ASSIGNED, RUNNING -> step.to(StepPhase.CANCELLING, guard(task));
+            case ASSIGNED, RUNNING -> step.to(StepPhase.CANCELLING, guard(task, step));
             case BLOCKED, DECIDING, QUEUED, SUSPENDED, CANCELLING, FINISHED -> step;
         };
     }
 
-    private long guard(Task task) {
-        return after(task.spec().timeouts().grace().plusMillis(state.leaseMillis));
+    private long guard(Task task, Step step) {
+        var guard = task.spec().timeouts().grace().plusMillis(state.leaseMillis);
+        return after(task.suspended() && state.registers.suspensionRules() && Suspensions.finishesCall(task, step)
+                ? guard.plus(Suspensions.LONGEST_CALL)
+                : guard);
     }
 
     /** A step has ended for good: ends the task, or continues with the next steps of its graph. */

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.task.PendingOutcome;
 import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
+import io.claudeflow.swarm.hivemind.ledger.task.Suspensions;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.Task.TerminationRequest;
 import io.claudeflow.swarm.kit.config.Durations;
@@ -223,6 +224,7 @@ final class TaskRules {
                     : step.phase() == StepPhase.SUSPENDED && !paused(task, step) ? attempts.ready(next, step) : step);
         }
         attempts.suspended(task, update.suspend());
+        next = state.registers.suspensionRules() ? Suspensions.withTime(next, state.time) : next;
         state.put(state.note(next, update.suspend() ? "Suspended" : "Unsuspended", null, task.root().begun(),
                 update.suspend() ? "stopped for the time being" : "goes on"));
         return new Done(state.seq());
