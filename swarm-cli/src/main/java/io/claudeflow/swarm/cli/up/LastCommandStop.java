@@ -61,6 +61,11 @@ record LastCommandStop(LocalSwarmServer server, DataDirectory data, Terminal ter
 
     private void settle() {
         var work = new OpenWork(server.api());
+        try {
+            work.interruptJobs();
+        } catch (SwarmException e) {
+            terminal.say("swarm: the unfinished jobs were not suspended: " + e.getMessage());
+        }
         work.note(data);
         DataFolder.forget(data);
         try {

@@ -23,6 +23,7 @@ final class LocalSwarmServer implements AutoCloseable {
     private static final Duration STOP = Duration.ofSeconds(15);
     private static final Duration ABANDON = Duration.ofSeconds(20);
     private static final Duration NOTE_WITHIN = Duration.ofSeconds(3);
+    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(20);
 
     private final Terminal terminal;
     private final DataDirectory data;
@@ -122,6 +123,7 @@ final class LocalSwarmServer implements AutoCloseable {
 
     private void noteOpenWork() {
         try {
+            var _ = Thread.ofVirtual().start(new OpenWork(api)::awaitInterruptedJobs).join(ANSWERS_WITHIN);
             var _ = Thread.ofVirtual().start(() -> new OpenWork(api).note(data)).join(NOTE_WITHIN);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

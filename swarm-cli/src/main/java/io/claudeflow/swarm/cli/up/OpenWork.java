@@ -24,15 +24,18 @@ record OpenWork(KubeApi api) {
     private static final String NOTE = "unfinished-tasks";
     private static final Logger LOG = LoggerFactory.getLogger(OpenWork.class);
 
-    /** Throws OpenWork if there is any. It works before the pods start. */
+    /** Throws OpenWork if there is any beside the user's jobs. Those are suspended, until a command goes on with them. It works before the pods start. */
     void refuse(DataDirectory data) {
-        var names = list("swarmtasks").stream()
+        var tasks = list("swarmtasks");
+        var jobs = StoredJobs.among(api, tasks);
+        var names = tasks.stream()
                 .map(task -> TaskRow.ofResource(task, ""))
-                .filter(OpenWork::open)
+                .filter(task -> open(task) && !jobs.has(task))
                 .map(TaskRow::name)
                 .toList();
         // A swarm that was killed has left its record and no note, so only the status of its agents tells of such tasks.
         if (names.isEmpty() && (Files.exists(data.path().resolve(NOTE)) || Files.exists(data.runRecord())
+                && !jobs.anyUnfinished()
                 && list("swarmagents").stream().anyMatch(agent -> agent.number("status.running", 0) > 0))) {
             names = List.of("tasks that came over HTTP, gRPC or the bus");
         }
@@ -42,14 +45,33 @@ record OpenWork(KubeApi api) {
                             + String.join(", ", names.stream().limit(NAMES_SHOWN).toList())
                             + (names.size() > NAMES_SHOWN ? ", …)" : ")"));
         }
+        jobs.interrupt();
     }
 
-    /** Whether there is any, or a task has ended within that time. A leader that cannot be asked may have work. */
+    /** Suspends the user's unfinished jobs, as their commands do at a signal. */
+    void interruptJobs() {
+        StoredJobs.among(api, list("swarmtasks")).interrupt();
+    }
+
+    /** Blocks until no interrupted job has a call under way, whose answer a stop would lose. The caller limits the time. */
+    void awaitInterruptedJobs() {
+        try {
+            StoredJobs.among(api, list("swarmtasks")).awaitRest();
+        } catch (SwarmException e) {
+            LOG.atInfo().setCause(e).log("cannot wait for the calls of interrupted jobs");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Whether there is any beside interrupted jobs, or a task has ended within that time. A leader that cannot be asked may have work. */
     boolean within(Duration time) throws InterruptedException {
         var since = Instant.now().minus(time);
-        var history = new History(list("swarmtasks"), false);
+        var tasks = list("swarmtasks");
+        var jobs = StoredJobs.among(api, tasks);
+        var history = new History(tasks, false);
         return !askLeaders(history)
-                || history.rows().stream().anyMatch(task -> open(task) || task.time().isAfter(since));
+                || history.rows().stream().anyMatch(task -> open(task) && !jobs.hasInterrupted(task) || task.time().isAfter(since));
     }
 
     /** Leaves an empty file for {@link #refuse} if a ledger has unfinished tasks of clients, because no ledger can be read before the pods start. */
@@ -57,7 +79,8 @@ record OpenWork(KubeApi api) {
         try {
             var history = new History(List.of(), false);
             boolean complete = askLeaders(history);
-            if (history.rows().stream().anyMatch(OpenWork::open)) {
+            var jobs = StoredJobs.among(api, list("swarmtasks"));
+            if (history.rows().stream().anyMatch(task -> open(task) && !jobs.has(task))) {
                 Files.write(data.path().resolve(NOTE), new byte[0]);
             } else if (complete) {
                 Files.deleteIfExists(data.path().resolve(NOTE));
