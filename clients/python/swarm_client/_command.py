@@ -80,14 +80,14 @@ class Command:
         self._kubeconfig = os.pathsep.join(os.path.abspath(file) for file in os.environ.get("KUBECONFIG", "").split(os.pathsep) if file)
 
     def run(self, verb: str, words: Sequence[str], *, folder: Path | None = None, text: str = "", progress: Progress = show_line) -> Ending:
-        """`text` is its standard input. After Ctrl-C, the command says how to stop or to follow its task."""
+        """`text` is its standard input. After Ctrl-C, the command suspends its job, and says how to go on."""
         messages: deque[str] = deque(maxlen=LINES_IN_ERROR)
         with tempfile.TemporaryFile() as given, tempfile.TemporaryFile() as output:
             given.write(text.encode())
             given.seek(0)
             try:
                 process = subprocess.Popen([self._program, *verb.split(), *self._selection, *words], cwd=folder, stdin=given, stdout=output,
-                                           stderr=subprocess.PIPE, env={**os.environ, "KUBECONFIG": self._kubeconfig},
+                                           stderr=subprocess.PIPE, env={**os.environ, "KUBECONFIG": self._kubeconfig, "SWARM_TEMPORARY_REPORT": "1"},
                                            encoding="utf-8", errors="replace")
             except OSError as error:
                 raise SwarmError(f"swarm {verb} cannot start: {error}") from None

@@ -11,12 +11,14 @@ import io.claudeflow.swarm.cli.job.JobReport;
 import io.claudeflow.swarm.cli.job.JobRunner;
 import io.claudeflow.swarm.cli.job.ModelOptions;
 import io.claudeflow.swarm.cli.local.SwarmSelection;
+import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.submit.Submission;
 import io.claudeflow.swarm.cli.task.table.TableFile;
 import io.claudeflow.swarm.documents.table.OutputTable;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -70,10 +72,16 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
         }
     }
 
-    SwarmTools.Result fix(Arguments arguments) {
+    private JobRunner runner(CommandContext context, Arguments arguments, CompletableFuture<Void> cancelled) {
+        var runner = new JobRunner(context, where, model, arguments.texts("models"));
+        var _ = cancelled.thenRun(runner.jobs()::cancel);
+        return runner;
+    }
+
+    SwarmTools.Result fix(Arguments arguments, CompletableFuture<Void> cancelled) {
         var call = new Call("fix", arguments);
         return call.run("apply", context -> {
-            try (var runner = new JobRunner(context, where, model, arguments.texts("models"))) {
+            try (var runner = runner(context, arguments, cancelled)) {
                 if (call.task == null) {
                     require(arguments.has("check"), "give check, the command that has to pass");
                     var request = fixJob(arguments).request(context);
@@ -107,12 +115,12 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
         return job;
     }
 
-    SwarmTools.Result extract(Arguments arguments) {
+    SwarmTools.Result extract(Arguments arguments, CompletableFuture<Void> cancelled) {
         var call = new Call("extract", arguments);
         return call.run("output", context -> {
             var name = arguments.text("output");
             var file = name == null ? new TableFile(Path.of(TableFile.STANDARD_OUTPUT)) : limits.output(name);
-            try (var runner = new JobRunner(context, where, model, arguments.texts("models"))) {
+            try (var runner = runner(context, arguments, cancelled)) {
                 if (call.task == null) {
                     try (var input = extractJob(arguments, file).read(context, limits::applyTo)) {
                         call.task = input.create(runner, context);

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.mcp;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.process.Version;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
@@ -28,13 +29,15 @@ final class McpServers {
     static final McpJsonMapper MAPPER = new JacksonMcpJsonMapper(JSON);
 
     private final SwarmTools tools;
+    private final Cancellations cancellations = new Cancellations();
 
     McpServers(SwarmTools tools) {
         this.tools = tools;
     }
 
     /** Returns when the input ends. */
-    public void serve(InputStream in, OutputStream out) throws IOException, InterruptedException {
+    public void serve(InputStream input, OutputStream out) throws IOException, InterruptedException {
+        var in = cancellations.watch(input);
         var first = new ByteArrayOutputStream();
         for (int next = in.read(); next >= 0 && next != '\n'; next = in.read()) {
             first.write(next);
@@ -88,7 +91,7 @@ final class McpServers {
     }
 
     <T> T call(String tool, @Nullable Map<String, Object> arguments, Class<T> type) {
-        return JSON.convertValue(
-                tools.call(tool, arguments == null ? JSON.createObjectNode() : JSON.valueToTree(arguments)), type);
+        ObjectNode json = arguments == null ? JSON.createObjectNode() : JSON.valueToTree(arguments);
+        return JSON.convertValue(cancellations.run(tool, json, cancelled -> tools.call(tool, json, cancelled)), type);
     }
 }

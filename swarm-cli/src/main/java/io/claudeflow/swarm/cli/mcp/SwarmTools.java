@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** The tools of tools.json. A value for a command is always joined to its option, so it cannot become an option itself. */
@@ -35,15 +36,15 @@ record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits l
         }
     }
 
-    /** Blocks. */
-    Result call(String tool, ObjectNode json) {
+    /** Blocks. A job is suspended when {@code cancelled} completes. */
+    Result call(String tool, ObjectNode json, CompletableFuture<Void> cancelled) {
         var arguments = new Arguments(json, Instant.now());
         var task = json.path("task").asText();
         long offset = arguments.offset();
         return switch (tool) {
             case "status" -> status();
-            case "fix" -> jobs.fix(arguments);
-            case "extract" -> jobs.extract(arguments);
+            case "fix" -> jobs.fix(arguments, cancelled);
+            case "extract" -> jobs.extract(arguments, cancelled);
             case "submit" -> submit(arguments);
             case "ask_jury" -> {
                 json.put("prompt", arguments.text("question")).put("candidates", json.path("candidates").asInt(3));

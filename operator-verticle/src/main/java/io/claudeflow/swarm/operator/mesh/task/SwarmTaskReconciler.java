@@ -150,9 +150,9 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
                 && repeatsRerun(task, context)) {
             return UpdateControl.noUpdate();
         }
-        return state == null
+        return InterruptedJobs.cancelIfDue(task, parts.clock().instant(), context.getClient(), state == null
                 ? sender.unknown(task, cluster.get(), context)
-                : known(task, state, cluster.get(), context);
+                : known(task, state, cluster.get(), context));
     }
 
     /** Nothing runs, expires or is scheduled until the restore has said which tasks have run already. */

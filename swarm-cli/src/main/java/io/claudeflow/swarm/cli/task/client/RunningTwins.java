@@ -5,6 +5,7 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.text.Sha256;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -49,7 +50,13 @@ public final class RunningTwins {
                         : api.person() + "\n" + annotations.path(TaskFolder.ANNOTATION).asText())
                 .substring(0, LABEL_CHARS);
         // A job of release 0.5.0 does the same work without an expiry.
-        var digest = Sha256.hex(spec.<ObjectNode>deepCopy().without("ttlSecondsAfterFinished").toString());
+        ObjectNode work = spec.<ObjectNode>deepCopy().without("ttlSecondsAfterFinished");
+        var released = Sha256.hex(work.toString());
+        // Only a terminal sets this field, and a script has to go on with a job that has begun there.
+        if (work.path("consensus") instanceof ObjectNode consensus) {
+            consensus.remove("stopIfMissing");
+        }
+        var digest = Sha256.hex(work.toString());
         task.withObject("/metadata/labels").put(key, label);
         annotations.put(SPEC_ANNOTATION, digest);
         var running = api.list(TaskPaths.all(namespace) + KubeApi.query(Map.of("labelSelector", key + "=" + label)))
@@ -62,7 +69,8 @@ public final class RunningTwins {
                 .toList();
         var name = task.at("/metadata/name").asText();
         var twin = running.stream()
-                .filter(other -> digest.equals(other.map("metadata.annotations").get(SPEC_ANNOTATION))
+                .filter(other -> List.of(digest, released)
+                        .contains(other.map("metadata.annotations").getOrDefault(SPEC_ANNOTATION, ""))
                         && (name.isEmpty() || name.equals(other.name())))
                 .findFirst();
         found = twin.isPresent();

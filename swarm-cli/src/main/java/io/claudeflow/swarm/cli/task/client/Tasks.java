@@ -301,7 +301,9 @@ public final class Tasks {
             return false;
         }
         var patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("spec").put("cancel", true);
+        // A retry of an interrupted job has to run.
+        Interrupted.lift(task, patch);
+        patch.withObjectProperty("spec").put("cancel", true);
         api.patch(TaskPaths.one(namespace, task.name()), patch);
         return true;
     }
