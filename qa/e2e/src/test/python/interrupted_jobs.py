@@ -23,7 +23,8 @@ from typing import Any
 
 SWARM = sys.argv[sys.argv.index("--") + 1:]
 HOME = Path.cwd()
-DEADLINE = 240
+CLUSTER = os.environ.get("PROVIDER_ADDRESS")
+DEADLINE = 150
 TURNS = 4
 CHECK = "grep -q right value.txt"
 INTERRUPTED = "swarm.claudeflow.io/interrupted"
@@ -137,15 +138,24 @@ class Terminal:
 def swarm(*words: str, code: int = 0, folder: Path | None = None) -> str:
     ended = subprocess.run([*SWARM, *words], stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=DEADLINE, cwd=folder, check=False)
     assert ended.returncode == code, (words, ended)
-    return ended.stdout if words[0] == "get" else ended.stdout + ended.stderr
+    return ended.stdout + ended.stderr
+
+
+def kubectl(*words: str) -> bytes:
+    return subprocess.check_output(["kubectl", *words] if CLUSTER else ["kubectl", f"--kubeconfig={HOME}/swarm/local/kubeconfig", *words])
+
+
+def has_reached_the_ledger(name: str) -> bool:
+    found = task(name)
+    return bool(found.get("status", {}).get("observedGeneration") == found["metadata"]["generation"])
 
 
 def task(name: str) -> Any:
-    return json.loads(swarm("get", "swarmtask", name, "-o", "json"))
+    return json.loads(kubectl("get", "swarmtask", name, "-o", "json"))
 
 
 def patch(name: str, change: object) -> None:
-    swarm("patch", "swarmtask", name, "--type", "merge", "-p", json.dumps(change))
+    kubectl("patch", "swarmtask", name, "--type", "merge", "-p", json.dumps(change))
 
 
 def swarm_process() -> int:
@@ -169,7 +179,7 @@ def holding(call: str, *words: str) -> Iterator[Terminal]:
 def suspended(terminal: Terminal, keys: str = "\x03") -> str:
     terminal.type(keys)
     terminal.ends(130, "is suspended")
-    until("the suspension", lambda: task(terminal.task())["status"]["phase"] == "Suspended")
+    until("the suspension", lambda: has_reached_the_ledger(terminal.task()))
     return terminal.task()
 
 

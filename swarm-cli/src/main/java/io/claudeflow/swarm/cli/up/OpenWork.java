@@ -5,6 +5,7 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.local.DataDirectory;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.task.client.Interrupted;
 import io.claudeflow.swarm.cli.task.history.History;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -20,6 +21,7 @@ import org.slf4j.LoggerFactory;
 /** Finds the schedules and the unfinished tasks of all namespaces. */
 record OpenWork(KubeApi api) {
     private static final Set<String> AT_REST = Set.of("Completed", "Failed", "Cancelled", "Refused");
+    private static final Duration POLL = Duration.ofMillis(250);
     private static final int NAMES_SHOWN = 5;
     private static final String NOTE = "unfinished-tasks";
     private static final Logger LOG = LoggerFactory.getLogger(OpenWork.class);
@@ -56,12 +58,23 @@ record OpenWork(KubeApi api) {
     /** Blocks until no interrupted job has a call under way, whose answer a stop would lose. The caller limits the time. */
     void awaitInterruptedJobs() {
         try {
-            StoredJobs.among(api, list("swarmtasks")).awaitRest();
+            while (hasRunningInterruptedJob()) {
+                Thread.sleep(POLL);
+            }
         } catch (SwarmException e) {
             LOG.atInfo().setCause(e).log("cannot wait for the calls of interrupted jobs");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** A suspended task is Running until its last step has stopped. Only the ledger knows its judges. */
+    private boolean hasRunningInterruptedJob() throws InterruptedException {
+        var tasks = list("swarmtasks").stream().filter(Interrupted::is).toList();
+        var jobs = StoredJobs.among(api, tasks);
+        var history = new History(tasks, false);
+        return !tasks.isEmpty() && askLeaders(history)
+                && history.rows().stream().anyMatch(task -> task.phase().equals("Running") && jobs.has(task));
     }
 
     /** Whether there is any beside interrupted jobs, or a task has ended within that time. A leader that cannot be asked may have work. */

@@ -2,23 +2,14 @@ package io.claudeflow.swarm.cli.up;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
-import io.claudeflow.swarm.cli.task.client.Clusters;
 import io.claudeflow.swarm.cli.task.client.Interrupted;
 import io.claudeflow.swarm.cli.task.client.Jobs;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
-import io.claudeflow.swarm.cli.task.client.TaskPaths;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** The user's own jobs among the SwarmTasks of a local swarm. They can be suspended without a loss, so they need not hold up its start or its stop. */
 record StoredJobs(KubeApi api, List<KubeObject> jobs) {
-    private static final Duration POLL = Duration.ofMillis(100);
-
     static StoredJobs among(KubeApi api, List<KubeObject> tasks) {
         return new StoredJobs(api,
                 tasks.stream().filter(task -> Jobs.kind(task).isPresent() && Interrupted.isOwn(api, task)).toList());
@@ -47,27 +38,5 @@ record StoredJobs(KubeApi api, List<KubeObject> jobs) {
         jobs.stream()
                 .filter(job -> Interrupted.isOpen(job) && !Interrupted.isSuspended(job))
                 .forEach(job -> Interrupted.suspend(api, job));
-    }
-
-    /** Blocks until the interrupted ones have stored the answers to their last calls. The caller limits the time. */
-    void awaitRest() throws InterruptedException {
-        for (var job : jobs.stream().filter(Interrupted::is).toList()) {
-            var task = new NamedTask(job.name(), job, new Clusters(api, job.namespace()).of(job));
-            while (api.find(TaskPaths.one(job.namespace(), job.name()))
-                    .filter(now -> Interrupted.is(now) && now.text("status.phase").equals("Running"))
-                    .isPresent()) {
-                Thread.sleep(POLL);
-            }
-            try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
-                while (!hivemind.get(task.path() + "/placement").path("assignedAgents").isEmpty()) {
-                    Thread.sleep(POLL);
-                }
-            } catch (SwarmException e) {
-                // The ledger lacks a job that was suspended before its start.
-                if (!e.code().equals(ErrorCode.NOT_FOUND)) {
-                    throw e;
-                }
-            }
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.task.client;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.local.Processes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -43,7 +44,7 @@ final class Waiters {
         try {
             return parts.matches()
                     && Instant.parse(task.map("metadata.annotations").getOrDefault(key, "")).isAfter(Instant.now())
-                    && (!local || ProcessHandle.of(Long.parseLong(parts.group(1))).isPresent());
+                    && (!local || ProcessHandle.of(Long.parseLong(parts.group(1))).filter(Processes::runs).isPresent());
         } catch (DateTimeParseException e) {
             return false;
         }
