@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -124,11 +125,63 @@ abstract class ExtractScenarios {
         assertEquals(2, provider.served.size());
     }
 
+    @Test
+    void aTableOfSeveralPartsHasOneBudgetAndItsCommandsCoverAllParts() {
+        terminal.ok("mkdir in; for n in 1 2 3 4 5 6; do invoice $n >in/$n.txt; done; cp in/1.txt in/7.txt");
+        terminal.exitsWith(1, "extract in --items-per-task 2 --tokens 100 -o t.csv --report r.json")
+                .says("The table with 7 rows", "the budget of the table is spent");
+        assertEquals("BudgetSpent", terminal.value("jq -r .reason r.json"));
+        terminal.ok("grep in/6.txt t.csv").says("it has not run");
+
+        terminal.ok("swarm task retry $(jq -r .task r.json) --tokens 900000 --output t.csv").says("is complete", "Calls: 6.");
+        terminal.ok("swarm task correct $(jq -r .task r.json) --item in/6.txt amount=60");
+        terminal.ok("swarm task retry $(jq -r .task r.json) --item in/5.txt --output t.csv");
+        assertEquals("amount 1 2 3 4 5 60 1", terminal.value("cut -d, -f3 t.csv | xargs"));
+        assertEquals(7, provider.served.size(), "each content is paid for once, and one is redone");
+    }
+
     @Tag("thorough")
     @Test
-    void tooLargeAFolderIsRefusedWithAdvice() {
-        terminal.exitsWith(2, "mkdir in; head -c 68000000 /dev/urandom >in/scan.pdf; extract in")
-                .says("at most 64 MiB", "for each subfolder");
+    void aFaultOfTheProviderStopsATableOfSeveralParts() {
+        terminal.ok("{ echo text; for n in $(seq 20); do invoice $n; done; } >t.csv");
+        Map.of("FAIL 401 Incorrect API key", "KeyRefused", "FAIL 404 There is no such model", "SameFailure").forEach((fault, reason) -> {
+            provider.model = _ -> fault;
+            terminal.exitsWith(1, "extract t.csv --items-per-task 5 --report r.json >out.csv");
+            assertEquals(reason + " 20", terminal.value("jq -r '.reason, (.rows | length)' r.json | xargs"));
+            terminal.ok("tail -n 1 out.csv").says("it has not run");
+        });
+    }
+
+    /** A command whose time is over leaves its table as a killed one does: some parts run, and the others have no task. */
+    @Tag("thorough")
+    @Test
+    void anAbandonedTableGoesOnWithTheSameCommandOrWithWaitUnlessItIsCancelled() {
+        terminal.ok("""
+                for table in same waited cancelled; do
+                  { echo text,table; for n in $(seq 6); do echo "$(invoice $n),$table"; done; } >$table.csv
+                  swarm extract $table.csv --fields amount:number --prompt "$PWD" --items-per-task 2 --wait-timeout 1ms 2>$table.log || true
+                  sed -n 's/^task: //p' $table.log >$table.task
+                done
+                swarm task cancel $(<cancelled.task)
+                """);
+
+        terminal.ok("swarm extract same.csv --fields amount:number --prompt \"$PWD\" --items-per-task 2 -o same.jsonl")
+                .says("goes on from an earlier command", "The table with 6 rows", "Calls: 6.");
+        terminal.ok("task=$(<waited.task); out=$PWD/waited.jsonl; cd /; swarm task wait $task --output $out")
+                .says("The table with 6 rows", "Calls: 6.");
+        terminal.exitsWith(1, "swarm task wait $(<cancelled.task)").says("it has not run, because the job was cancelled");
+        terminal.ok("swarm task retry $(<cancelled.task) --output cancelled.jsonl").says("is complete");
+        assertEquals("63", terminal.value("jq -s 'map(.amount) | add' same.jsonl waited.jsonl cancelled.jsonl"));
+    }
+
+    /** Without a folder and without S3, these are two tasks. */
+    @Tag("thorough")
+    @Test
+    void moreDocumentsThanOneUploadOfTheMemoryHoldsGiveOneTable() {
+        terminal.exitsWith(1, "mkdir in; for n in a c; do head -c 34000000 /dev/urandom >in/$n.pdf; done; invoice 5 | tee in/b.txt >in/d.txt; extract in -o t.csv")
+                .says("The table with 4 rows");
+        assertEquals("phase Failed Completed Failed Completed", terminal.value("cut -d, -f2 t.csv | xargs"));
+        assertEquals(1, provider.served.size());
     }
 
     @Test

@@ -211,7 +211,7 @@ final class PartLoop implements AutoCloseable {
             PartFault.of(swarm, task).ifPresent(this::halt);
         }
         // An interruption names the tasks that are followed, so the last one stays.
-        tasks().headMap(number).values().forEach(swarm.jobs()::forget);
+        tasks().headMap(number, followed.contains(number + 1)).values().forEach(swarm.jobs()::forget);
     }
 
     private static boolean hasFailed(KubeObject task) {
@@ -320,6 +320,7 @@ final class PartLoop implements AutoCloseable {
     private void follow(int number, KubeObject task) throws InterruptedException {
         followed.add(number);
         swarm.jobs().follow(swarm.api(), task);
+        tasks().headMap(number).values().stream().filter(earlier -> TaskEnd.of(earlier).isPresent()).forEach(swarm.jobs()::forget);
     }
 
     /** Returns the part's task when it has ended, or null if it has none. */
@@ -362,7 +363,7 @@ final class PartLoop implements AutoCloseable {
                 .anyMatch(task -> !retries.containsKey(task.getKey()) && !cancelledBefore.contains(task.getKey()) && TablePart.isCancelled(task.getValue()));
         if (cancelled && !CANCELLED.equals(stop)) {
             stop = CANCELLED;
-            tasks.values().stream().filter(task -> TaskEnd.of(task).isEmpty()).forEach(task -> swarm.tasks().cancel(task.name()));
+            tasks.values().stream().filter(task -> TaskEnd.of(task).isEmpty()).findFirst().ifPresent(task -> swarm.tasks().cancel(task.name()));
         }
     }
 

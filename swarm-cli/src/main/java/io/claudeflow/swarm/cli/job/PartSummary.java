@@ -56,7 +56,7 @@ final class PartSummary {
         var failure = tasks.stream().map(TaskStatus::ofResource).filter(one -> one.phase().equals("Failed")).findFirst();
         status.put("phase", stop != null && stop.reason.equals(Stop.CANCELLED) ? "Cancelled" : "Failed")
                 .put("message", String.format(Locale.ROOT, "%,d of %,d items have no answer", unfinished, rows)
-                        + (stop == null ? "" : ", because " + stop.message))
+                        + (stop != null ? ", because " + stop.message : failure.map(first -> "; in the first such part, " + first.message()).orElse("")))
                 .putArray("conditions")
                 .addObject()
                 .put("type", "Failed")

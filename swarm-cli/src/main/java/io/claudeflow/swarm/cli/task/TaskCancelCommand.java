@@ -1,13 +1,10 @@
 package io.claudeflow.swarm.cli.task;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.client.TablePart;
-import io.claudeflow.swarm.cli.task.client.TaskEnd;
 import io.claudeflow.swarm.cli.task.client.Tasks;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -34,9 +31,7 @@ public final class TaskCancelCommand implements Callable<Integer> {
             var tasks = new Tasks(api, where.namespace(api));
             for (var name : names) {
                 var found = tasks.find(name).orElse(null);
-                if (found != null && TablePart.of(found).isPresent()) {
-                    cancelTable(api, tasks, found);
-                } else if (found == null) {
+                if (found == null) {
                     var task = where.named(api, name);
                     try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
                         var state = hivemind.post(task.path() + "/cancel", JsonNodeFactory.instance.objectNode());
@@ -46,28 +41,12 @@ public final class TaskCancelCommand implements Callable<Integer> {
                     }
                 } else if (tasks.cancel(name)) {
                     context.terminal().line("swarmtask.swarm.claudeflow.io/" + name + " cancelled");
+                    TablePart.of(found).ifPresent(part -> context.terminal().say("That covers all " + part.count() + " parts of its table."));
                 } else {
                     context.terminal().say("swarmtask/" + name + " has ended already");
                 }
             }
             return ExitCode.OK;
         }
-    }
-
-    private void cancelTable(KubeApi api, Tasks tasks, KubeObject part) {
-        var parts = TablePart.all(api, part);
-        int count = TablePart.of(part).orElseThrow().count();
-        var running = parts.stream().filter(task -> TaskEnd.of(task).isEmpty()).toList();
-        if (running.isEmpty() && parts.size() == count) {
-            context.terminal().say("the table of swarmtask/" + part.name() + " has ended already");
-            return;
-        }
-        TablePart.markCancelled(api, part, true);
-        for (var task : running) {
-            if (tasks.cancel(task.name())) {
-                context.terminal().line("swarmtask.swarm.claudeflow.io/" + task.name() + " cancelled");
-            }
-        }
-        context.terminal().say("The whole table is cancelled, so no further one of its " + count + " parts starts.");
     }
 }

@@ -1,11 +1,13 @@
 package io.claudeflow.swarm.cli.task;
 
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.status.Overview;
+import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
 import java.time.Duration;
@@ -80,6 +82,13 @@ public final class TaskDeleteCommand implements Callable<Integer> {
                 context.terminal()
                         .line("swarmtask.swarm.claudeflow.io/" + task.name() + " deleted"
                                 + (dryRun ? " (dry run)" : ""));
+            }
+            if (!dryRun && !names.isEmpty()) {
+                chosen.stream().flatMap(task -> TablePart.of(task).stream()).map(TablePart::table).distinct()
+                        .filter(table -> !TablePart.all(api, where.of(api), table).stream()
+                                .map(KubeObject::name).allMatch(names::contains))
+                        .forEach(table -> context.terminal().say("Its table has further parts. To delete them all: swarm task delete --selector "
+                                + TablePart.LABEL + "=" + table + api.selection(where.of(api))));
             }
             if (chosen.isEmpty()) {
                 context.terminal().say("No SwarmTask matches.");

@@ -294,9 +294,23 @@ public final class Tasks {
                 .findFirst();
     }
 
-    /** Cancels a task; false if it has already ended. */
+    /** Cancels a task, or the whole table of which it is a part. Returns false if that has already ended. */
     public boolean cancel(String name) {
         var task = get(name);
+        var part = TablePart.of(task);
+        if (part.isEmpty()) {
+            return cancel(task);
+        }
+        var parts = TablePart.all(api, task);
+        if (parts.size() == part.get().count() && parts.stream().allMatch(one -> TaskEnd.of(one).isPresent())) {
+            return false;
+        }
+        TablePart.markCancelled(api, task, true);
+        parts.forEach(this::cancel);
+        return true;
+    }
+
+    private boolean cancel(KubeObject task) {
         if (TaskEnd.of(task).isPresent()) {
             return false;
         }
