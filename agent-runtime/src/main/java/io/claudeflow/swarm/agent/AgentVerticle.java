@@ -68,13 +68,15 @@ public final class AgentVerticle extends ServiceVerticle {
                         memory == null ? null : new MemoryEntries(memory)));
         var lookup = new ModelLookup(models, model, () -> vertx.timer(1, TimeUnit.SECONDS));
         var scriptApi = new ScriptApiServer(vertx, runTokens, new GatewayProxy(vertx, runTokens, models, lookup));
+        var archives = ArchiveCache.join(config.shell().machineFolder(),
+                config.shell().passedOn().getOrDefault(AgentVariables.MEMORY_URL, ""));
         var tools = new StepDependencies(Map.of(ExecutorType.SHELL, shell, ExecutorType.LLM, llm), runTokens,
                 scriptApi::url,
                 config.shell().volumes(),
                 new LongResults(() -> vertx.timer(1, TimeUnit.SECONDS), results),
                 memory == null ? FindingStore.NONE : new MemoryFindings(memory),
                 memory == null ? ArtifactStore.NONE : new MemoryArtifacts(context, memory),
-                new InputSources.Shared(new ArchiveCache(config.shell().workspace()),
+                new InputSources.Shared(archives,
                         new GitSource(config.shell().path(), environment.variables(),
                                 config.authorities().variables()),
                         new ItemCache(config.shell().workspace(), model)),
@@ -87,7 +89,7 @@ public final class AgentVerticle extends ServiceVerticle {
         steps.step("tracing", Future::succeededFuture, _ -> config.tracer().close())
                 .server("monitoring", monitoring::listen)
                 .step("authorities", () -> writeAuthorities(config), _ -> Future.succeededFuture())
-                .step("workspace", shell::prepare, _ -> Future.succeededFuture())
+                .step("workspace", shell::prepare, _ -> leave(archives))
                 .server("script-api", scriptApi::listen)
                 .step("session", session::start, session::stop, session::connected);
         session.refused().onFailure(this::fail);
@@ -97,6 +99,13 @@ public final class AgentVerticle extends ServiceVerticle {
     private Future<Void> writeAuthorities(AgentConfig config) {
         return vertx.executeBlocking(() -> {
             config.authorities().write();
+            return true;
+        }).mapEmpty();
+    }
+
+    private Future<Void> leave(ArchiveCache archives) {
+        return vertx.executeBlocking(() -> {
+            archives.leave();
             return true;
         }).mapEmpty();
     }

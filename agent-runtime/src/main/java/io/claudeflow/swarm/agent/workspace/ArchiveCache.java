@@ -1,7 +1,8 @@
 package io.claudeflow.swarm.agent.workspace;
 
+import io.claudeflow.swarm.workspace.environment.FileTrees;
+import io.claudeflow.swarm.workspace.environment.MachineLock;
 import io.claudeflow.swarm.workspace.files.FileVersion;
-import io.claudeflow.swarm.workspace.files.Folder;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,15 +13,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the archives that an agent has fetched, so that it fetches each once. Any thread; blocks. */
+/** Keeps the archives that agents have fetched, so that they fetch each once. The agents of a local swarm share one. Any thread; blocks. */
 public final class ArchiveCache {
     /** Beyond these limits for the disk and the heap, the archives that no step uses are deleted, the least recently used first. */
     private static final long MAX_BYTES = 256 << 20;
     private static final int MAX_FILES = 100_000;
 
+    private static final Map<List<Object>, ArchiveCache> SHARED = new ConcurrentHashMap<>();
+
+    private final Path machineFolder;
     private final Path folder;
+    private final AtomicInteger agents = new AtomicInteger();
     private final Map<String, Cached> cached = new LinkedHashMap<>(16, 0.75f, true);
     private boolean prepared;
 
@@ -61,8 +68,27 @@ public final class ArchiveCache {
         }
     }
 
-    public ArchiveCache(Path workspace) {
-        folder = workspace.toAbsolutePath().resolve(".swarm/archives");
+    private ArchiveCache(Path machineFolder) {
+        this.machineFolder = machineFolder;
+        folder = machineFolder.resolve("archives").resolve(UUID.randomUUID().toString());
+    }
+
+    /**
+     * The cache of one swarm's agents in this process. It does not block.
+     *
+     * @param memoryUrl tells the swarms apart, which must not read each other's uploads
+     */
+    public static ArchiveCache join(Path machineFolder, String memoryUrl) {
+        var cache = SHARED.computeIfAbsent(List.of(machineFolder, memoryUrl), _ -> new ArchiveCache(machineFolder));
+        cache.agents.incrementAndGet();
+        return cache;
+    }
+
+    /** The last agent that stops deletes the archives. */
+    public synchronized void leave() {
+        if (agents.decrementAndGet() == 0) {
+            shrink(0);
+        }
     }
 
     /** The archives of one run, which stay until it is closed. */
@@ -100,29 +126,51 @@ public final class ArchiveCache {
 
     private synchronized Cached acquire(String key) throws IOException {
         if (!prepared) {
-            // An earlier process in this pod may have left archives.
-            new Folder(Files.createDirectories(folder)).remove();
-            Files.createDirectories(folder);
+            removeLeftovers();
+            // The lock is held until the process ends.
+            var _ = lock(folder).acquire(MachineLock.Mode.PRESENT, () -> true);
             prepared = true;
+        }
+        if (!Files.isDirectory(folder)) {
+            Files.createDirectories(folder);
         }
         var archive = cached.computeIfAbsent(key, _ -> new Cached(folder.resolve(UUID.randomUUID() + ".zip")));
         archive.users++;
         return archive;
     }
 
+    /** Deletes the archives of processes that were killed. */
+    private void removeLeftovers() throws IOException {
+        for (var other : FileTrees.children(folder.resolveSibling(""))) {
+            try (var lock = lock(other)) {
+                if (lock.acquire(MachineLock.Mode.ALONE, () -> false)) {
+                    FileTrees.remove(other);
+                }
+            }
+        }
+    }
+
+    private MachineLock lock(Path archives) {
+        return new MachineLock(machineFolder, "archives " + FileTrees.name(archives));
+    }
+
     /** Those that were just used stay whatever their size, for the next item. */
     private synchronized void release(List<Cached> archives) {
+        shrink(MAX_BYTES);
+        archives.forEach(archive -> archive.users--);
+    }
+
+    private void shrink(long maxBytes) {
         long bytes = cached.values().stream().mapToLong(archive -> archive.bytes).sum();
         long files = cached.values().stream().mapToLong(Cached::count).sum();
         for (var oldest = cached.values().iterator(); oldest.hasNext();) {
             var archive = oldest.next();
-            if (archive.users == 0 && (archive.files == null || bytes > MAX_BYTES || files > MAX_FILES)) {
+            if (archive.users == 0 && (archive.files == null || bytes > maxBytes || files > MAX_FILES)) {
                 oldest.remove();
                 bytes -= archive.bytes;
                 files -= archive.count();
                 var _ = archive.file.toFile().delete();
             }
         }
-        archives.forEach(archive -> archive.users--);
     }
 }
