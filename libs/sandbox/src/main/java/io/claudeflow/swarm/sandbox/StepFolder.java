@@ -23,6 +23,7 @@ public record StepFolder(Path root, String marker, Path shortRoot, Path work) {
     /** Programs create sockets below $TMPDIR, and the path of a socket has at most 104 bytes. */
     private static final Pattern SHORT = Pattern.compile("[!-~]{1,48}");
     private static final int NAME = 40;
+    private static final Pattern ROOT_NAME = Pattern.compile("[\\w.-]+-\\d+-[0-9a-f]{8}");
     private static final Path LINKS = Path.of("/tmp");
 
     public static StepFolder create(Path workspace, String owner, int attempt, Layout layout, String script)
@@ -48,6 +49,20 @@ public record StepFolder(Path root, String marker, Path shortRoot, Path work) {
                     : Files.createSymbolicLink(LINKS.resolve("swarm-" + marker.substring(0, 13)), root);
         } catch (IOException readOnly) {
             return root;
+        }
+    }
+
+    /** Deletes the folders that a killed agent has left in its workspace, in which nothing runs yet. */
+    public static void removeStale(Path workspace) {
+        for (var root : FileTrees.children(workspace.toAbsolutePath())) {
+            var folder = new StepFolder(root, "", root, root);
+            if (ROOT_NAME.matcher(FileTrees.name(root)).matches() && Files.exists(folder.script())) {
+                try {
+                    folder.remove();
+                } catch (IOException e) {
+                    // It only takes room, which is no reason to keep the agent from starting.
+                }
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.sandbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.claudeflow.swarm.workspace.environment.Layout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StepFolderTest {
+    @Test
+    void theFolderOfAKilledStepIsDeletedButNoneThatAScriptHasMade(@TempDir Path workspace) throws IOException {
+        var left = StepFolder.create(workspace, "fix-abc", 1, Layout.PLAIN, "");
+        var kept = Files.createDirectory(workspace.resolve("backup-1-20260101"));
+
+        StepFolder.removeStale(workspace);
+        StepFolder.removeStaleLinks(workspace);
+
+        assertEquals(List.of(false, true), List.of(Files.exists(left.root()), Files.exists(kept)));
+    }
+
     @Test
     void theLinksOfAKilledAgentAreRemovedAndThoseOfAnotherStay(@TempDir Path folder) throws IOException {
         var own = link(Files.createDirectories(folder.resolve("own/step")));

@@ -24,6 +24,7 @@ public record ScriptRuntime(Optional<Path> verbs, Isolation isolation, String ou
 
     /** Creates the files below the workspace and looks for an isolation that works. Blocking. */
     static ScriptRuntime prepare(ShellConfig config) throws IOException {
+        StepFolder.removeStale(config.workspace());
         StepFolder.removeStaleLinks(config.workspace());
         var folder = config.workspace().toAbsolutePath().resolve(FOLDER);
         var verbs = Files.createDirectories(folder.resolve("bin"));
