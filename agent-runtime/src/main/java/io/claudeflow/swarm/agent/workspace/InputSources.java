@@ -8,6 +8,7 @@ import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.Workspace;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
+import java.io.Closeable;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +35,7 @@ public final class InputSources implements AutoCloseable {
     private final RunOutput output;
     private final List<String> emptyFolders = new ArrayList<>();
     private final List<String> notesForModel = new ArrayList<>();
+    private final List<Closeable> held = new ArrayList<>();
     private boolean fromRepository;
 
     /** What all runs of an agent share. */
@@ -184,8 +186,19 @@ public final class InputSources implements AutoCloseable {
                         value -> Base64.getDecoder().decode(value.getValue())));
     }
 
+    void closeLater(Closeable resource) {
+        held.add(resource);
+    }
+
     @Override
     public void close() {
         cache.close();
+        for (var resource : held) {
+            try {
+                resource.close();
+            } catch (IOException e) {
+                output.say("a cached file could not be released: " + e);
+            }
+        }
     }
 }

@@ -24,6 +24,7 @@ import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -381,6 +382,11 @@ public final class RunFiles implements AutoCloseable {
 
     private String owner() {
         return AttemptLog.owner(key.taskUid());
+    }
+
+    /** Closes it together with these files. */
+    public void closeLater(Closeable held) {
+        sources.closeLater(held);
     }
 
     @Override

@@ -37,13 +37,13 @@ record StepRepositories(ShellConfig config, StepFolder folder, StepView view, Ru
             var top = new Folder(folder.root()).resolve(history.place());
             if (Files.isDirectory(top, LinkOption.NOFOLLOW_LINKS)) {
                 covered |= addHistory(history, submodules(history, histories), new Git(git.get(), top), inputs.get(),
-                        copy)
+                        copy, files)
                         && folder.work().startsWith(top);
             }
         }
         try {
             if (!covered) {
-                new TemporaryRepository(new Git(git.get(), folder.work()), copy.installed()).create(inputs.get());
+                new TemporaryRepository(new Git(git.get(), folder.work()), copy.installed(), copy::isUntouched).create(inputs.get());
             }
             copy.keepOutOfChanges(".git");
         } catch (IOException e) {
@@ -70,7 +70,7 @@ record StepRepositories(ShellConfig config, StepFolder folder, StepView view, Ru
 
     /** The top of the repository may be above the working directory, or below it. */
     private boolean addHistory(Borrowed.History history, Map<String, String> submodules, Git git,
-            Map<String, FileVersion> inputs, WorkingCopy copy)
+            Map<String, FileVersion> inputs, WorkingCopy copy, RunFiles files)
             throws IOException {
         var top = git.folder();
         var outer = top.startsWith(folder.work()) ? "" : top.relativize(folder.work()) + "/";
@@ -89,8 +89,9 @@ record StepRepositories(ShellConfig config, StepFolder folder, StepView view, Ru
                 .map(path -> outer + path.substring(inner.length()))
                 .toList();
         try {
-            var objects = new HistoryCache(config.machineFolder(), git.program()).objects(history);
-            new TemporaryRepository(git, ignored).create(history, objects, outer, tracked, submodules);
+            var objects = new HistoryCache(config.machineFolder(), git.program()).objects(history, files::closeLater);
+            new TemporaryRepository(git, ignored,
+                    (path, file) -> copy.isUntouched(inner + path.substring(outer.length()), file)).create(history, objects, outer, tracked, submodules);
             view.readable().add(objects);
             copy.keepOutOfChanges(inner + ".git");
             return true;

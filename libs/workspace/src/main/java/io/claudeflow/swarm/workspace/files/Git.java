@@ -27,6 +27,11 @@ public record Git(Path program, Path folder) {
     }
 
     public void run(Input input, String... arguments) throws IOException {
+        var _ = read(input, arguments);
+    }
+
+    /** Returns the output of a command that prints little until it has read its input. */
+    public String read(Input input, String... arguments) throws IOException {
         var builder = new ProcessBuilder(Stream.concat(Stream.of(program.toString()), Stream.of(arguments)).toList())
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
@@ -40,6 +45,7 @@ public record Git(Path program, Path folder) {
         if (process.onExit().join().exitValue() != 0) {
             throw new IOException("git: " + output.strip());
         }
+        return output;
     }
 
     /** A path as git's commands read it. */

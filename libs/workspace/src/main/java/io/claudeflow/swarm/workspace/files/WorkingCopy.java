@@ -32,6 +32,7 @@ public final class WorkingCopy {
     private @Nullable IOException listingFailure;
     private @Nullable FolderScan lastScan;
     private Set<Path> lastTracked = Set.of();
+    private @Nullable FileTimes times;
 
     /**
      * The state of the folder.
@@ -50,6 +51,7 @@ public final class WorkingCopy {
     public WorkingCopy(Folder folder, NavigableMap<String, FileVersion> base, FileTimes times) throws IOException {
         this.folder = folder;
         this.base = base;
+        this.times = times;
         for (var file : base.entrySet()) {
             var _ = folder.write(file.getKey(), file.getValue(), times.of(file.getKey()));
         }
@@ -65,6 +67,16 @@ public final class WorkingCopy {
 
     public Folder folder() {
         return folder;
+    }
+
+    /** Whether the file was written from that very version, and still has the time that it got then. Commands can fake this, so ask before they run. */
+    public boolean isUntouched(String path, @Nullable FileVersion version) {
+        try {
+            return version != null && times != null && version.equals(base.get(path)) && times.of(path)
+                    .equals(Files.getLastModifiedTime(folder.root().resolve(path), LinkOption.NOFOLLOW_LINKS));
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Takes all that the folder has now as unchanged, including the artifacts of earlier steps. */

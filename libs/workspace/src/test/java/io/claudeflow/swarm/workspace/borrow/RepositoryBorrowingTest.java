@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.workspace.environment.Borrowed;
 import io.claudeflow.swarm.workspace.environment.Borrowed.Kind;
+import io.claudeflow.swarm.workspace.environment.FileTrees;
 import io.claudeflow.swarm.workspace.environment.HistoryCache;
 import io.claudeflow.swarm.workspace.environment.Layout;
 import io.claudeflow.swarm.workspace.environment.TemporaryRepository;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.Folder;
 import io.claudeflow.swarm.workspace.files.Git;
+import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import io.claudeflow.swarm.workspace.input.InputFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,9 +22,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a task borrows of its git repository. */
 class RepositoryBorrowingTest extends OnUsersMachine {
@@ -60,8 +67,8 @@ class RepositoryBorrowingTest extends OnUsersMachine {
 
         var history = list().repository().histories().getFirst();
         var step = Files.createDirectory(machine.resolve("step"));
-        var objects = new HistoryCache(machine.resolve("data"), Path.of("git")).objects(history);
-        new TemporaryRepository(new Git(Path.of("git"), step), List.of()).create(history, objects, "", Map.of(),
+        var objects = new HistoryCache(machine.resolve("data"), Path.of("git")).objects(history, _ -> {});
+        new TemporaryRepository(new Git(Path.of("git"), step), List.of(), (_, _) -> false).create(history, objects, "", Map.of(),
                 Map.of());
 
         assertEquals(Set.of("refs/heads/main", "refs/tags/v1"), history.refs().keySet());
@@ -69,6 +76,61 @@ class RepositoryBorrowingTest extends OnUsersMachine {
         var stored = git(step, "cat-file", "--batch-all-objects", "--batch-check");
         assertFalse(stored.contains(experiment), "the step has the commit of another branch");
         assertFalse(stored.contains(git(shop, "rev-parse", "stash")), "the step has the stash");
+    }
+
+    private Path objects() throws Exception {
+        return new HistoryCache(machine.resolve("data"), Path.of("git"))
+                .objects(list().repository().histories().getFirst(), _ -> {});
+    }
+
+    @Test
+    void aNewCommitSharesTheEarlierPacksButAnAbandonedOneIsNotKept() throws Exception {
+        var first = FileTrees.children(objects().resolve("pack")).getFirst();
+        write("idea.txt", "private");
+        var abandoned = commit();
+        assertTrue(Files.isSameFile(first, objects().resolve("pack").resolve(FileTrees.name(first))));
+
+        git(shop, "reset", "--quiet", "--hard", "HEAD~");
+        write("other.txt", "");
+        commit();
+        var step = Files.createDirectory(machine.resolve("step"));
+        new TemporaryRepository(new Git(Path.of("git"), step), List.of(), (_, _) -> false)
+                .create(list().repository().histories().getFirst(), objects(), "", Map.of(), Map.of());
+
+        assertEquals(git(shop, "rev-list", "--objects", "HEAD"), git(step, "rev-list", "--objects", "HEAD"));
+        assertFalse(git(step, "cat-file", "--batch-all-objects", "--batch-check").contains(abandoned));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sha1", "sha256", "no history"})
+    void gitShowsExactlyWhatDiffersFromTheInputs(String kind) throws Exception {
+        FileTrees.remove(shop.resolve(".git"));
+        git(shop, "init", "--quiet", "--object-format", kind.equals("sha256") ? kind : "sha1");
+        write("a video.bin", "c".repeat(2 << 20));
+        commit();
+        write("untracked.bin", "u".repeat(2 << 20));
+        write("cart.txt", "uncommitted");
+        var inputs = new InputFiles(shop, List.of(Path.of("."))).files();
+        var base = new TreeMap<>(inputs);
+        base.put("cart.txt", FileVersion.of("by the step".getBytes(StandardCharsets.UTF_8)));
+        var step = Files.createDirectory(machine.resolve("step"));
+        var copy = new WorkingCopy(new Folder(step), base);
+        Files.writeString(step.resolve("web/page.txt"), "an artifact");
+        assertTrue(copy.isUntouched("a video.bin", inputs.get("a video.bin")));
+
+        var repository = new TemporaryRepository(new Git(Path.of("git"), step), List.of(), copy::isUntouched);
+        if (kind.equals("no history")) {
+            repository.create(inputs);
+        } else {
+            repository.create(list().repository().histories().getFirst(), objects(), "", inputs, Map.of());
+        }
+        assertEquals("cart.txt\nweb/page.txt", git(step, "diff-files", "--name-only"));
+        git(step, "fsck", "--strict");
+
+        Files.writeString(step.resolve("untracked.bin"), "x".repeat(2 << 20));
+        git(step, "checkout", "--quiet", "--", ".");
+        assertEquals(-1, Files.mismatch(shop.resolve("untracked.bin"), step.resolve("untracked.bin")));
+        assertEquals("uncommitted", Files.readString(step.resolve("cart.txt")));
     }
 
     @Test
