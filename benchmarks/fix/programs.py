@@ -67,14 +67,14 @@ class LocalSwarm:
         return output(self.command(*arguments), self.data)
 
     @contextmanager
-    def running(self) -> Iterator["LocalSwarm"]:
+    def running(self, manifest: Path = CHECKOUT / "examples" / "small-cluster.yaml") -> Iterator["LocalSwarm"]:
         """Starts the swarm, which resumes its unfinished tasks, and stops it at the end."""
         self.data.mkdir(parents=True, exist_ok=True)
         stop = self.command("down")
         # A benchmark that was killed has left its swarm running.
         subprocess.run(stop, capture_output=True, check=False)
         try:
-            self.output("up", "--detach", "-f", CHECKOUT / "examples" / "small-cluster.yaml")
+            self.output("up", "--detach", "-f", manifest)
             yield self
         finally:
             subprocess.run(stop, capture_output=True, check=False, start_new_session=True)
