@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** Shows how many bytes of a transfer are done. */
+/** Shows how many bytes of a transfer are done. Any thread. */
 public final class Progress {
     /** How often it is printed if it cannot be redrawn. */
     private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final Duration REDRAW_INTERVAL = Duration.ofMillis(100);
 
     private final Terminal terminal;
     private final String verb;
@@ -29,14 +30,23 @@ public final class Progress {
 
     /** Counts these bytes, and returns them. */
     public byte[] add(byte[] part) {
-        done += part.length;
-        var line = verb + " " + size(done) + " of " + size(total);
-        if (terminal.interactive()) {
-            terminal.show(List.of(line));
-        } else if (System.nanoTime() - reported > INTERVAL.toNanos()) {
-            reported = System.nanoTime();
-            terminal.say(line);
-        }
+        add(part.length);
         return part;
+    }
+
+    /** A line that is redrawn goes away at the end. */
+    public synchronized void add(long bytes) {
+        done += bytes;
+        if (terminal.interactive() && done >= total) {
+            terminal.clear();
+        } else if (System.nanoTime() - reported > (terminal.interactive() ? REDRAW_INTERVAL : INTERVAL).toNanos()) {
+            reported = System.nanoTime();
+            var line = verb + " " + size(done) + " of " + size(total);
+            if (terminal.interactive()) {
+                terminal.show(List.of(line));
+            } else {
+                terminal.say(line);
+            }
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.workspace.files;
 
 import java.io.BufferedOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -67,7 +68,7 @@ public final class ZipFiles {
         write(files, target, level, _ -> {});
     }
 
-    /** @param progress is told the size of each file that has been written */
+    /** @param progress is told how many further bytes of the files have been written */
     public static void write(SortedMap<String, FileVersion> files, OutputStream target, int level,
             LongConsumer progress) throws IOException {
         try (var zip = new ZipArchiveOutputStream(new BufferedOutputStream(target, BUFFER_BYTES))) {
@@ -86,9 +87,14 @@ public final class ZipFiles {
                     storeIfIncompressible(file.getValue(), entry);
                 }
                 zip.putArchiveEntry(entry);
-                file.getValue().copyTo(zip);
+                file.getValue().copyTo(new FilterOutputStream(zip) {
+                    @Override
+                    public void write(byte[] bytes, int offset, int length) throws IOException {
+                        zip.write(bytes, offset, length);
+                        progress.accept(length);
+                    }
+                });
                 zip.closeArchiveEntry();
-                progress.accept(file.getValue().size());
             }
         }
     }

@@ -16,6 +16,7 @@ import io.claudeflow.swarm.workspace.borrow.Borrowing;
 import io.claudeflow.swarm.workspace.borrow.ShellState;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.input.InputFiles;
+import io.claudeflow.swarm.workspace.input.UploadGroups;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -27,6 +28,9 @@ import picocli.CommandLine.Option;
 
 /** The options for the inputs of a task, and for what it borrows. */
 public final class InputOptions {
+    /** The limit of {@code spec.inputs}. */
+    private static final int MAX_INPUTS = 16;
+
     @Option(names = "--input", paramLabel = "PATH", description = "A file or folder for the working directory of every step; may be repeated. The rules of .gitignore and .swarmignore apply.")
     public List<Path> paths = List.of();
 
@@ -59,11 +63,17 @@ public final class InputOptions {
         terminal.say("inputs: " + Phrases.counted(inputs.origins().size(), "file") + ", "
                 + Progress.size(inputs.files().values().stream().mapToLong(FileVersion::size).sum())
                 + inputs.remarks());
+        // Each of many items would pay for joining the uploads.
+        var groups = UploadGroups.of(inputs.archive(), hasItems(spec) ? 1 : MAX_INPUTS - spec.path("inputs").size());
         try (var memory = ServiceOptions.memory(api, cluster)) {
-            spec.withArrayProperty("inputs")
-                    .addObject()
-                    .put("upload", new Uploader(memory, cluster, terminal).upload(inputs.archive()));
+            for (var name : new Uploader(memory, cluster, terminal).upload(groups)) {
+                spec.withArrayProperty("inputs").addObject().put("upload", name);
+            }
         }
+    }
+
+    private static boolean hasItems(ObjectNode spec) {
+        return spec.path("subtasks").valueStream().anyMatch(subtask -> subtask.has("items") || subtask.has("itemsFrom"));
     }
 
     /**
@@ -79,10 +89,7 @@ public final class InputOptions {
                 "--borrow needs a local swarm; on a cluster, install dependencies with --setup");
         Usage.require(local.isPresent() || !named.given(),
                 "--borrow-path and --env need a local swarm; on a cluster, add files with --input, and variables from a Secret with spec.environment");
-        boolean items = spec.path("subtasks")
-                .valueStream()
-                .anyMatch(subtask -> subtask.has("items") || subtask.has("itemsFrom"));
-        if (local.isEmpty() || !Objects.requireNonNullElse(borrow, named.given() || runsCommands && !items)) {
+        if (local.isEmpty() || !Objects.requireNonNullElse(borrow, named.given() || runsCommands && !hasItems(spec))) {
             return;
         }
         try {

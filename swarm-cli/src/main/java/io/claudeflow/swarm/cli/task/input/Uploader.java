@@ -16,15 +16,9 @@ import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -35,27 +29,25 @@ public record Uploader(MemoryClient memory, KubeObject cluster, Terminal termina
 
     /** Returns the name of the upload. Throws a SwarmException. */
     public String upload(SortedMap<String, FileVersion> files) throws InterruptedException {
-        try (var archive = FileChannel.open(Files.createTempFile("swarm-", ".zip"), StandardOpenOption.READ,
-                StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
-            var space = space();
-            var digest = Sha256.digest(files.values().stream().mapToLong(FileVersion::size).sum());
-            ZipFiles.write(files, new DigestOutputStream(Channels.newOutputStream(archive), digest) {
-                @Override
-                public void write(byte[] bytes, int offset, int length) throws IOException {
-                    if (archive.position() + length > space.maxUploadBytes()) {
-                        throw tooLarge(files, space);
-                    }
-                    super.write(bytes, offset, length);
-                }
+        return upload(List.of(files)).getFirst();
+    }
 
-                @Override
-                public void close() {
-                    // The archive is read next.
-                }
-            });
-            return send(digest, Channels.newInputStream(archive.position(0)), archive.size());
+    /** Makes an upload of each group, and returns their names. The limits apply to all of them together. Throws a SwarmException. */
+    List<String> upload(List<SortedMap<String, FileVersion>> groups) throws InterruptedException {
+        var files = groups.stream().flatMap(group -> group.entrySet().stream()).toList();
+        long bytes = files.stream().mapToLong(file -> file.getValue().size()).sum();
+        if (bytes > ZipFiles.MAX_UNPACKED_BYTES) {
+            throw new SwarmException(ErrorCode.INVALID, "the inputs have " + Progress.size(bytes)
+                    + ", and a task takes at most " + (ZipFiles.MAX_UNPACKED_BYTES >> 30) + " GiB. " + advice(files));
+        }
+        var space = space();
+        try (var packed = new PackedFiles(space.maxUploadBytes(), new Progress(terminal, "packed", bytes)::add)) {
+            return send(packed.pack(groups));
+        } catch (PackedFiles.TooLargeException e) {
+            throw tooLarge(files, space);
         } catch (IOException e) {
-            throw new SwarmException(ErrorCode.INVALID, "the files could not be uploaded: " + e, e);
+            throw new SwarmException(ErrorCode.INVALID, "the files could not be packed in "
+                    + System.getProperty("java.io.tmpdir") + " and uploaded: " + e, e);
         }
     }
 
@@ -69,46 +61,55 @@ public record Uploader(MemoryClient memory, KubeObject cluster, Terminal termina
 
     /** The same for a zip file. */
     public String upload(byte[] archive) throws IOException, InterruptedException {
-        var digest = Sha256.digest();
-        digest.update(archive);
-        return send(digest, new ByteArrayInputStream(archive), archive.length);
+        var name = StoredArchive.UPLOAD + Sha256.hex(new ByteArrayInputStream(archive));
+        return send(List.of(new PackedFiles.Archive(name, archive.length, new ByteArrayInputStream(archive)))).getFirst();
     }
 
-    private String send(MessageDigest digest, InputStream archive, long bytes)
-            throws IOException, InterruptedException {
-        var name = StoredArchive.UPLOAD + HexFormat.of().formatHex(digest.digest());
-        var path = StoredArchive.UPLOADS + "/" + name;
-        if (memory.claim(name)) {
+    /** It asks for all before it sends one, so that none of those that the swarm has gives way to the others. */
+    private List<String> send(List<PackedFiles.Archive> archives) throws IOException, InterruptedException {
+        var missing = new ArrayList<PackedFiles.Archive>();
+        for (var archive : archives) {
+            if (!memory.claim(archive.name())) {
+                missing.add(archive);
+            }
+        }
+        if (missing.isEmpty()) {
             terminal.say("the swarm has these files already");
-        } else {
-            var progress = new Progress(terminal, "uploaded", bytes);
-            long parts = Math.ceilDiv(bytes, StoredArchive.PART_BYTES);
+        }
+        var progress = new Progress(terminal, "uploaded", missing.stream().mapToLong(PackedFiles.Archive::bytes).sum());
+        for (var archive : missing) {
+            var path = StoredArchive.UPLOADS + "/" + archive.name();
+            long parts = Math.ceilDiv(archive.bytes(), StoredArchive.PART_BYTES);
             for (int part = 0; part < parts; part++) {
-                memory.putPart(path + "/" + part, progress.add(archive.readNBytes(StoredArchive.PART_BYTES)));
+                memory.putPart(path + "/" + part, progress.add(archive.content().readNBytes(StoredArchive.PART_BYTES)));
             }
             memory.putPart(path,
                     Json.bytes(JsonNodeFactory.instance.objectNode()
                             .put("parts", parts)
-                            .put("lastPartBytes", bytes - (parts - 1) * StoredArchive.PART_BYTES)));
+                            .put("lastPartBytes", archive.bytes() - (parts - 1) * StoredArchive.PART_BYTES)));
         }
-        return name;
+        return archives.stream().map(PackedFiles.Archive::name).toList();
     }
 
-    private static SwarmException tooLarge(Map<String, FileVersion> files, FileSpace space) {
+    private static SwarmException tooLarge(List<Map.Entry<String, FileVersion>> files, FileSpace space) {
+        return new SwarmException(Usage.UPLOAD_OVER_LIMIT,
+                "the inputs have more than " + (space.maxUploadBytes() >> 20) + " MiB when they are compressed. "
+                        + advice(files) + ", or "
+                        + (space.store().equals(FileSpace.FOLDER)
+                                ? "make spec.artifacts.size of the SwarmCluster larger"
+                                : "set spec.artifacts.path of the SwarmCluster to a folder in S3"));
+    }
+
+    private static String advice(List<Map.Entry<String, FileVersion>> files) {
         var sizes = new HashMap<String, Long>();
-        files.forEach(
-                (path, file) -> sizes.merge(path.replaceFirst("^(([^/]*/){1,2}).*", "$1"), file.size(), Long::sum));
+        files.forEach(file -> sizes.merge(file.getKey().replaceFirst("^(([^/]*/){1,2}).*", "$1"), file.getValue().size(),
+                Long::sum));
         var largest = sizes.entrySet()
                 .stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                 .limit(NAMED)
                 .map(folder -> folder.getKey() + " (" + Progress.size(folder.getValue()) + ")")
                 .collect(Collectors.joining(", "));
-        return new SwarmException(Usage.UPLOAD_OVER_LIMIT,
-                "the inputs have more than " + (space.maxUploadBytes() >> 20) + " MiB when they are compressed. The largest are " + largest
-                        + ". List what is not needed in a .swarmignore, or "
-                        + (space.store().equals(FileSpace.FOLDER)
-                                ? "make spec.artifacts.size of the SwarmCluster larger"
-                                : "set spec.artifacts.path of the SwarmCluster to a folder in S3"));
+        return "The largest are " + largest + ". List what is not needed in a .swarmignore";
     }
 }
