@@ -3,6 +3,7 @@ package io.claudeflow.swarm.workspace.files;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -12,7 +13,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the files below one folder by their relative paths. No path leads out of it, through a link, or into {@code .git}. */
@@ -32,14 +36,22 @@ public record Folder(Path root) {
     /** Its last name may still be a link. */
     public Path resolve(String path) throws IOException {
         check(path);
+        var file = below(path);
+        for (var parent = file.getParent(); parent != null && !parent.equals(root); parent = parent.getParent()) {
+            requireNoLink(parent);
+        }
+        return file;
+    }
+
+    private void requireNoLink(Path folder) throws IOException {
+        if (Files.isSymbolicLink(folder)) {
+            throw new IOException(root.relativize(folder) + " is a symbolic link, which is not followed");
+        }
+    }
+
+    private Path below(String path) throws IOException {
         try {
-            var file = root.resolve(path);
-            for (var parent = file.getParent(); parent != null && !parent.equals(root); parent = parent.getParent()) {
-                if (Files.isSymbolicLink(parent)) {
-                    throw new IOException(root.relativize(parent) + " is a symbolic link, which is not followed");
-                }
-            }
-            return file;
+            return root.resolve(path);
         } catch (InvalidPathException e) {
             throw new IOException("'" + path + "' cannot be the name of a file here; give the agent LANG=C.UTF-8", e);
         }
@@ -53,6 +65,42 @@ public record Folder(Path root) {
             Files.createDirectories(parent);
         }
         Files.deleteIfExists(file);
+        return create(path, file, version);
+    }
+
+    /** Writes files into an empty folder. It looks at each of their folders only once. */
+    void fill(Map<String, FileVersion> files, FileTimes times) throws IOException {
+        var folders = new HashSet<>(Set.of(root));
+        for (var entry : files.entrySet()) {
+            check(entry.getKey());
+            var file = below(entry.getKey());
+            createFolder(Objects.requireNonNull(file.getParent()), folders);
+            Path written;
+            try {
+                written = create(entry.getKey(), file, entry.getValue());
+            } catch (FileAlreadyExistsException sameNameInOtherCase) {
+                Files.delete(file);
+                folders.retainAll(Set.of(root));
+                written = create(entry.getKey(), file, entry.getValue());
+            }
+            if (entry.getValue().mode() != FileVersion.Mode.LINK) {
+                Files.setLastModifiedTime(written, times.of(entry.getKey()));
+            }
+        }
+    }
+
+    private void createFolder(Path folder, Set<Path> known) throws IOException {
+        if (known.add(folder)) {
+            createFolder(Objects.requireNonNull(folder.getParent()), known);
+            try {
+                Files.createDirectory(folder);
+            } catch (FileAlreadyExistsException e) {
+                requireNoLink(folder);
+            }
+        }
+    }
+
+    private static Path create(String path, Path file, FileVersion version) throws IOException {
         if (version.mode() == FileVersion.Mode.LINK) {
             if (version.size() > MAX_LINK_BYTES) {
                 throw new IOException("the target of the link " + path + " is too long");

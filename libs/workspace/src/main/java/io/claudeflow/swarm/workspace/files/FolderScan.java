@@ -239,7 +239,8 @@ public final class FolderScan {
         for (var file : List.of(OUTER_RULES, ".gitignore", ".swarmignore")) {
             var kind = file.startsWith(".git") ? Ignored.BY_GIT : Ignored.BY_SWARM;
             var name = prefix + file;
-            if (Files.isRegularFile(root.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+            // Most folders have none, and only the first of these calls finds that out without an exception.
+            if (Files.exists(root.resolve(name)) && Files.isRegularFile(root.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
                 var patterns = new IgnoreNode();
                 patterns.parse(new ByteArrayInputStream(unicode(root.resolve(name))));
                 rules.addFirst(new Rules(prefix, kind, patterns));

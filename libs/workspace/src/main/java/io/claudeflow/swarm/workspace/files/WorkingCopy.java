@@ -52,9 +52,7 @@ public final class WorkingCopy {
         this.folder = folder;
         this.base = base;
         this.times = times;
-        for (var file : base.entrySet()) {
-            var _ = folder.write(file.getKey(), file.getValue(), times.of(file.getKey()));
-        }
+        folder.fill(base, times);
     }
 
     /** For a folder that has the files already. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -23,6 +24,17 @@ class WorkingCopyTest {
     private void write(String path, String text) throws IOException {
         Files.createDirectories(root.resolve(path).getParent());
         Files.writeString(root.resolve(path), text);
+    }
+
+    @Test
+    void noInputIsWrittenThroughALinkAmongTheInputs(@TempDir Path parent) throws IOException {
+        var target = FileVersion.of("..".getBytes(StandardCharsets.UTF_8));
+        var files = new TreeMap<>(Map.of("up", new FileVersion(FileVersion.Mode.LINK, target.size(), target.content()),
+                "up/new/file", target));
+        var work = new Folder(Files.createDirectory(parent.resolve("work")));
+
+        assertEquals("up is a symbolic link, which is not followed",
+                assertThrows(IOException.class, () -> new WorkingCopy(work, files)).getMessage());
     }
 
     @Test
