@@ -3,6 +3,7 @@ package io.claudeflow.swarm.sandbox;
 import io.claudeflow.swarm.workspace.environment.FileTrees;
 import io.claudeflow.swarm.workspace.environment.Layout;
 import io.claudeflow.swarm.workspace.environment.StepMount;
+import io.claudeflow.swarm.workspace.environment.Trash;
 import io.claudeflow.swarm.workspace.files.Folder;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -128,10 +129,20 @@ public record StepFolder(Path root, String marker, Path shortRoot, Path work) {
 
     /** Deletes the folder; throws for the first file that cannot be deleted. */
     public void remove() throws IOException {
+        removeBesideRoot();
+        new Folder(root).remove();
+    }
+
+    /** The same in the background. */
+    public void discard(Trash trash) throws IOException {
+        removeBesideRoot();
+        trash.discard(root);
+    }
+
+    private void removeBesideRoot() throws IOException {
         if (!shortRoot.equals(root)) {
             Files.deleteIfExists(shortRoot);
         }
         FileTrees.remove(StepMount.layers(root));
-        new Folder(root).remove();
     }
 }

@@ -40,6 +40,7 @@ public final class ModelShell implements Closeable {
             .mapToObj(Character::toString)
             .collect(Collectors.joining());
 
+    private final ShellConfig config;
     private final StepRequest request;
     private final StepFolder folder;
     private final StepCommands commands;
@@ -62,7 +63,8 @@ public final class ModelShell implements Closeable {
 
     ModelShell(StepEnvironment.Shared shared, StepRequest request, StepListener listener) throws IOException {
         this.request = request;
-        folder = shared.config().createFolder(request, "");
+        config = shared.config();
+        folder = config.createFolder(request, "");
         commands = new StepCommands(request, listener);
         environment = new StepEnvironment(shared, request, folder, commands);
         presence = environment.lock();
@@ -227,6 +229,6 @@ public final class ModelShell implements Closeable {
     @Override
     public void close() throws IOException {
         endProcesses();
-        folder.remove();
+        config.removeFolder(request, folder);
     }
 }

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.sandbox.Executables;
 import io.claudeflow.swarm.sandbox.Isolation;
 import io.claudeflow.swarm.sandbox.IsolationProbe;
 import io.claudeflow.swarm.sandbox.StepFolder;
+import io.claudeflow.swarm.workspace.environment.Trash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ public record ScriptRuntime(Optional<Path> verbs, Isolation isolation, String ou
 
     /** Creates the files below the workspace and looks for an isolation that works. Blocking. */
     static ScriptRuntime prepare(ShellConfig config) throws IOException {
+        new Trash(config.machineFolder()).emptyLater();
         StepFolder.removeStale(config.workspace());
         StepFolder.removeStaleLinks(config.workspace());
         var folder = config.workspace().toAbsolutePath().resolve(FOLDER);

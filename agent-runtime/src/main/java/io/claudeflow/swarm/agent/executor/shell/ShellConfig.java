@@ -5,6 +5,7 @@ import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.sandbox.SandboxConfig;
 import io.claudeflow.swarm.sandbox.StepFolder;
 import io.claudeflow.swarm.sandbox.Volumes;
+import io.claudeflow.swarm.workspace.environment.Trash;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,5 +68,14 @@ public record ShellConfig(Path workspace, String path, String language, String a
     /** Creates the folder for one run of a step. Blocking. */
     StepFolder createFolder(StepRequest request, String script) throws IOException {
         return StepFolder.create(workspace, request.task(), request.attempt(), StepBorrowing.layout(request), script);
+    }
+
+    /** A step that borrows has the copy of a project. In a pod, a copy that waits in the trash could exceed the workspace's limit. Blocking. */
+    void removeFolder(StepRequest request, StepFolder folder) throws IOException {
+        if (local() && request.fields().borrow() != null) {
+            folder.discard(new Trash(machineFolder()));
+        } else {
+            folder.remove();
+        }
     }
 }

@@ -216,7 +216,7 @@ final class ShellRun {
 
     private void remove(StepFolder folder) {
         try {
-            folder.remove();
+            shared.config().removeFolder(request, folder);
         } catch (IOException e) {
             commands.say("the step's folder " + folder.root() + " could not be removed: " + e);
         }
