@@ -24,4 +24,23 @@ class NativeDigestTest {
         assertArrayEquals(expected.digest(content), digest.digest());
         assertArrayEquals(expected.digest(), digest.digest());
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SHA-1", "SHA-256"})
+    void anySlicesOfAnyContentGiveTheDigestOfJava(String algorithm) throws NoSuchAlgorithmException {
+        var random = new Random(2);
+        var content = new byte[1 << 16];
+        var expected = MessageDigest.getInstance(algorithm);
+        var digest = NativeDigest.of(algorithm, Long.MAX_VALUE);
+        for (int round = 0; round < 500; round++) {
+            random.nextBytes(content);
+            for (int slices = random.nextInt(5); slices > 0; slices--) {
+                int length = random.nextInt(1 << random.nextInt(16));
+                int offset = random.nextInt(content.length - length);
+                expected.update(content, offset, length);
+                digest.update(content, offset, length);
+            }
+            assertArrayEquals(expected.digest(), digest.digest(), "round " + round);
+        }
+    }
 }
