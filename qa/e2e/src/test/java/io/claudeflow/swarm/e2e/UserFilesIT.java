@@ -192,8 +192,8 @@ class UserFilesIT {
     @Tag("thorough")
     @Test
     void anInputOverTheLimitNamesItsLargestFolder() {
-        terminal.ok("mkdir videos; head -c 70M /dev/urandom > videos/a");
-        terminal.run("swarm task submit --input . --prompt Go.").says("more than 64 MiB", "videos/ (70.0 MiB)");
+        terminal.ok("mkdir videos; dd of=videos/a bs=1048576 seek=9216 count=0");
+        terminal.run("swarm task submit --input . --prompt Go.").says("at most 8 GiB", "videos/ (9216.0 MiB)");
     }
 
     /** {@code need_coding_clis} of .ci/programs puts them on the PATH. */

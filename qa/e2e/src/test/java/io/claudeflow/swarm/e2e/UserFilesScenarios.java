@@ -176,6 +176,21 @@ abstract class UserFilesScenarios {
 
     @Tag("thorough")
     @Test
+    void aSecondTaskOnALargeProjectUploadsOnlyWhatHasChanged() {
+        terminal.ok("""
+                mkdir empty; head -c 9000000 /dev/urandom > video; cksum < video > sum
+                for n in $(seq 20); do echo old > $n.txt; done; commit""");
+        for (var name : List.of("large-1", "large-2")) {
+            terminal.ok("echo " + name + " > 1.txt; swarm task submit --wait --input . --name " + name
+                    + " -- 'cksum < video | cmp - sum && test -d empty && cp 1.txt 2.txt'");
+            assertEquals(List.of(name), files.addedLines(name));
+            terminal.ok("k get swarmtask " + name + " -o yaml | grep -o 'upload: .*' > .git/" + name);
+        }
+        terminal.ok("test $(wc -l < .git/large-2) -gt 2 && test $(grep -cvxFf .git/large-1 .git/large-2) = 1");
+    }
+
+    @Tag("thorough")
+    @Test
     void aRefIsResolvedOnceItsTokenStaysHiddenAndALastStepPushes() throws IOException {
         files.replies(call("write_file", Map.of("path", "README.md", "text", "the shop\n")), "SAY Corrected.");
         var shop = terminal.in("shop.git");
