@@ -16,17 +16,43 @@ import io.claudeflow.swarm.workspace.files.LatestArtifacts;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what a task has changed. The content is in a temporary folder until this is closed. */
 public final class TaskChanges implements Closeable {
+    private static final String PREFIX = "swarm-changes-";
+    /** A command may wait this long for the answer to its question. An older folder is that of a command that was killed. */
+    private static final Duration MAX_AGE = Duration.ofDays(7);
+
     private final MemoryClient memory;
-    private final Folder downloads = new Folder(Files.createTempDirectory("swarm-"));
+    private final Folder downloads = new Folder(Files.createTempDirectory(PREFIX));
 
     public TaskChanges(MemoryClient memory) throws IOException {
         this.memory = memory;
+        removeAbandoned(downloads.root());
+    }
+
+    /** Deletes the user's old folders beside this one. */
+    static void removeAbandoned(Path own) {
+        try (var folders = Files.newDirectoryStream(own.resolveSibling(""), PREFIX + "*")) {
+            for (var folder : folders) {
+                var attributes = Files.readAttributes(folder, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+                if (attributes.owner().equals(Files.getOwner(own))
+                        && attributes.lastModifiedTime().toInstant().plus(MAX_AGE).isBefore(Instant.now())) {
+                    new Folder(folder).remove();
+                }
+            }
+        } catch (IOException | DirectoryIteratorException e) {
+            // The next command tries again.
+        }
     }
 
     /**
