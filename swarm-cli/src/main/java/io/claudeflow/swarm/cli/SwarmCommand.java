@@ -64,6 +64,7 @@ import io.claudeflow.swarm.cli.status.EventsCommand;
 import io.claudeflow.swarm.cli.status.StatusCommand;
 import io.claudeflow.swarm.cli.task.TaskCancelCommand;
 import io.claudeflow.swarm.cli.task.TaskDeleteCommand;
+import io.claudeflow.swarm.cli.task.TaskKeepCommand;
 import io.claudeflow.swarm.cli.task.TaskListCommand;
 import io.claudeflow.swarm.cli.task.chat.TaskApprovalCommand;
 import io.claudeflow.swarm.cli.task.chat.TaskChatCommand;
@@ -111,7 +112,7 @@ final class SwarmCommand extends CommandGroup {
                 new TaskContinueCommand(context), new TaskDiffCommand(context), new TaskDownloadCommand(context),
                 new TaskBorrowCommand(context), new TaskGraphCommand(context), new TaskChatCommand(context),
                 new TaskApprovalCommand.Approve(context), new TaskApprovalCommand.Reject(context),
-                new TaskCancelCommand(context), new TaskDeleteCommand(context)));
+                new TaskCancelCommand(context), new TaskKeepCommand(context), new TaskDeleteCommand(context)));
         commands.put("up", () -> new UpCommand(context, Main.class.getName()));
         commands.put("down", () -> new DownCommand(context));
         commands.put("llm", () -> CommandGroup.of("Connect language models to a swarm, and check them.",

@@ -11,7 +11,7 @@ import picocli.CommandLine.ParseResult;
 final class Wakeup {
     /** They need only the API server, the ledger and the memory. */
     private static final Pattern READING = Pattern.compile(
-            "status|usage|get|describe|logs|events|topology|task (list|items|correct|logs|diff|download|graph|chat)"
+            "status|usage|get|describe|logs|events|topology|task (list|keep|items|correct|logs|diff|download|graph|chat)"
                     + "|memory (get|list)|knowledge (show|corrections)|decision (list|show|explain|recount)");
     /** They start the swarm themselves, when they need it, or also work without one. */
     private static final Pattern INDEPENDENT = Pattern.compile("fix|extract|mcp|monitoring .*|autoscale simulate");

@@ -17,6 +17,7 @@ import io.claudeflow.swarm.cli.task.client.TaskDraft;
 import io.claudeflow.swarm.cli.task.client.TaskFinder;
 import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
+import io.claudeflow.swarm.cli.task.input.EarlierUploads;
 import io.claudeflow.swarm.cli.task.input.Uploader;
 import io.claudeflow.swarm.cli.task.patch.Candidate;
 import io.claudeflow.swarm.cli.task.patch.TaskChanges;
@@ -264,7 +265,11 @@ final class TaskEndpoints {
                 : Map.of("cancelled", tasks.cancel(named.name()));
     }
 
-    private Object copy(KubeObject original) {
+    private Object copy(KubeObject original) throws InterruptedException {
+        var uploads = EarlierUploads.of(original, original.json().path("spec"));
+        if (!uploads.names().isEmpty()) {
+            uploads.claimForCopy(new MemoryClient(swarm.client("memory")));
+        }
         var draft = new TaskDraft(null, TaskDraft.prefixOf(original.name()), "", swarm.name(), null, List.of(),
                 Map.of(), null, null, -1, null);
         return Map.of("name", tasks.copy(original, draft, JsonNodeFactory.instance.objectNode()).name());

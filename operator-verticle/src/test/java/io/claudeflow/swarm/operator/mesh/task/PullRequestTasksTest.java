@@ -92,7 +92,7 @@ class PullRequestTasksTest extends ReconcilerFixture {
         var task = task();
         workEnds(task, TaskPhase.COMPLETED);
         reconciled(task);
-        TestTasks.patch(swarm, task, "{metadata: {labels: " + labels + "}, spec: {ttlSecondsAfterFinished: 60}}");
+        TestTasks.patch(swarm, task, "metadata: {labels: " + labels + "}, spec: {ttlSecondsAfterFinished: 60}");
         swarm.ledger.fails(ErrorCode.UNAVAILABLE, "no leader");
         swarm.pass(Duration.ofSeconds(61));
         swarm.reconcile(reconciler, task);
@@ -104,7 +104,7 @@ class PullRequestTasksTest extends ReconcilerFixture {
         var task = expiredTask("{swarm.claudeflow.io/job: fix}");
         assertState(Phase.COMPLETED, PullRequestStatus.State.DELIVERED, reconciled(task));
 
-        server.mergePullRequest(repository.url, 1);
+        server.mergePullRequest("shop", 1);
         TestTasks.secret(swarm, "forge", Map.of("token", ""));
         swarm.pass(Duration.ofDays(1));
         assertState(Phase.COMPLETED, PullRequestStatus.State.DELIVERED, reconciled(task));

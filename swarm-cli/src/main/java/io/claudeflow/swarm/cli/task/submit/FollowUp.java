@@ -10,6 +10,7 @@ import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.TaskDraft;
 import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.client.Templates;
+import io.claudeflow.swarm.cli.task.input.EarlierUploads;
 import io.claudeflow.swarm.cli.task.input.Uploader;
 import io.claudeflow.swarm.cli.task.patch.EarlierVerdicts;
 import io.claudeflow.swarm.cli.task.patch.TaskChanges;
@@ -77,6 +78,7 @@ public record FollowUp(Uploader uploader) {
                 pin((ObjectNode) spec.path("inputs").path(index), StoredArchive.PINS + "/" + task.uid() + "/" + index);
             }
         }
+        EarlierUploads.of(resource, spec.deepCopy().without("continues")).claimForFollowUp(uploader.memory());
         try (var changes = new TaskChanges(uploader.memory())) {
             // The branch of a pull request has the task's changes already, and perhaps those of people after them.
             var files = (onBranch ? changes.readArtifacts(task) : changes.readWithArtifacts(task)).archive();

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.cli.llm.ModelList;
 import io.claudeflow.swarm.cli.llm.ModelPrices;
 import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.local.KubeTarget;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.client.Clusters;
@@ -17,6 +18,7 @@ import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.RunningTwins;
 import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.Tasks;
+import io.claudeflow.swarm.cli.task.input.EarlierUploads;
 import io.claudeflow.swarm.cli.task.input.InputOptions;
 import io.claudeflow.swarm.cli.task.repository.RepositoryList;
 import io.claudeflow.swarm.cli.task.repository.RepositoryOptions;
@@ -24,6 +26,7 @@ import io.claudeflow.swarm.cli.task.repository.Spending;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.cli.task.table.ItemList;
 import io.claudeflow.swarm.cli.task.table.ItemOptions;
+import io.claudeflow.swarm.cli.task.table.RunContents;
 import io.claudeflow.swarm.cli.task.table.Sample;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.text.Sha256;
@@ -236,6 +239,9 @@ public final class Submission {
         var sources = request.repositories.fields(repositories, secret.orElse(null), parallelism);
         sources.writeTo(original == null ? fields : original.json().withObject("/spec"));
         sources.addSchedule(fields);
+        if (original != null) {
+            claimUploads(original, fields.has("inputs"), api, swarm);
+        }
         var annotations = annotations(original);
         annotations.putAll(jobs == null ? Map.of() : jobs.annotations());
         var annotating = tasks.annotating(annotations);
@@ -243,12 +249,24 @@ public final class Submission {
                 ? annotating.submit(request.draft(text), fields)
                 : annotating.copy(original, request.draft(text), fields.put("clusterRef", swarm.name()));
         var task = jobs == null ? creation.get() : jobs.create(api, creation);
+        RunContents.keepDigests(task, listed, () -> ServiceOptions.memory(api, swarm), terminal::warn);
         Spending.of(task, swarm).ifPresent(terminal::say);
         var output = new TaskOutput(api, terminal, sample, request.items.outputFile(context));
         if (target.localSwarm().isPresent()) {
             output.warnOfUnsandboxedLocalShell(task);
         }
         return new Submitted(swarm, task, !running.found(), output);
+    }
+
+    private static void claimUploads(KubeObject original, boolean hasOwnInputs, KubeApi api, KubeObject swarm)
+            throws InterruptedException {
+        var spec = original.json().withObject("/spec");
+        var uploads = EarlierUploads.of(original, hasOwnInputs ? spec.deepCopy().without("inputs") : spec);
+        if (!uploads.names().isEmpty()) {
+            try (var memory = ServiceOptions.memory(api, swarm)) {
+                uploads.claimForCopy(memory);
+            }
+        }
     }
 
     private Map<String, String> annotations(@Nullable KubeObject original) {

@@ -3,24 +3,78 @@ package io.claudeflow.swarm.cli.task.table;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.http.Json;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.service.MemoryClient;
+import io.claudeflow.swarm.cli.task.client.Jobs;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The digest of each item's content, to which corrections belong. The agent reports it with the sources, and without those it follows from the upload. */
 public final class RunContents {
+    /** A stored format: the pin has one line for each item of a job, in their order, with the digest of its document. */
+    private static final String PIN = "item-digests.1";
+
     private RunContents() {}
+
+    /** Stores the digests of a job's documents if no sources will have them, because its upload may give way long before it expires. */
+    public static void keepDigests(KubeObject task, ItemList items, Supplier<MemoryClient> clients,
+            Consumer<String> warnings) throws InterruptedException {
+        if (!items.documents() || Jobs.kind(task).isEmpty() || task.json().at("/spec/each/sources").asBoolean()) {
+            return;
+        }
+        try (var memory = clients.get()) {
+            var lines = new StringBuilder();
+            for (var item : itemNames(task)) {
+                lines.append(Objects.requireNonNull(items.data().get(item)).digest()).append('\n');
+            }
+            memory.putPart(pin(task), lines.toString().getBytes(StandardCharsets.US_ASCII));
+        } catch (IOException | SwarmException e) {
+            warnings.accept("corrections will find these documents only while the swarm has them: " + e.getMessage());
+        }
+    }
+
+    private static List<String> itemNames(KubeObject task) {
+        return task.json().at("/spec/subtasks/0/items").valueStream().map(JsonNode::asText).toList();
+    }
+
+    private static String pin(KubeObject task) {
+        return StoredArchive.PINS + "/" + task.ledgerUid() + "/" + PIN;
+    }
+
+    /** Returns the runs that are left without a digest. */
+    private static List<JsonNode> completeFromPin(KubeObject task, List<JsonNode> runs, MemoryClient memory)
+            throws IOException {
+        var digests = new HashMap<String, String>();
+        try {
+            var names = itemNames(task).iterator();
+            new String(memory.part(pin(task)), StandardCharsets.US_ASCII).lines()
+                    .takeWhile(_ -> names.hasNext())
+                    .forEachOrdered(digest -> digests.put(names.next(), digest));
+        } catch (FileNotFoundException none) {
+            return runs;
+        }
+        runs.forEach(run -> Optional.ofNullable(digests.get(text(run)))
+                .ifPresent(digest -> ((ObjectNode) run).put("content", digest)));
+        return runs.stream().filter(run -> of(run).isEmpty()).toList();
+    }
 
     interface Reader<T> {
         T read(NavigableMap<String, FileVersion> files) throws IOException;
@@ -51,6 +105,8 @@ public final class RunContents {
         if (spec.path("each").has("data")) {
             // The name of such an item is only its number.
             open = open.stream().filter(run -> run.has("data")).toList();
+        } else if (Jobs.kind(resource).isPresent()) {
+            open = completeFromPin(resource, open, memory.get());
         }
         var inputs = spec.path("inputs").valueStream().toList();
         for (var input : inputs.reversed()) {
