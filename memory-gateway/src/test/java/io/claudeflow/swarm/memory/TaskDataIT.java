@@ -2,6 +2,7 @@ package io.claudeflow.swarm.memory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -108,6 +109,24 @@ class TaskDataIT {
         assertEquals(201, put(coder, "memory/conversations/t/1", "a", TaskData.TASK_HEADER, "t"));
         assertEquals(200, put(coder, "memory/conversations/t/1", "ab", TaskData.TASK_HEADER, "t"));
         assertEquals(403, put(tester, "memory/conversations/t/1", "ac", TaskData.TASK_HEADER, "t"));
+    }
+
+    @Test
+    void aJobKeepsEveryPartOfItsConversations() throws IOException {
+        var first = "{\"format\":1,\"entries\":[]}";
+        var second = "{\"format\":1,\"earlier\":\"" + Sha256.hex(first) + "\"}";
+        Stream.of(first, second).forEach(part -> put(coder, "memory/results/" + Sha256.hex(part), part, TaskData.TASK_HEADER, "job"));
+        put(coder, "memory/conversations/job/1", Json.write(Map.of("checkpoint", Json.write(Map.of("earlier", Sha256.hex(second))))),
+                TaskData.TASK_HEADER, "job");
+        var queries = List.of("conversations?prefix=job/", "results?prefix=" + Sha256.hex(first));
+        queries.forEach(query -> assertTrue(get(gateway.tokens.ofUser(), query).body().contains("expires"), query));
+
+        gateway.ask(new MemoryCommand.KeepWithTask("job", List.of(), true));
+
+        for (var query : queries) {
+            var entries = Json.MAPPER.readTree(get(gateway.tokens.ofUser(), query).body()).path("entries");
+            assertTrue(entries.size() == 1 && !entries.toString().contains("expires"), entries::toString);
+        }
     }
 
     @Test

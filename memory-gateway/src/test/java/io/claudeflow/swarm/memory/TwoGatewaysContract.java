@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.memory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -240,6 +241,25 @@ abstract class TwoGatewaysContract {
 
         assertEquals(List.of(), logs("live"));
         assertTrue(hasResult(shared) && hasResult(ofOlderAgent));
+    }
+
+    @Test
+    void theLongResultsOfAJobLastUntilItIsDeleted() {
+        var own = new EntryId("results", one.result("job", 100));
+        var shared = new EntryId("results", one.result("job", 200));
+        other.result("live", 200);
+        List.of(own, shared).forEach(id -> other.ask(data -> data.results().keepWithTask("job", id)));
+        one.result("job", 100);
+        clockOffset = Duration.ofDays(8);
+        one.ask(data -> data.sweep().round());
+        assertTrue(hasResult(own.key()) && hasResult(shared.key()));
+
+        clockOffset = Duration.ZERO;
+        deleted.add("job");
+        one.ask(data -> data.sweep().round());
+        assertEquals(List.of(false, true), List.of(hasResult(own.key()), hasResult(shared.key())));
+        clockOffset = Duration.ofDays(8);
+        assertFalse(hasResult(shared.key()));
     }
 
     @Test

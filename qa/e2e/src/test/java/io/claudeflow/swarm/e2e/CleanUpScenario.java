@@ -58,6 +58,7 @@ final class CleanUpScenario {
 
     private void jobsOutliveTheirInputs() {
         var shop = terminal.in("shop");
+        var marked = terminal.value("job s extract in/3.txt --prompt Marked. --fields 'number:integer, note' -o marked.jsonl");
         var table = terminal.value("job " + EXTRACT + " -o first.jsonl");
         var patch = shop.value("job s fix 'python3 -m unittest' --candidates 1");
         var kept = shop.value("echo kept >note; job s fix true");
@@ -68,7 +69,7 @@ final class CleanUpScenario {
 
         int calls = provider.served.size();
         terminal.exitsWith(2, "s task retry " + table + " --item in/2.txt").says(GONE, "swarm extract");
-        terminal.exitsWith(2, "s task continue " + patch + " More.").says(GONE, "swarm task diff " + patch);
+        terminal.exitsWith(2, "s task continue " + patch + " More.").says(GONE, "diff " + patch + " --apply");
         terminal.exitsWith(2, "s task submit --from " + patch).says(GONE, "swarm fix");
         assertEquals(calls, provider.served.size());
         shop.ok("s task diff --apply " + patch + "; python3 -m unittest");
@@ -80,7 +81,8 @@ final class CleanUpScenario {
                         curl -s -H "Authorization: Bearer $(s token)" "$(s endpoint hivemind)/v1/tasks/$(k get swarmtask %s -o jsonpath={.metadata.uid})/conversations"
                         """.formatted(table)).says("there is no task"));
         terminal.ok("s task items " + table + " -o later.jsonl; cmp first.jsonl later.jsonl").doesNotSay("warning");
-        terminal.ok("s task correct " + table + " in/2.txt number=4711");
+        terminal.ok("s task items " + marked + " -o later.jsonl; cmp marked.jsonl later.jsonl; grep -q sources later.jsonl");
+        terminal.ok("s task correct " + table + " --item in/2.txt number=4711");
 
         terminal.ok("k patch swarmtask " + table + " --type merge -p '{\"spec\": {\"ttlSecondsAfterFinished\": 0}}'");
         terminal.ok("k wait --for=delete --timeout=1m swarmtask/" + table);

@@ -34,6 +34,12 @@ class RealClientsIT {
         clients.beginTest();
     }
 
+    /** Without a folder, the inputs give way in the memory. */
+    @Test
+    void jobsOutliveTheirInputs(@TempDir Path folder) {
+        new CleanUpScenario(clients.provider, RealCluster::bashWithSwarm, folder).run();
+    }
+
     @AfterAll
     void stop() {
         clients.close();

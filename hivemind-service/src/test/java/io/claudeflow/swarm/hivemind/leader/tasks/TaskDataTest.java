@@ -8,19 +8,23 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
+import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskOutputs;
 import io.claudeflow.swarm.hivemind.membership.UnchangingGroup;
 import io.claudeflow.swarm.hivemind.port.RaftGroup;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
+import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.mesh.agent.AttemptLog;
 import io.claudeflow.swarm.mesh.agent.ResultFlaws;
+import io.claudeflow.swarm.mesh.artifact.ArchivedRuns;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.Retries;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
+import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskOutput;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
@@ -29,7 +33,12 @@ import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
 import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,6 +57,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TaskDataTest extends TestLeader {
     private static final TaskRequests.Caller PERSON = new TaskRequests.Caller("people", true);
 
+    private List<String> archive = List.of();
     private final Set<String> lostSteps = new HashSet<>();
     private final Map<StoredLog, String> logs = new HashMap<>();
 
@@ -60,6 +70,8 @@ class TaskDataTest extends TestLeader {
             case MemoryCommand.ReadLogs _ -> new MemoryReply.LogTexts(logs.entrySet()
                     .stream()
                     .collect(Collectors.toMap(log -> log.getKey().name(), Map.Entry::getValue)));
+            case MemoryCommand.ReadPart(_, _, var number) ->
+                MemoryReply.Bytes.of(archive.get(number).getBytes(StandardCharsets.UTF_8));
             default -> new MemoryReply.Swept(0);
         });
     }
@@ -124,6 +136,47 @@ class TaskDataTest extends TestLeader {
         List.of("each/1", "each/0", "sum", "other").forEach(step -> run(step, true, ""));
 
         assertEquals(repeated, retry(names.split(" ", -1)));
+    }
+
+    private List<StepSummary> items(String uid, @Nullable String subtask, SubtaskState.@Nullable Phase phase) {
+        var items = new ArrayList<StepSummary>();
+        for (var next = "0"; next != null;) {
+            var page = Objects.requireNonNull(leader.role().services())
+                    .tasks()
+                    .items(PERSON, uid, new TaskRequests.ItemQuery(subtask, phase, 700, Integer.parseInt(next)))
+                    .result();
+            items.addAll(page.items());
+            next = page.next();
+        }
+        return items;
+    }
+
+    @Test
+    void anArchiveAnswersAsTheLedgerDoes() {
+        start(subtask("each", ":").each(IntStream.range(0, 1_010).mapToObj(String::valueOf).toList()), subtask("other", ":"));
+        run("each/1005", true, "");
+        var first = RunArchive.page(task(), 0, true);
+        var last = RunArchive.page(task(), first.last(), true);
+        archive = List.of(Json.write(new ArchivedRuns(1, last.subtasks(), List.of(first.last(), last.last()))), first.json(),
+                last.json());
+
+        assertEquals(List.of(true, false), List.of(first.more(), last.more()));
+        assertEquals(items("t", null, null), items("dropped", null, null));
+        assertEquals(items("t", "other", null), items("dropped", "other", null));
+        assertEquals(List.of("1005"),
+                items("dropped", null, SubtaskState.Phase.COMPLETED).stream().map(StepSummary::item).toList());
+    }
+
+    @Test
+    void theStoredFormatOfAnArchiveIsUnchanged() throws IOException {
+        start(subtask("each", ":").each(List.of("ann")));
+        run("each/0", true, "");
+        var page = RunArchive.page(task(), 0, true);
+        archive = Files.readAllLines(Path.of("src/test/resources/golden/archived-runs-1.txt"));
+
+        assertEquals(archive,
+                List.of(Json.write(new ArchivedRuns(ArchivedRuns.FORMAT, page.subtasks(), List.of(page.last()))), page.json()));
+        assertEquals(items("t", null, null), items("dropped", null, null));
     }
 
     @Test
