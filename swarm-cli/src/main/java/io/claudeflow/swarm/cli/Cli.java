@@ -22,8 +22,8 @@ final class Cli {
     /** Environment variable: if it is set, unexpected failures print their stack trace. */
     static final String TRACE = "SWARM_TRACE";
 
-    /** A command that a message recommends. */
-    private static final Pattern COMMAND = Pattern.compile("(: |')swarm ((?:llm )?[a-z]+)");
+    /** A command that a message recommends. A group of commands takes no option, so its verb belongs to it. */
+    private static final Pattern COMMAND = Pattern.compile("(: |')swarm ((?:(?:llm|task|memory|decision|knowledge|backup) )?[a-z|]+)");
     /** Commands that only take the options of a local swarm. */
     private static final Set<String> LOCAL = Set.of("up", "down");
 

@@ -69,7 +69,7 @@ final class CleanUpScenario {
 
         int calls = provider.served.size();
         terminal.exitsWith(2, "s task retry " + table + " --item in/2.txt").says(GONE, "swarm extract");
-        terminal.exitsWith(2, "s task continue " + patch + " More.").says(GONE, "diff " + patch + " --apply");
+        terminal.exitsWith(2, "s task continue " + patch + " More.").says(GONE, "swarm task diff --namespace clean-up " + patch);
         terminal.exitsWith(2, "s task submit --from " + patch).says(GONE, "swarm fix");
         assertEquals(calls, provider.served.size());
         shop.ok("s task diff --apply " + patch + "; python3 -m unittest");
