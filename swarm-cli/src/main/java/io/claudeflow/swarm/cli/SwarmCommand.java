@@ -104,7 +104,7 @@ final class SwarmCommand extends CommandGroup {
         commands.put("fix", () -> new FixCommand(context));
         commands.put("extract", () -> new ExtractCommand(context));
         commands.put("task", () -> CommandGroup.of(
-                "Submit, list, follow, correct, retry, draw, approve, cancel and delete tasks, and download their files.",
+                "Submit, list, follow, correct, retry, draw, approve, cancel, keep and delete tasks, and download their files.",
                 SubmitHelp.of(new TaskSubmitCommand(context)), new TaskWaitCommand(context),
                 new TaskListCommand(context),
                 new TaskItemsCommand(context), new TaskCorrectCommand(context),

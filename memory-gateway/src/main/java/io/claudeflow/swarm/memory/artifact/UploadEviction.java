@@ -10,10 +10,12 @@ import io.claudeflow.swarm.memory.taskdata.TaskEntries;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -82,15 +84,16 @@ public final class UploadEviction implements FileKind {
         Predicate<Listed> helps = inFolder ? Parts::inFolder : Parts::inMemory;
         return entries.list(Artifacts.TASKS + StoredArchive.UPLOAD)
                 .compose(indexed -> indexed.isEmpty() ? Future.succeededFuture(List.<Candidate>of()) : candidates(indexed))
-                .compose(candidates -> {
-                    Future<Long> freed = Future.succeededFuture(0L);
-                    for (var candidate : candidates) {
-                        freed = freed.compose(before -> before >= bytes
-                                ? Future.succeededFuture(before)
-                                : evict(candidate, helps).map(more -> before + more));
-                    }
-                    return freed;
-                });
+                .compose(candidates -> Future.future(done -> evict(candidates.iterator(), helps, bytes, 0, done)));
+    }
+
+    /** Uses one promise, because a chain of thousands of futures would complete recursively. */
+    private void evict(Iterator<Candidate> uploads, Predicate<Listed> helps, long wanted, long freed, Promise<Long> done) {
+        if (freed >= wanted || !uploads.hasNext()) {
+            done.complete(freed);
+            return;
+        }
+        evict(uploads.next(), helps).onSuccess(more -> evict(uploads, helps, wanted, freed + more, done)).onFailure(done::fail);
     }
 
     /** The claims are read before the operator is asked, so a task that it does not know yet has a claim that is unmet or new. */

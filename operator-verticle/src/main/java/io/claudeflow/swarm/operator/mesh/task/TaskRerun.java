@@ -115,7 +115,9 @@ final class TaskRerun {
                 throw e;
             }
             return e.getMessage() + (e.code().equals(ErrorCode.NOT_FOUND)
-                    ? "; kubectl replace --force runs all of it as a new task"
+                    ? UploadUse.job(task)
+                            .map(kind -> "; run the same swarm " + kind + " command again")
+                            .orElse("; kubectl replace --force runs all of it as a new task")
                     : "");
         }
     }
