@@ -23,7 +23,6 @@ from typing import Any
 
 SWARM = sys.argv[sys.argv.index("--") + 1:]
 HOME = Path.cwd()
-CLUSTER = os.environ.get("PROVIDER_ADDRESS")
 DEADLINE = 150
 TURNS = 4
 CHECK = "grep -q right value.txt"
@@ -142,7 +141,7 @@ def swarm(*words: str, code: int = 0, folder: Path | None = None) -> str:
 
 
 def kubectl(*words: str) -> bytes:
-    return subprocess.check_output(["kubectl", *words] if CLUSTER else ["kubectl", f"--kubeconfig={HOME}/swarm/local/kubeconfig", *words])
+    return subprocess.check_output(["kubectl", f"--kubeconfig={HOME}/swarm/local/kubeconfig", *words])
 
 
 def has_reached_the_ledger(name: str) -> bool:
@@ -230,6 +229,15 @@ def extract() -> None:
     assert down.wait() == 0 and len(Provider.calls) == calls < 300
     Terminal(*table.printed_wait()).ends(0)
     paid_once(300)
+
+
+def parts() -> None:
+    """A table of several tasks."""
+    with holding(r"row-2\d", *rows(80, "parts"), "--yes", "--items-per-task", "20") as table:
+        table.type("\x03")
+        table.ends(130, "is suspended")
+    swarm(*table.printed_wait(), folder=HOME)
+    paid_once(80)
 
 
 def moments() -> None:

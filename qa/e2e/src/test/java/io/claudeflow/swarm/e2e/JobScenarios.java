@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.e2e;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
@@ -37,6 +41,36 @@ abstract class JobScenarios {
     @Test
     void pythonGetsAnAppliedPatchAndACheckedTable() {
         project.stdout(PYTHON + "jobs \"$repository/docs/guides/python.md\"").says("the jobs work");
+    }
+
+    @Test
+    void aSignalSuspendsAJobAndThePrintedCommandGoesOnWithoutPayingAgain() {
+        var answer = new CompletableFuture<String>();
+        var calls = new AtomicInteger();
+        clients.provider.model = _ -> {
+            calls.incrementAndGet();
+            return answer.join();
+        };
+        try {
+            project.ok("""
+                    printf 'text\\ninterrupted\\n' >rows.csv
+                    swarm extract rows.csv --fields interrupted:boolean -o table.csv >log 2>&1 </dev/null &
+                    echo $! >pid
+                    """);
+            await().atMost(Duration.ofMinutes(2)).until(() -> calls.get() > 0);
+            project.ok("""
+                    kill "$(cat pid)"
+                    until grep -q 'swarm task cancel' log; do sleep 0.1; done
+                    k wait "swarmtask/$(sed -n 's/^task: //p' log)" --for='jsonpath={.status.observedGeneration}=2' --timeout=1m
+                    cat log
+                    """).says("is suspended");
+        } finally {
+            answer.complete("SAY {\"interrupted\": true}");
+        }
+
+        // The command swarm of this fixture adds the namespace itself.
+        project.stdout("eval \"swarm $(grep -o 'task wait .*' log | sed 's/ --namespace clients//')\"; cat table.csv").says("interrupted,true");
+        assertEquals(1, calls.get());
     }
 
     @Test

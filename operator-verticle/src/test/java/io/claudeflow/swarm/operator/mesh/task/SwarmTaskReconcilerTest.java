@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.api.v1alpha1.task.Interruption;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -96,6 +97,32 @@ class SwarmTaskReconcilerTest extends ReconcilerFixture {
         apply("{task: echo, suspend: false}");
         reconciled();
         assertEquals(1, submitted().size());
+    }
+
+    @Test
+    void anInterruptedJobThatNobodyResumesIsCancelled() {
+        apply("{task: echo, suspend: true}");
+        annotate(Interruption.TIME, swarm.clock.instant().toString());
+        annotate(Interruption.GENERATION, "1");
+        swarm.pass(Interruption.LIFETIME);
+        reconciled();
+        assertEquals(Phase.SUSPENDED, reconciled().phase(), "a later change has suspended it");
+
+        annotate(Interruption.TIME, swarm.clock.instant().toString());
+        annotate(Interruption.GENERATION, "2");
+        assertTrue(swarm.reconcile(reconciler, task).getScheduleDelay().orElseThrow() >= Interruption.LIFETIME.toMillis());
+        swarm.pass(Interruption.LIFETIME);
+        reconciled();
+
+        assertEquals(Boolean.TRUE, swarm.now(task).getSpec().cancel());
+        assertEquals(Boolean.FALSE, swarm.now(task).getSpec().suspend());
+        assertTrue(InterruptedJobs.reason(swarm.now(task), swarm.clock.instant()).contains("within 7 days"));
+    }
+
+    private void annotate(String key, String value) {
+        var changed = swarm.now(task);
+        changed.getMetadata().getAnnotations().put(key, value);
+        swarm.client.resource(changed).update();
     }
 
     @Test
