@@ -280,7 +280,7 @@ def others() -> None:
         second.ends(130, "is suspended")
         for suspend in (False, True):
             patch(name, {"spec": {"suspend": suspend}})
-        assert "stays suspended" in swarm("fix", CHECK, "--wait-timeout", "1s", code=3) and task(name)["spec"]["suspend"]
+        assert "stays suspended" in swarm("fix", CHECK, "--wait-timeout", "1s", code=5) and task(name)["spec"]["suspend"]
         patch(name, {"metadata": {"annotations": {"swarm.claudeflow.io/submitted-by": "a colleague"}}, "spec": {"suspend": False}})
         third = Terminal("task", "wait", name)
         third.shows("Running")
@@ -305,6 +305,28 @@ def killed() -> None:
     print("calls of the killed job before its command ran again:", len(Provider.calls) - before)
     assert first.task() in swarm(*words)
     assert len(set(Provider.calls)) == 150 and Provider.calls.count("row-0") == 1 and Path("table.xlsx").exists()
+
+
+def stops() -> None:
+    """In CI the swarm ends with the interrupted command, after the call under way. Elsewhere it stops when it is idle."""
+    words = ["fix", CHECK, "--apply"]
+    record = HOME / "swarm/local/run.properties"
+    swarm("down")
+    os.environ["CI"] = "true"
+    with holding("turn-1", *words) as first:
+        first.process.terminate()
+        first.shows("is suspended")
+        with suppress(subprocess.CalledProcessError):
+            until("the suspension", lambda: has_reached_the_ledger(first.task()))
+    first.ends(143)
+    assert not record.exists()
+    os.environ.update(CI="false", SWARM_IDLE_TIMEOUT="3s")
+    with holding("turn-3", *words) as second:
+        suspended(second)
+    until("the idle stop", lambda: not record.exists())
+    del os.environ["SWARM_IDLE_TIMEOUT"]
+    swarm(*second.printed_wait())
+    fixed_once()
 
 
 def programs() -> None:

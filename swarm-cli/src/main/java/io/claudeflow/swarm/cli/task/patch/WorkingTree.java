@@ -42,7 +42,11 @@ public final class WorkingTree {
     /** Fails with the names of the files that are no longer as the task has found them. Ctrl-C waits for the last file. */
     void apply(Changes changes) throws IOException {
         var written = new Semaphore(0);
-        Runtime.getRuntime().addShutdownHook(new Thread(written::acquireUninterruptibly));
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(written::acquireUninterruptibly));
+        } catch (IllegalStateException signalled) {
+            throw new IOException("the command was interrupted before it changed a file", signalled);
+        }
         try {
             write(changes);
         } finally {

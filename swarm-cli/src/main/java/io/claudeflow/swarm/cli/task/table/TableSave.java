@@ -138,6 +138,8 @@ final class TableSave {
 
     private OutputStream open() throws IOException {
         Files.deleteIfExists(partial);
+        // A signal skips the finally blocks.
+        partial.toFile().deleteOnExit();
         var out = new BufferedOutputStream(Files.newOutputStream(partial));
         try {
             if (Files.exists(target)) {
