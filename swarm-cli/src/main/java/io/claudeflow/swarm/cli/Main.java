@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.HeapTrimmer;
 import io.claudeflow.swarm.cli.process.ProcessEnd;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.log.LineConfigurator;
@@ -12,6 +13,10 @@ import java.util.Set;
 public final class Main {
     /** Commands with shutdown hooks to run. */
     private static final Set<String> ENDING = Set.of("up", "train");
+
+    /** The commands that may work for hours, with the bytes of heap that a short job stays below. */
+    private static final Map<String, Long> TRIMMED = Map.of("up", 384L << 20, "extract", 128L << 20, "task",
+            128L << 20);
 
     /** The selector provider of each operating system. */
     private static final Map<String, String> SELECTORS = Map.of("Linux", "sun.nio.ch.EPollSelectorProvider", "Mac OS X",
@@ -31,6 +36,9 @@ public final class Main {
         }
         var variables = System.getenv();
         var shell = new CommandContext(Terminal.ofProcess(variables), variables, Path.of("").toAbsolutePath());
+        if (arguments.length > 0 && TRIMMED.containsKey(arguments[0])) {
+            HeapTrimmer.start(TRIMMED.get(arguments[0]));
+        }
         ProcessEnd.install();
         int exit = Cli.run(shell, arguments);
         ProcessEnd.finish();
