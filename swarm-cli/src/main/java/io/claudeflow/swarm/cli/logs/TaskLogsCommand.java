@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.logs;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.client.Templates;
 import java.util.concurrent.Callable;
@@ -37,6 +38,7 @@ public final class TaskLogsCommand implements Callable<Integer> {
         try (var api = where.api(context); var stored = new StoredLogs(api, () -> where.named(api, task))) {
             var resource = new Tasks(api, where.namespace(api)).find(task).orElse(null);
             Templates.refuse(resource);
+            TablePart.noteOnLateRows(resource).ifPresent(context.terminal()::say);
             var log = new TaskLog(api, context.terminal(), task, resource, stored, item, prefix);
             if (follow) {
                 log.follow();

@@ -16,5 +16,8 @@ public final class TaskData {
     /** How long results, conversations and logs are kept after their last write. */
     public static final Duration RETENTION = Duration.ofDays(7);
 
+    /** A row of {@code swarm extract} with a higher number stores its log and its conversation only if it fails or is redone. */
+    public static final int LOGGED_ROWS = 10_000;
+
     private TaskData() {}
 }

@@ -40,7 +40,8 @@ public final class TaskChatCommand implements Callable<Integer> {
                 var state = task.readAll();
                 state.conversations().forEach(printer::print);
                 if (!follow || state.ended() || context.terminal().closed()) {
-                    if (!printer.printedAny()) {
+                    task.noteOnLateRows().ifPresent(context.terminal()::say);
+                    if (!printer.printedAny() && task.noteOnLateRows().isEmpty()) {
                         context.terminal()
                                 .say(state.ended()
                                         ? "No conversation is stored. Only executor llm has one, and after the task's end only a shared memory keeps it,"

@@ -166,6 +166,11 @@ public final class LedgerTask implements AutoCloseable {
         }
     }
 
+    /** See {@link TablePart#noteOnLateRows}. */
+    public Optional<String> noteOnLateRows() {
+        return TablePart.noteOnLateRows(named.resource());
+    }
+
     @Override
     public void close() {
         hivemind.close();

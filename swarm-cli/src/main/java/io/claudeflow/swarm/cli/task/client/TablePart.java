@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.task.client;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.mesh.memory.TaskData;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,21 @@ public record TablePart(String table, int number, int count) {
             patch.withObject("/metadata/annotations").put(CANCELLED, cancelled ? "true" : null);
             api.patch(TaskPaths.one(task.namespace(), task.name()), patch);
         }
+    }
+
+    /** Says why the logs and the conversations of a task lack some of its rows, if they do. */
+    public static Optional<String> noteOnLateRows(@Nullable KubeObject task) {
+        if (task == null || of(task).isEmpty() || task.text("spec.each.data").isEmpty()) {
+            return Optional.empty();
+        }
+        return task.json()
+                .at("/spec/subtasks/0/items")
+                .valueStream()
+                .filter(item -> item.asLong() > TaskData.LOGGED_ROWS)
+                .findFirst()
+                .map(first -> "A row after number " + TaskData.LOGGED_ROWS
+                        + " stores its log and its conversation only if it fails, so that a large table fits the memory."
+                        + " To run one again with both: swarm task retry " + task.name() + " --item " + first.asText());
     }
 
     public String taskName() {
