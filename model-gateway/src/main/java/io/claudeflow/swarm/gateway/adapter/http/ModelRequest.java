@@ -64,7 +64,7 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
     private ModelRequest(ModelApi api, HttpMethod method, String path, byte[] body, String model, boolean generates,
             boolean hidesUsage, long maxOutput) {
         this(api, method, path, Buffer.buffer(body), model, generates, hidesUsage, maxOutput,
-                HexFormat.of().formatHex(Sha256.digest().digest(body)), textBytes(body));
+                HexFormat.of().formatHex(Sha256.digest(body.length).digest(body)), textBytes(body));
     }
 
     private static long textBytes(byte[] body) {
