@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.task.table;
 
 import io.claudeflow.swarm.documents.table.OutputTable;
 import io.claudeflow.swarm.documents.xlsx.Grid;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -23,14 +24,20 @@ final class WorkbookSize {
 
     /** Returns why this table does not fit. */
     static Optional<String> problem(OutputTable table, long heap) {
+        // The sheets of nested answers are themselves in the heap.
+        return problem(List.of(table), heap)
+                .or(() -> problem(table.sheets().stream().map(OutputTable.Tab::table).toList(), heap));
+    }
+
+    private static Optional<String> problem(List<OutputTable> sheets, long heap) {
         long rows = 0;
         long bytes = 0;
-        for (var sheet : table.sheets()) {
-            var own = sheet.table().rows();
+        for (var sheet : sheets) {
+            var own = sheet.rows();
             int step = Math.max(1, own.size() / SAMPLED_ROWS);
             for (int at = 0; at < own.size(); at += step) {
                 // The notes of a large table are the cells of a second sheet.
-                int copies = sheet.table().origin(at).lookup() == OutputTable.Lookup.NONE ? 1 : 2;
+                int copies = sheet.origin(at).lookup() == OutputTable.Lookup.NONE ? 1 : 2;
                 for (var cell : own.get(at)) {
                     bytes += (long) step * (copies * CELL_BYTES + BYTES_PER_CHAR * cell.text().length());
                 }
