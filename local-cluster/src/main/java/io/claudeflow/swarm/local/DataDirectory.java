@@ -20,11 +20,13 @@ final class DataDirectory implements AutoCloseable {
     private final Path path;
     private final FileChannel channel;
     private final FileLock lock;
+    private final DiskReserve reserve;
 
     private DataDirectory(Path path, FileChannel channel, FileLock lock) {
         this.path = path;
         this.channel = channel;
         this.lock = lock;
+        this.reserve = new DiskReserve(path);
     }
 
     /**
@@ -99,6 +101,7 @@ final class DataDirectory implements AutoCloseable {
 
     @Override
     public void close() {
+        reserve.close();
         try {
             lock.release();
             channel.close();

@@ -30,7 +30,7 @@ final class ClusterOperator {
         this.eventRecorder = new EventRecorder(api.client(), Labels.CLUSTER_OPERATOR, settings.podName(), threads);
         this.controllers = new Controllers(api.client(), Labels.CLUSTER_OPERATOR, settings.namespace(), threads, lost)
                 .add(new SwarmClusterReconciler(settings.images(), settings.meshOperators(), settings.issuance(),
-                        settings.podNamespace(), new VolumeClaims(settings.fileVolumes()),
+                        settings.podNamespace(), new VolumeClaims(settings.monitoring().local()),
                         clusters, agents, new MonitoringSync(settings.monitoring(), clock), eventRecorder, clock))
                 .add(new UnresolvedAgents(clusters, agents, clock))
                 .add(new UnresolvedTasks(clusters, clock))

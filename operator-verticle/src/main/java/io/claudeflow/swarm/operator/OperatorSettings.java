@@ -40,13 +40,11 @@ import org.jspecify.annotations.Nullable;
  * @param leaseTimes how patient its leader election is
  * @param outbound mesh operator: the proxy and the CA for the servers of repositories
  * @param scratch mesh operator: the folder for temporary files
- * @param fileVolumes cluster operator: whether swarms get a volume for the files of tasks
  */
 record OperatorSettings(String podName, String podNamespace, String address, int monitoringPort, String lease,
         Images images, @Nullable String namespace, MeshOperators meshOperators, Issuance issuance,
         @Nullable SwarmId swarm, LeaseTimes leaseTimes,
-        Tracer tracer, MonitoringSettings monitoring, boolean restores, Outbound outbound, Path scratch,
-        boolean fileVolumes) {
+        Tracer tracer, MonitoringSettings monitoring, boolean restores, Outbound outbound, Path scratch) {
     private static final String ANY_ADDRESS = "0.0.0.0";
 
     /** Only the pods of a local swarm have loopback addresses. */
@@ -93,11 +91,10 @@ record OperatorSettings(String podName, String podNamespace, String address, int
         var monitoring = MonitoringSettings.from(settings);
         boolean restores = settings.flag(OperatorVariables.RESTORES, false);
         var outbound = role == Role.MESH ? Outbound.from(settings, environment) : Outbound.DIRECT;
-        boolean fileVolumes = settings.flag(OperatorVariables.FILE_VOLUMES, false);
         settings.check();
         return new OperatorSettings(pod, podNamespace, address, port, lease, images,
                 namespace.isEmpty() ? null : namespace, meshOperators, issuance, swarm, leaseTimes,
-                tracer, monitoring, restores, outbound, environment.path("/tmp"), fileVolumes);
+                tracer, monitoring, restores, outbound, environment.path("/tmp"));
     }
 
     private static Images images(Settings settings) {

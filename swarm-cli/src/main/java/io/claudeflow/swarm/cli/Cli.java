@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,6 +27,8 @@ final class Cli {
     private static final Pattern COMMAND = Pattern.compile("(: |')swarm ((?:(?:llm|task|memory|decision|knowledge|backup) )?[a-z|]+)");
     /** Commands that only take the options of a local swarm. */
     private static final Set<String> LOCAL = Set.of("up", "down");
+    /** Commands that may wait for a task. */
+    private static final Pattern WAITING = Pattern.compile("swarm (fix|extract|task (submit|wait|retry))");
 
     private Cli() {}
 
@@ -64,13 +67,28 @@ final class Cli {
         if (help != null) {
             return help;
         }
-        var command = parsed.asCommandLineList().getLast();
+        var typed = parsed.asCommandLineList().getLast().getParseResult();
+        IntSupplier command = () -> {
+            try {
+                Wakeup.before(typed, context);
+            } catch (RuntimeException | InterruptedException e) {
+                return failed(context, e, typed);
+            }
+            try {
+                return new CommandLine.RunLast().execute(parsed);
+            } catch (CommandLine.ExecutionException e) {
+                return failed(context, e.getCause() instanceof Exception cause ? cause : e, typed);
+            }
+        };
         try {
-            Wakeup.before(command.getParseResult(), context);
-        } catch (RuntimeException | InterruptedException e) {
-            return failed(context, e, command.getParseResult());
+            return WAITING.matcher(typed.commandSpec().qualifiedName()).matches()
+                    ? Wakeup.localData(typed, context)
+                            .map(data -> DiskWatch.of(data.path(), context.terminal()).run(command))
+                            .orElseGet(command::getAsInt)
+                    : command.getAsInt();
+        } catch (SwarmException e) {
+            return failed(context, e, typed);
         }
-        return new CommandLine.RunLast().execute(parsed);
     }
 
     private static int usage(CommandContext context, ParameterException failure) {

@@ -1,8 +1,10 @@
 package io.claudeflow.swarm.cli;
 
+import io.claudeflow.swarm.cli.local.DataDirectory;
 import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.up.AutoStart;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ParseResult;
@@ -31,14 +33,19 @@ final class Wakeup {
         if (need == Need.NOTHING) {
             return;
         }
-        var alias = typed.matchedOption("--name");
-        String name = typed.matchedOptionValue("--swarm",
-                alias != null && alias.hidden() ? alias.originalStringValues().getLast() : null);
-        var data = KubeTarget.localData(context, typed.matchedOptionValue("--kubeconfig", null), name,
-                typed.matchedOptionValue("--data-dir", null));
+        var data = localData(typed, context);
         if (data.isPresent()) {
             new AutoStart(context, data.get()).wake(need == Need.STORED_DATA);
         }
+    }
+
+    /** The directory of the local swarm that the options select; empty for any other cluster. */
+    static Optional<DataDirectory> localData(ParseResult typed, CommandContext context) {
+        var alias = typed.matchedOption("--name");
+        String name = typed.matchedOptionValue("--swarm",
+                alias != null && alias.hidden() ? alias.originalStringValues().getLast() : null);
+        return KubeTarget.localData(context, typed.matchedOptionValue("--kubeconfig", null), name,
+                typed.matchedOptionValue("--data-dir", null));
     }
 
     static Need need(ParseResult typed, boolean inCi) {

@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
 public final class FolderRoom {
     /** The folder never takes the last bytes of its disk, which the ledger and the memory may need. A small disk keeps a twentieth. */
     private static final long DISK_RESERVE_BYTES = 64L << 20;
-    /** Old files give way when the disk has less than this, which the work of agents may need. A small disk keeps a tenth. */
-    private static final long DISK_COMFORT_BYTES = 1L << 30;
+    /** Old files give way when the disk has less than this, because the hive-mind refuses tasks at half of it. A small disk keeps a fifth. */
+    private static final long DISK_COMFORT_BYTES = 2L << 30;
     private static final Duration MEASUREMENT_LIFETIME = Duration.ofSeconds(1);
     /** While files still fit, a search for room starts at most this often. */
     private static final Duration RECLAIM_BACKOFF = Duration.ofSeconds(10);
@@ -94,7 +94,7 @@ public final class FolderRoom {
     /** Nothing gives way on a disk that something else has filled, because that would lose files and might not help. */
     private Future<Void> reclaim(long bytes) {
         long overLimit = usage.usedBytes() + bytes - limitBytes;
-        long wanted = Math.max(overLimit, Math.min(DISK_COMFORT_BYTES, usage.diskBytes() / 10) + bytes - usage.diskFreeBytes());
+        long wanted = Math.max(overLimit, Math.min(DISK_COMFORT_BYTES, usage.diskBytes() / 5) + bytes - usage.diskFreeBytes());
         if (wanted <= 0 || diskRoom(usage) < 0 || fits(bytes) && nanos.getAsLong() - backoffUntil < 0) {
             return Future.succeededFuture();
         }

@@ -14,6 +14,7 @@ import io.claudeflow.swarm.local.process.SearchPath;
 import io.claudeflow.swarm.operator.cluster.MemorySecrets;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,10 +54,28 @@ final class ClusterConfigs {
                 });
     }
 
+    /**
+     * The operator creates them anew with the folder for the files of tasks. In a rollout, the first job would meet an old pod, which
+     * refuses uploads to a full memory.
+     */
+    private static void dropGatewaysWithoutFolder(KubernetesClient client) {
+        for (var gateway : client.apps().deployments().inAnyNamespace().withLabel(Labels.COMPONENT, Labels.MEMORY_GATEWAY)
+                .withLabel(Labels.MANAGED_BY, Labels.CLUSTER_OPERATOR).list().getItems()) {
+            var spec = gateway.getSpec();
+            if (spec.getTemplate().getSpec().getVolumes().stream().allMatch(volume -> volume.getPersistentVolumeClaim() == null)) {
+                var namespace = gateway.getMetadata().getNamespace();
+                client.resource(gateway).delete();
+                client.apps().replicaSets().inNamespace(namespace).withLabelSelector(spec.getSelector()).delete();
+                client.pods().inNamespace(namespace).withLabelSelector(spec.getSelector()).withGracePeriod(0).delete();
+            }
+        }
+    }
+
     /** Lets the memory's pods of an older release start. */
     private static void prepareMemories(Config access, Path data) {
         try (var client = KubernetesClients.with(access).build()) {
             MemorySecrets.renew(client);
+            dropGatewaysWithoutFolder(client);
             client.persistentVolumeClaims()
                     .inAnyNamespace()
                     .withLabel(Labels.COMPONENT, Labels.MEMORY)

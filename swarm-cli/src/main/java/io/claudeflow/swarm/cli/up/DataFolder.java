@@ -6,6 +6,7 @@ import io.claudeflow.swarm.cli.local.Lifetime;
 import io.claudeflow.swarm.cli.local.RunRecord;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.local.DiskReserve;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -30,6 +31,7 @@ final class DataFolder {
 
     /** Creates the directory, accessible only to its owner, and the folder for logs. */
     static void make(DataDirectory data) {
+        DiskReserve.releaseIfFull(data.path());
         try {
             for (var above = data.path(); above != null; above = above.getParent()) {
                 if (Files.exists(above) && !Files.isDirectory(above)) {

@@ -19,13 +19,11 @@ import java.util.TreeMap;
 /**
  * Manifests of the cluster operator from k8s/kustomize/base, which this jar contains, adapted for one machine: one replica of each
  * operator, because a second one on the same machine adds no safety, and no certificates, because pods use loopback addresses.
- * The files of tasks go to a folder, because the machine has more disk than memory.
  */
 final class OperatorManifests {
     private static final String FOLDER = "/META-INF/swarm/operator";
     private static final SortedMap<String, String> VARIABLES = new TreeMap<>(
-            Map.of("OPERATOR_MESH_REPLICAS", "1", "OPERATOR_CERTIFICATE_LIFE", "0s", "OPERATOR_LOCAL", "true",
- "OPERATOR_FILE_VOLUMES", "true"));
+            Map.of("OPERATOR_MESH_REPLICAS", "1", "OPERATOR_CERTIFICATE_LIFE", "0s", "OPERATOR_LOCAL", "true"));
 
     /** The manifests' text by file name, in the order in which they are applied. */
     SortedMap<String, String> texts() {

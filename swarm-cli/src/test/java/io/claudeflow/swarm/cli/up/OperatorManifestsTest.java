@@ -58,7 +58,6 @@ class OperatorManifestsTest {
         OperatorManifests.forOneMachine(manifest.json());
         assertEquals("{\"replicas\":1,\"template\":{\"spec\":{\"containers\":[{\"name\":\"c\",\"env\":[{\"name\":\"A\","
                 + "\"value\":\"b\"},{\"name\":\"OPERATOR_CERTIFICATE_LIFE\",\"value\":\"0s\"},"
-                + "{\"name\":\"OPERATOR_FILE_VOLUMES\",\"value\":\"true\"},"
                 + "{\"name\":\"OPERATOR_LOCAL\",\"value\":\"true\"},{\"name\":\"OPERATOR_MESH_REPLICAS\",\"value\":\"1\"}]}]}}}",
                 manifest.json().path("spec").toString());
     }

@@ -47,10 +47,7 @@ public final class OperatorVariables {
     /** Where the people on call can read docs/operating/alerts.md; each alert links to its section there. */
     public static final String RUNBOOK_URL = "OPERATOR_RUNBOOK_URL";
 
-    /** {@code true} gives each swarm a volume with a folder for the files of tasks. Claims must be able to have ReadWriteMany. */
-    public static final String FILE_VOLUMES = "OPERATOR_FILE_VOLUMES";
-
-    /** {@code true} in a local swarm. */
+    /** {@code true} in a local swarm. Among other things, swarms then get a volume with a folder for the files of tasks. */
     public static final String LOCAL = "OPERATOR_LOCAL";
 
     private OperatorVariables() {}
