@@ -46,6 +46,11 @@ public abstract class ForwardingStore implements EntryStore {
     }
 
     @Override
+    public Future<Void> shrinkFiles() {
+        return store.shrinkFiles();
+    }
+
+    @Override
     public Future<Void> compact() {
         return store.compact();
     }

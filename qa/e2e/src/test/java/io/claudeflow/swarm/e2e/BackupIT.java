@@ -166,8 +166,8 @@ class BackupIT {
                     """);
             deleteWithoutFinalBackup(swarm, "memory");
 
-            assertEquals(copies + " memory", run(swarm,
-                    "kubectl get pvc -l swarm.claudeflow.io/unsaved --no-headers -o custom-columns=:metadata.labels.component | uniq -c"));
+            assertEquals(copies + " memory\n1 memory-gateway", run(swarm,
+                    "kubectl get pvc -l swarm.claudeflow.io/unsaved --no-headers -o custom-columns=:metadata.labels.component | uniq -c | sed 's/^ *//'"));
             assertEquals("only on the volume", run(swarm, start + """
                     until [ -z "$(kubectl get pvc,secrets -l swarm.claudeflow.io/unsaved -o name)" ]; do sleep 0.2; done
                     swarm memory get team/motto

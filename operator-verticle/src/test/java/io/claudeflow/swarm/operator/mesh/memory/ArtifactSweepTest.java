@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.artifact.FileSpace;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
@@ -41,5 +42,14 @@ class ArtifactSweepTest {
     @CsvSource({"639, MemoryHasRoom", "640, NearlyFull", "800, Full", "1000, Full"})
     void theWarningComesBeforeDataIsRefused(long usedMiB, String reason) {
         assertEquals(reason, MemorySpace.of(new MemoryReply.Usage(usedMiB << 20, 1_000L << 20)).reason());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10239, 1, FolderHasRoom, 10.0 GiB", "10240, 0, Full, 10.0 GiB", "7, 0, DiskFull, 7 MiB"})
+    void aFolderIsFineUntilItHasNoRoom(long usedMiB, long roomMiB, String reason, String used) {
+        var space = new FileSpace(FileSpace.FOLDER, usedMiB << 20, 10L << 30, roomMiB << 20, 10L << 30);
+        var condition = MemorySpace.of(space).orElseThrow();
+        assertEquals(reason, condition.reason());
+        assertEquals("The files of tasks use " + used + " of 10.0 GiB", condition.message().split(" \\(", -1)[0]);
     }
 }

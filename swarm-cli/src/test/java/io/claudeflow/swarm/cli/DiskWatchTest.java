@@ -1,0 +1,53 @@
+package io.claudeflow.swarm.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.terminal.Terminal;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DiskWatchTest {
+    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+
+    private DiskWatch watch(long freeMiB) {
+        var out = new PrintStream(said, true, StandardCharsets.UTF_8);
+        return new DiskWatch(Path.of("/data"), () -> freeMiB << 20, Duration.ofMillis(1), new Terminal(out, out, false, false, 24, 80));
+    }
+
+    private boolean namesTheDisk() {
+        return said.toString(StandardCharsets.UTF_8).contains("the disk of /data is full");
+    }
+
+    @Test
+    void aCommandThatWouldWaitForEverFailsWithTheCause() {
+        int exit = watch(0).run(() -> {
+            try {
+                new CountDownLatch(1).await();
+                return ExitCode.OK;
+            } catch (InterruptedException e) {
+                return ExitCode.INTERRUPTED;
+            }
+        });
+
+        assertEquals(ExitCode.FAILED, exit);
+        assertTrue(namesTheDisk());
+        assertFalse(Thread.interrupted());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"16, 3, true", "16, 0, false", "1000, 3, false"})
+    void onlyAFailureOnANearlyFullDiskGetsTheCause(long freeMiB, int exit, boolean named) {
+        assertEquals(exit, watch(freeMiB).run(() -> exit));
+        assertEquals(named, namesTheDisk());
+    }
+}
