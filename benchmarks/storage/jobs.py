@@ -16,6 +16,8 @@ sys.path.append(str(Path(__file__).resolve().parents[1] / "fix"))
 from programs import CHECKOUT, Stop  # noqa: E402
 from provider import Reply, Request, follow, serving  # noqa: E402
 
+__all__ = ["TIMED_OUT", "TIMEOUT_SECONDS", "Jobs", "Ran", "Stop", "provided"]
+
 CHECK = "python3 -B -m unittest"
 COMMANDS = ["cat cart.py", "perl -pi -e 's/[+]/*/' cart.py", CHECK]
 DOCUMENTS = 12

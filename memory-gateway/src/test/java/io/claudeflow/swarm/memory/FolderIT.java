@@ -22,6 +22,7 @@ import io.claudeflow.swarm.mesh.backup.PartTransfer;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.RedisUsers;
+import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -104,6 +105,11 @@ class FolderIT {
         @Override
         public Future<Set<String>> deleted(Set<String> taskUids) {
             return Future.succeededFuture(taskUids.stream().filter("deleted"::equals).collect(Collectors.toSet()));
+        }
+
+        @Override
+        public Future<List<SpareUploads.Upload>> spareUploads(Set<String> names) {
+            return Future.succeededFuture(List.of());
         }
 
         @Override
