@@ -81,6 +81,10 @@ public final class UploadEviction implements FileKind {
 
     @Override
     public Future<Long> evictUploads(long bytes, boolean inFolder) {
+        if (!inFolder && artifacts.hasFolder()) {
+            // Uploads that are still in the memory are about to move to the folder.
+            return Future.succeededFuture(0L);
+        }
         Predicate<Listed> helps = inFolder ? Parts::inFolder : Parts::inMemory;
         return entries.list(Artifacts.TASKS + StoredArchive.UPLOAD)
                 .compose(indexed -> indexed.isEmpty() ? Future.succeededFuture(List.<Candidate>of()) : candidates(indexed))
